@@ -114,7 +114,7 @@ record SaleDay(long orders, LocalDate date) {
     }
 
     private long merchant(final long order) {
-        return order % 3 == 0 ? FIRST_MERCHANT : FIRST_MERCHANT + 1 + (order * 0x9E37_79B9_7F4A_7C15L >>> 33) % (merchants() - 1);
+        return order % 3 == 0 ? FIRST_MERCHANT : FIRST_MERCHANT + 1 + ((order * 0x9E37_79B9_7F4A_7C15L) >>> 33) % (merchants() - 1);
     }
 
     private String scope(final long order) {
@@ -126,7 +126,7 @@ record SaleDay(long orders, LocalDate date) {
     }
 
     private static long amount(final long order) {
-        return 1_000 + (order * 0xC2B2_AE3D_27D4_EB4FL >>> 33) % 50_000;
+        return 1_000 + ((order * 0xC2B2_AE3D_27D4_EB4FL) >>> 33) % 50_000;
     }
 
     private static long refunded(final long refund) {

@@ -151,7 +151,8 @@ public final class Runs {
     void markWithholding(final Plan plan, final long series, final UUID dates, final LocalDate tried) {
         final UUID id = Step.REMARK.id(LocalDate.EPOCH, UUID.randomUUID().getLeastSignificantBits() & Long.MAX_VALUE,
             Remark.WITHHELD.ordinal());
-        mark(plan, plan.bankAccount(), Command.transfer().id(id).userData64(series).userData128(dates).userData32((int) tried.toEpochDay()));
+        mark(plan, plan.bankAccount(),
+            Command.transfer().id(id).userData64(series).userData128(dates).userData32((int) tried.toEpochDay()));
     }
 
     public boolean hasShortIds(final Run run) {
