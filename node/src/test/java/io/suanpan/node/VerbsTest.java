@@ -246,8 +246,9 @@ class VerbsTest {
     }
 
     @Test
-    void shouldSayThatTheHeapIsTooSmallForTheTables() {
-        final Program.Ended refused = new Program(home).run("exec", "--data", home.resolve("new").toString());
+    void shouldSayThatTheHeapIsTooSmallForTheTables() throws IOException {
+        final Path sizes = Files.writeString(home.resolve("large.conf"), "ledger { accounts = 1000000, transfers = 4000000 }");
+        final Program.Ended refused = new Program(home).run("exec", "--data", home.resolve("new").toString(), "--config", sizes.toString());
         assertEquals(1, refused.exitCode());
         assertTrue(refused.complaint().startsWith("suanpan exec: memory: the ledger's tables need "), refused::err);
     }
