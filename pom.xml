@@ -87,7 +87,7 @@
         <fastexcel.version>0.20.2</fastexcel.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <j8583.version>2.0.0</j8583.version>
-        <jackson.version>2.22.1</jackson.version>
+        <jackson.version>2.22.4</jackson.version>
         <jazzer.version>0.30.0</jazzer.version>
         <jcstress.version>0.16</jcstress.version>
         <jline.version>3.29.0</jline.version>
@@ -96,7 +96,7 @@
         <junit.version>5.14.4</junit.version>
         <kafka.version>4.4.0</kafka.version>
         <lincheck.version>3.7</lincheck.version>
-        <lz4.version>1.10.2</lz4.version>
+        <lz4.version>1.17.1</lz4.version>
         <logback.version>1.6.6</logback.version>
         <netty.version>4.2.21.Final</netty.version>
         <postgresql.version>42.7.13</postgresql.version>
@@ -107,7 +107,7 @@
         <sbe.version>1.38.1</sbe.version>
         <slf4j.version>2.0.20</slf4j.version>
         <zero-allocation-hashing.version>2026.0</zero-allocation-hashing.version>
-        <zstd.version>1.5.7-6</zstd.version>
+        <zstd.version>1.5.7-29</zstd.version>
     </properties>
 
     <dependencyManagement>
