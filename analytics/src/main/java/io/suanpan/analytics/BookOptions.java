@@ -27,18 +27,20 @@ final class BookOptions {
     private JournalChoice journal;
 
     @Option(names = "--parquet", paramLabel = "DIR",
-        description = "Folder of export --format parquet (default: parquet in the data directory). Without --data, only its closed dates.")
+        description = "Folder that export --format parquet wrote (default: parquet in the data directory). Without --data, only the closed "
+            + "book dates in this folder are read.")
     private Path parquet;
 
     @Option(names = "--from", order = Verb.RARE, paramLabel = "D",
-        description = "First book date, if there is no folder. Needed if the journal has lost its beginning.")
+        description = "First book date, if there is no Parquet folder. Required if the oldest journal files were deleted.")
     private String from;
 
-    @Option(names = "--check", order = Verb.RARE, description = "First compares the SHA-256 of each file in the folder.")
+    @Option(names = "--check", order = Verb.RARE, description = "Verifies the SHA-256 of each file in the Parquet folder first.")
     private boolean check;
 
     @Option(names = "--temp", order = Verb.RARE, paramLabel = "DIR", defaultValue = "${sys:java.io.tmpdir}",
-        description = "Directory for the dates that the folder lacks, and for large queries (default: that of the system).")
+        description = "Temporary directory for book dates that are not in the Parquet folder, and for large queries (default: the system's "
+            + "temporary directory).")
     private Path temporary;
 
     /** Starts the database, and replays what the folder lacks. */

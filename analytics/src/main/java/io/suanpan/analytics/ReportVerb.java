@@ -26,7 +26,7 @@ public final class ReportVerb extends Verb {
     private BookOptions books;
 
     @Option(names = "--book-date", required = true, paramLabel = "D",
-        description = "YYYY-MM-DD, a closed day or the current one; none: before the first day-cut.")
+        description = "A closed book date or the current one, as YYYY-MM-DD. Use none for the time before the first day-cut.")
     private String bookDate;
 
     @Option(names = "--code", paramLabel = "N", arity = "1..*", split = ",",
@@ -34,10 +34,11 @@ public final class ReportVerb extends Verb {
     private List<Integer> codes = List.of();
 
     @Option(names = "--night", paramLabel = "FILE",
-        description = "Plan of the nights: adds bills, differences, unpaid merchants and the proof.")
+        description = "Plan file of the end-of-day run (suanpan night). Adds the channels' settlement reports, breaks, unpaid merchants "
+            + "and the bank reconciliation to the page.")
     private Path night;
 
-    @Option(names = "--out", paramLabel = "FILE", description = "The page (default: report-D.html).")
+    @Option(names = "--out", paramLabel = "FILE", description = "Output file (default: report-D.html).")
     private Path out;
 
     @Override

@@ -36,13 +36,14 @@ public final class SqlVerb extends Verb {
     private Path file;
 
     @Option(names = "--format", paramLabel = "table|csv|json|xlsx|spreadsheet",
-        description = "Default: table, or what the name of --out says. spreadsheet is a CSV that keeps all text when people open it.")
+        description = "Output format (default: table, or the format of the --out file's extension). spreadsheet is a CSV in which text "
+            + "stays text when a spreadsheet program opens it.")
     private ResultFormat format;
 
     @Option(names = "--out", paramLabel = "FILE", description = "Writes the result to a file, which appears when it is complete.")
     private Path out;
 
-    @Option(names = "--show", order = RARE, paramLabel = "REPORT", description = "Prints the SQL of a ready report.")
+    @Option(names = "--show", order = RARE, paramLabel = "REPORT", description = "Prints the SQL of a built-in report.")
     private String shown;
 
     @Override

@@ -58,11 +58,11 @@ public final class FeedVerb extends Verb {
     private String to;
 
     @Option(names = "--from", paramLabel = "START", defaultValue = "beginning",
-        description = "Start of a feed that has no cursor yet: beginning (default), now, a book date, or the id of the last event that "
-            + "the receiver has.")
+        description = "Where a feed starts if it has no cursor yet: beginning (default), now, a book date, or the id of the last event "
+            + "that the receiver has.")
     private String from;
 
-    @Option(names = "--once", description = "End when all events in the journal are delivered.")
+    @Option(names = "--once", description = "Exit when all events in the journal are delivered.")
     private boolean isOnce;
 
     @Option(names = "--declines", description = "Also send declined payments.")
@@ -83,25 +83,26 @@ public final class FeedVerb extends Verb {
     private boolean forgets;
 
     @Option(names = "--heartbeat", order = RARE, paramLabel = "SECONDS", defaultValue = "10",
-        description = "Time between two heartbeats (default: 10); 0 = none. --once sends none.")
+        description = "Time between two heartbeats (default: 10); 0 disables them. --once sends none.")
     private int heartbeatS;
 
     @Option(names = "--patience", order = RARE, paramLabel = "SECONDS", defaultValue = "30",
-        description = "A feed that was fenced out of Kafka takes over when the other one has stood still this long (default: 30).")
+        description = "A feed that was fenced out of Kafka takes over when the active feed has stalled for this long (default: 30).")
     private int patienceS;
 
     @Option(names = "--headers", order = RARE, paramLabel = "FILE",
-        description = "More headers for a webhook, such as Authorization: one NAME: VALUE in each line.")
+        description = "File with additional headers for a webhook, such as Authorization: one NAME: VALUE in each line.")
     private Path headers;
 
-    @Option(names = "--batch", order = RARE, paramLabel = "N", description = "Send a webhook arrays of up to N events.")
+    @Option(names = "--batch", order = RARE, paramLabel = "N", description = "Send events to a webhook in JSON arrays of up to N events.")
     private Integer batch;
 
     @Option(names = "--set-aside", order = RARE, paramLabel = "ID", split = ",",
-        description = "If a webhook refuses this event, keep it in a file, and send the later ones.")
+        description = "If the webhook rejects this event, save it in a dead-letter file and continue with the next event.")
     private List<String> toSetAside = new ArrayList<>();
 
-    @Option(names = "--trust", order = RARE, paramLabel = "FILE", description = "Certificates of a webhook, or of its authority (PEM).")
+    @Option(names = "--trust", order = RARE, paramLabel = "FILE",
+        description = "Trusted certificates of the webhook, or of its certificate authority (PEM).")
     private Path trust;
 
     @Option(names = "--insecure", order = RARE, description = "Allow a webhook without TLS on another machine.")

@@ -24,7 +24,7 @@ final class HelpPages {
         if (!(line.getCommand() instanceof HelpCommand)) {
             line.getCommandSpec().addOption(OptionSpec.builder("-h", "--help").usageHelp(true).description("Shows this help.").build());
         }
-        line.getCommandSpec().usageMessage().sortOptions(false).sortSynopsis(false).synopsisSubcommandLabel("VERB");
+        line.getCommandSpec().usageMessage().sortOptions(false).sortSynopsis(false).synopsisSubcommandLabel("SUBCOMMAND");
         line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, HelpPages::options);
         if (line.getParent() == null) {
             line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, HelpPages::verbs);

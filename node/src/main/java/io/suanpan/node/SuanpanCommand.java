@@ -79,8 +79,8 @@ import picocli.CommandLine.ParseResult;
         "  suanpan exec --data demo docs/examples/first-payment.ndjson",
         "  suanpan serve",
         ""},
-    description = "Low-latency in-memory ledger for payments.",
-    commandListHeading = "%nVerbs:%n",
+    description = "Low-latency, in-memory, double-entry ledger for payments.",
+    commandListHeading = "%nSubcommands:%n",
     footer = {"", "Exit codes: 0 success, 1 failure, 2 wrong usage or bad input."},
     subcommands = {
         ServeVerb.class,

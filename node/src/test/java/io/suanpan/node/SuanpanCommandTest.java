@@ -25,7 +25,7 @@ class SuanpanCommandTest {
         "version                | 0 | suanpan",
         "version --format json  | 0 | \"commit\":",
         "version --format JSON  | 0 | \"commit\":",
-        "help                   | 0 | Verbs:",
+        "help                   | 0 | Subcommands:",
         "help version           | 0 | suanpan version",
         "version --help         | 0 | suanpan version",
         "stub ok                | 0 | Terminal",
@@ -63,7 +63,7 @@ class SuanpanCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "help         | (?s).*\\nVerbs:\\n  serve .*books:\\n  export .*node:\\n  snapshot .*tools:\\n  standby .*\\n  stub .*",
+        "help         | (?s).*\\nSubcommands:\\n  serve .*books:\\n  export .*node:\\n  snapshot .*tools:\\n  standby .*\\n  stub .*",
         "serve --help | (?s).*  --config.*  --http.*\\nFor special cases:\\n +--archive.*  --insecure.*",
         "keys --help  | (?s)(?!.*special cases).*create.*",
     })

@@ -18,9 +18,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code suanpan backup}: copies the data directory of a standalone node. */
-@Command(name = "backup", description = "Copies the snapshot, the history and the journal of a standalone node, which may run meanwhile.",
-    footer = {"", "The backup is a data directory. To restore it, copy it and start a node on the copy. "
-        + "That node refuses payments until suanpan restore open."})
+@Command(name = "backup", description = "Backs up the snapshot, history and journal of a standalone node. The node can keep running.",
+    footer = {"", "The backup is a data directory. To restore it, copy it and start a node on the copy. That node is read-only after "
+        + "recovery: it refuses payments until you run suanpan restore open."})
 public final class BackupVerb extends Verb {
     @Option(names = "--data", paramLabel = "DIR", description = "Data directory of the node (default: ./data).")
     private Path data;
@@ -32,7 +32,7 @@ public final class BackupVerb extends Verb {
     private Path to;
 
     @Option(names = "--incremental",
-        description = "Copies only what the newest backup beside --to lacks, and shares its other files as hard links.")
+        description = "Copies only what is not in the newest backup next to --to, and hard-links the other files of that backup.")
     private boolean isIncremental;
 
     @Override

@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code suanpan exec}: one line of commands in, one line of results out, in order. */
-@Command(name = "exec", description = "Runs commands, one JSON line each, and prints one line of results for each.",
+@Command(name = "exec", description = "Runs commands from JSON lines, and prints one result line for each command.",
     footer = {"", "An invalid line ends the run with exit code 2. The lines before it stay applied.",
         "Without --data there is room for 100,000 accounts, 100,000 open holds and the newest 400,000 transfers. To change this, set "
             + "ledger in --config."})
@@ -54,11 +54,12 @@ public final class ExecVerb extends Verb {
     @Mixin
     private ArchiveChoice archive;
 
-    @Option(names = "--durability", order = Verb.RARE, paramLabel = "LEVEL", description = "With --data: process or disk (default: disk).")
+    @Option(names = "--durability", order = Verb.RARE, paramLabel = "LEVEL",
+        description = "With --data: process (survives a crash of the process) or disk (fsync before each answer; default).")
     private Durability durability;
 
     @Option(names = "--config", paramLabel = "FILE",
-        description = "Settings file (HOCON); the rest has defaults. The section http has no effect here.")
+        description = "Settings file (HOCON). Settings that it omits keep their defaults. The section http has no effect here.")
     private Path config;
 
     @Option(names = "--from-genesis", order = Verb.RARE, description = "With --data: replay the whole journal, and ignore snapshots.")
@@ -73,11 +74,11 @@ public final class ExecVerb extends Verb {
     private String untilTime;
 
     @Option(names = "--cluster", paramLabel = "HOST[:PORT],...",
-        description = "Send the commands to this cluster. Name its members in the order of their ids, as HOST:PORT (default port: 9100).")
+        description = "Send the commands to this cluster. List its members in the order of their ids, as HOST:PORT (default port: 9100).")
     private String cluster;
 
     @Option(names = "--resend", order = Verb.RARE,
-        description = "The commands were lost in a restore. Run them also while the books are closed to others.")
+        description = "Resend commands that were lost in a restore. They run even while the ledger is read-only after recovery.")
     private boolean resend;
 
     @Mixin

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 /** {@code suanpan grow}: enlarges the ledger's tables of a running node or cluster. */
 @Command(name = "grow",
     description = "Enlarges tables of a running node, or of all members of a cluster. Prints the new sizes as one JSON line.",
-    footer = {"", "Commands wait meanwhile; none is lost. Tables cannot shrink.",
+    footer = {"", "Commands wait while the tables grow; none is lost. Tables cannot shrink.",
         "Exit code 1 if nothing was done, for example because a member has too little memory."})
 public final class GrowVerb extends Verb {
     @Option(names = "--accounts", paramLabel = "N", description = "Maximum number of accounts.")

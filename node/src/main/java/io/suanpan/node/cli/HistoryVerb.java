@@ -15,9 +15,8 @@ import picocli.CommandLine.Option;
 public final class HistoryVerb extends Verb {
     /** {@code suanpan history rebuild}: rebuilds a damaged or deleted history. */
     @Command(name = "rebuild", description = "Rebuilds a damaged or deleted history from the journal and its archives.",
-        footer = {"",
-            "A standalone node may run meanwhile. It uses the new history as soon as it is finished. A member of a cluster must be "
-                + "stopped. The rebuild needs as much memory as the node, and time for a replay of the whole journal."})
+        footer = {"", "A standalone node can keep running, and uses the new history as soon as the rebuild finishes. A member of a cluster "
+            + "must be stopped. The rebuild needs as much memory as the node, and time for a replay of the whole journal."})
     static final class Rebuild extends Verb {
         @Mixin
         private JournalChoice journal;

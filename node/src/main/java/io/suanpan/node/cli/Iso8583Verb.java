@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 
 /** {@code suanpan iso8583}: runs the adapter for card switches until a signal ends it. */
 @Command(name = "iso8583", description = "Connects a card switch to a running node, with ISO 8583 over TCP.",
-    footer = {"", "If the node has keys and TLS, set SUANPAN_KEY and SUANPAN_CERTIFICATE.", "Guide: docs/integrate/iso8583.md"})
+    footer = {"", "If the node requires API keys and TLS, set SUANPAN_KEY and SUANPAN_CERTIFICATE.", "Guide: docs/integrate/iso8583.md"})
 public final class Iso8583Verb extends Verb {
     private static final long REFRESH_MS = 200;
 
@@ -21,7 +21,7 @@ public final class Iso8583Verb extends Verb {
     private Path config;
 
     @Option(names = "--insecure", order = Verb.RARE,
-        description = "Start although other machines can reach the port without TLS or without a key.")
+        description = "Start even if other machines can reach the port without TLS or without a client certificate.")
     private boolean isInsecure;
 
     @Override

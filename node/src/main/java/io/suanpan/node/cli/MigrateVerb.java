@@ -13,18 +13,18 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code suanpan migrate}: makes a new data directory from one of format 1, or from one that wrong hashes have touched. */
-@Command(name = "migrate", description = "Makes a new data directory from one of format 1, or with wrong hashes.",
+@Command(name = "migrate", description = "Migrates a data directory that has format 1, or wrong hashes, to a new directory.",
     footer = {"", "Stop the node or the cluster first. The old directory stays unchanged. If the migration is interrupted, run it again.",
-        "", "Format 1, members of a cluster: migrate the one with the highest term and position, and create the others from it with "
+        "", "For a cluster in format 1, migrate the member with the highest Raft term and log position, and create the others from it with "
             + "suanpan cluster seed (docs/operate/migrate.md).",
-        "", "Wrong hashes of release 5dd34a37: the new books have the outcomes that were answered, and a report lists the wrong ones. "
-            + "Exit code 4: commands may be missing, so the books stay closed (docs/operate/wrong-hashes.md)."})
+        "", "For the wrong hashes of release 0.3, the new ledger keeps the results that clients received, and a report lists the wrong "
+            + "ones. Exit code 4 means that commands may be missing, so the ledger stays read-only (docs/operate/wrong-hashes.md)."})
 public final class MigrateVerb extends Verb {
     @Option(names = "--data", paramLabel = "OLD", required = true,
         description = "Directory of a node, member, standby or backup, or one that contains member-0, member-1 and so on.")
     private Path data;
 
-    @Option(names = "--to", paramLabel = "NEW", required = true, description = "New directory. It must be missing or empty.")
+    @Option(names = "--to", paramLabel = "NEW", required = true, description = "New directory. It must not exist, or must be empty.")
     private Path to;
 
     @Mixin

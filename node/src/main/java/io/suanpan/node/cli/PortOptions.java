@@ -17,7 +17,7 @@ public final class PortOptions {
     private String address;
 
     @Option(names = "--insecure", order = Verb.RARE,
-        description = "Start although other machines can reach the node without TLS or without a key.")
+        description = "Start even if other machines can reach the node without TLS or without an API key.")
     private boolean isInsecure;
 
     /** Reads the keys and the certificate of a node. */

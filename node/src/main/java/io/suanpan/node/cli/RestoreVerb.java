@@ -16,9 +16,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code suanpan restore}: restores a backup. Its subcommands are the steps between the start and the first new payment. */
-@Command(name = "restore", description = "Restores a backup, and the commands after it from an archive, saved events or saved requests.",
-    footer = {"", "It stops where a result would differ from the first one. You can kill and repeat it until the node starts.",
-        "Restored books answer reads, and refuse payments until they are opened. See docs/operate/restore.md."},
+@Command(name = "restore", description = "Restores a backup, and recovers later commands from an archive, saved events or saved requests.",
+    footer = {"", "The restore stops if a result would differ from the original result. You can kill the command and run it again, until "
+            + "the node starts.",
+        "The ledger is read-only after recovery: it refuses payments until you run suanpan restore open. See docs/operate/restore.md."},
     subcommands = {RestoreVerb.Status.class, RestoreVerb.Replay.class, RestoreVerb.Open.class, RestoreVerb.Close.class})
 public final class RestoreVerb extends RestoringVerb {
     @Option(names = "--from", paramLabel = "DIR", description = "Backup of a standalone node or of a cluster.")
@@ -66,10 +67,12 @@ public final class RestoreVerb extends RestoringVerb {
         }
     }
 
-    @Command(name = "open", description = "Lets restored books take payments again. Prints one JSON line.",
-        footer = {"", "Exit code 1 if they stay closed, because the archive in journal.archive-to has commands that they lack."})
+    @Command(name = "open", description = "Lets a ledger that is read-only after recovery accept payments again. Prints one JSON line.",
+        footer = {"", "Exit code 1 if the ledger stays read-only, because the archive in journal.archive-to has commands that the "
+            + "ledger lacks."})
     static final class Open extends OfNode {
-        @Option(names = "--without-archive", description = "Open them even if the archive has more. Its commands stay lost.")
+        @Option(names = "--without-archive",
+            description = "Accept payments even if the archive has commands that the ledger lacks. Those commands stay lost.")
         private boolean withoutArchive;
 
         @Override
@@ -79,7 +82,8 @@ public final class RestoreVerb extends RestoringVerb {
     }
 
     @Command(name = "close",
-        description = "Closes books that went back without a backup, as with a machine's snapshot. Prints one JSON line.")
+        description = "Makes a ledger read-only after it was rolled back without a backup, for example to a snapshot of its machine. "
+            + "Prints one JSON line.")
     static final class Close extends OfNode {
         @Override
         public Integer call() throws InterruptedException {
@@ -87,7 +91,7 @@ public final class RestoreVerb extends RestoringVerb {
         }
     }
 
-    @Command(name = "replay", description = "Gets the commands after a backup back from the archive of the journal.",
+    @Command(name = "replay", description = "Recovers the commands after a backup by replaying the journal archive.",
         footer = {"", "A standalone node must be stopped. In a cluster, run it with the same archive on each member, after suanpan cluster "
             + "seed and before the first start."})
     static final class Replay extends Verb {

@@ -38,14 +38,16 @@ abstract class RestoringVerb extends Verb {
         description = "Saved requests with their answers: {\"request\":...,\"answer\":...} in each line.")
     private List<Path> requests = new ArrayList<>();
 
-    @Option(names = "--nodes", paramLabel = "URL", split = ",", description = "HTTP addresses of the lost nodes. None may answer.")
+    @Option(names = "--nodes", paramLabel = "URL", split = ",",
+        description = "HTTP addresses of the lost nodes. The restore refuses to run if one of them still answers.")
     private List<URI> nodes = new ArrayList<>();
 
-    @Option(names = "--before", order = Verb.RARE, paramLabel = "T", description = "Leave out the events and requests from this time on.")
+    @Option(names = "--before", order = Verb.RARE, paramLabel = "T", description = "Skip the events and requests from this time on.")
     private String before;
 
     @Option(names = "--incomplete", order = Verb.RARE,
-        description = "The requests lack commands. Compare results, amounts and fees, but no balances. What was declined stays declined.")
+        description = "Use this if the saved requests lack some commands. The restore then compares results, amounts and fees, but not "
+            + "balances. Declined commands stay declined.")
     private boolean isIncomplete;
 
     @Option(names = "--without-archive", order = Verb.RARE, description = "Do not replay journal.archive-to.")

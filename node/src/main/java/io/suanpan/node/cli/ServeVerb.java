@@ -17,9 +17,9 @@ import picocli.CommandLine.Option;
 
 /** {@code suanpan serve}: runs a node with an HTTP server until a signal ends it. */
 @Command(name = "serve", description = "Runs a node that accepts commands over HTTP: standalone, or as a member of a cluster.",
-    footer = {"", "SIGTERM or SIGINT ends it. It answers all accepted commands first."})
+    footer = {"", "SIGTERM or SIGINT stops it. It answers all accepted commands first."})
 public final class ServeVerb extends Verb {
-    @Option(names = "--config", paramLabel = "FILE", description = "Settings file (HOCON); the rest has defaults.")
+    @Option(names = "--config", paramLabel = "FILE", description = "Settings file (HOCON). Settings that it omits keep their defaults.")
     private Path config;
 
     @Option(names = "--data", paramLabel = "DIR", description = "Directory of the journal (default: ./data).")

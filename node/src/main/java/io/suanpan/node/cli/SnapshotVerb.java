@@ -28,7 +28,8 @@ public final class SnapshotVerb extends Verb {
     @Option(names = "--data", paramLabel = "DIR", defaultValue = "data", description = "Directory of a stopped node (default: ./data).")
     private Path data;
 
-    @Option(names = "--config", paramLabel = "FILE", description = "With --data: settings file (HOCON); the rest has defaults.")
+    @Option(names = "--config", paramLabel = "FILE",
+        description = "With --data: settings file (HOCON). Settings that it omits keep their defaults.")
     private Path config;
 
     @Option(names = "--node", paramLabel = "URL", description = "Running node, such as http://127.0.0.1:8711, instead of a directory.")
@@ -66,7 +67,8 @@ public final class SnapshotVerb extends Verb {
         private Path data;
 
         @Option(names = "--check",
-            description = "Read each snapshot completely and compare its checksums. Without this option: only header and end.")
+            description = "Read each snapshot completely and verify its checksums. Without this option, only its header and its end "
+                + "are checked.")
         private boolean check;
 
         @Mixin

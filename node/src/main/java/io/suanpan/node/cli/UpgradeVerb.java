@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 
 /** {@code suanpan upgrade}: switches a ledger to the newest rules, or shows what they would have changed. */
 @Command(name = "upgrade", description = "Switches a node or cluster to the newest rules of this build. Prints one JSON line.",
-    footer = {"", "Payments continue meanwhile. This cannot be undone: afterwards, older builds cannot open the data.",
+    footer = {"", "Payments continue during the upgrade. It cannot be undone: afterwards, older builds cannot open the data.",
         "Exit code 1 if nothing was done, for example because a member runs an older build. See docs/operate/upgrade.md."})
 public final class UpgradeVerb extends Verb {
     private static final int OK = 200;
@@ -38,11 +38,13 @@ public final class UpgradeVerb extends Verb {
     @Mixin
     private JournalChoice journal;
 
-    @Option(names = "--config", paramLabel = "FILE", description = "With --data: settings file (HOCON); the rest has defaults.")
+    @Option(names = "--config", paramLabel = "FILE",
+        description = "With --data: settings file (HOCON). Settings that it omits keep their defaults.")
     private Path config;
 
-    @Option(names = "--dry-run", description = "Change nothing. Replay the journal in --data under the newest rules, and print each "
-        + "command whose result would have been different. The node may run.")
+    @Option(names = "--dry-run",
+        description = "Change nothing. Replay the journal in --data under the newest rules, and print each command whose result would have "
+            + "been different. The node can keep running.")
     private boolean dryRun;
 
     @Mixin

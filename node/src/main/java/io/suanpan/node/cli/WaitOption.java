@@ -9,7 +9,7 @@ import picocli.CommandLine.ParameterException;
 /** Option {@code --wait} of all subcommands that wait for running nodes, for {@code @Mixin}. */
 public final class WaitOption {
     @Option(names = "--wait", order = Verb.RARE, paramLabel = "SECONDS",
-        description = "How long to wait for answers of the nodes (default: ${DEFAULT-VALUE}).")
+        description = "How long to wait for answers from the nodes (default: ${DEFAULT-VALUE}).")
     private long seconds;
 
     /** Creates the option with a default time. */

@@ -31,8 +31,8 @@ import picocli.CommandLine.Option;
 
 /** {@code suanpan audit}: proves from the files that no posting was lost, changed or invented. */
 @Command(name = "audit", description = "Recomputes all balances from the journal and compares them with the live state.",
-    footer = {"", "The live state is the newest snapshot of the directory, or that of --against or --node. With --export it checks "
-        + "only the given files. If anything differs, it prints the first difference and the posting that caused it; exit code 1."})
+    footer = {"", "The live state is the newest snapshot of the directory, or that of --against or --node. With --export it checks only "
+        + "the given files. If anything differs, it prints the first difference and the posting that caused it, and exits with code 1."})
 public final class AuditVerb extends Verb {
     @Mixin
     private JournalChoice journal;
@@ -52,7 +52,7 @@ public final class AuditVerb extends Verb {
     private final WaitOption wait = new WaitOption(60);
 
     @Option(names = "--export", paramLabel = "FILE", arity = "1..*",
-        description = "Exports or statements in order of time: check that each balance follows from the previous one.")
+        description = "Check that each balance in these exports or statements follows from the previous one. List the files oldest first.")
     private List<Path> exports;
 
     @Mixin

@@ -15,19 +15,20 @@ import picocli.CommandLine.Option;
 /** Options for the bill that {@code reconcile} reads, for {@code @Mixin}. */
 final class BillOptions {
     @Option(names = "--bill", required = true, arity = "1..*", paramLabel = "FILE",
-        description = "Bill of the payment channel, in one or more files: plain, .xlsx, .gz or .zip.")
+        description = "The channel's settlement report (the bill), in one or more files: plain, .xlsx, .gz or .zip.")
     private List<Path> files;
 
     @Option(names = "--format", required = true, paramLabel = "FORMAT",
-        description = "wechat, alipay, unionpay, stripe, adyen or paypal; of a bank: camt053, camt054 or mt940; csv: as --map says.")
+        description = "Format of the bill. Channels: wechat, alipay, unionpay, stripe, adyen or paypal. Bank statements: camt053, camt054 "
+            + "or mt940. Use csv for a file that --map describes.")
     private BillFormat format;
 
     @Option(names = "--map", paramLabel = "FILE",
-        description = "HOCON file with the meaning of each column, or with changes to a ready map.")
+        description = "HOCON file with the meaning of each column, or with changes to a built-in column mapping.")
     private Path map;
 
     @Option(names = "--bill-date", order = Verb.RARE, paramLabel = "D|any",
-        description = "Day of which the bill must be (default: the book date).")
+        description = "Date that the bill must cover (default: the book date).")
     private String date;
 
     @Option(names = "--amount", order = Verb.RARE, paramLabel = "settled|ordered", defaultValue = "settled",

@@ -18,16 +18,17 @@ import picocli.CommandLine.Option;
 
 /** {@code suanpan export}: writes all postings of one book date. */
 @Command(name = "export",
-    description = "Writes the postings of a book date from the journal: two lines each, one for the debit and one for the credit.",
+    description = "Exports the postings of a book date from the journal in double-entry form: one debit line and one credit line each.",
     footer = {"", "The last line is a footer with counts and the SHA-256 of all lines before it. A file without a footer is incomplete.",
         "--format parquet adds all closed dates to the folder --out (default: parquet in the data directory), for suanpan sql and Spark."})
 public final class ExportVerb extends PostingVerb {
     @Option(names = "--book-date", paramLabel = "D",
-        description = "YYYY-MM-DD, a closed day or the current one; none: before the first day-cut. For parquet: the last date, optional.")
+        description = "A closed book date or the current one, as YYYY-MM-DD. Use none for the time before the first day-cut. For parquet "
+            + "it is optional, and is the last date to export.")
     private String bookDate;
 
     @Option(names = "--from", order = RARE, paramLabel = "D",
-        description = "For parquet: first date of a new folder. Needed if the journal has lost its beginning.")
+        description = "For parquet: first date of a new folder. Required if the oldest journal files were deleted.")
     private String from;
 
     @Option(names = "--account", paramLabel = "N", arity = "1..*", description = "Write only the lines of these accounts.")

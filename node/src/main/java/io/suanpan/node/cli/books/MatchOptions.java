@@ -20,7 +20,7 @@ final class MatchOptions {
     private static final int MOST_CODE = 0xffff;
 
     @Option(names = "--book-date", required = true, paramLabel = "D",
-        description = "Book date, YYYY-MM-DD; corrections need a closed one. none: before the first day-cut.")
+        description = "Book date, as YYYY-MM-DD. Corrections need a closed date. Use none for the time before the first day-cut.")
     private String bookDate;
 
     @Option(names = "--account", required = true, paramLabel = "N",
@@ -44,7 +44,7 @@ final class MatchOptions {
     private Set<Integer> chargebackCodes;
 
     @Option(names = "--key", order = Verb.RARE, paramLabel = "user_data_128|user_data_64|transfer_id", defaultValue = "USER_DATA_128",
-        description = "Field of the postings with the number of the order or refund (default: user_data_128).")
+        description = "Field of the postings that contains the number of the order or refund (default: user_data_128).")
     private KeyField key;
 
     @Option(names = "--number", order = Verb.RARE, paramLabel = "hash|uuid|decimal",
@@ -56,7 +56,7 @@ final class MatchOptions {
     private Path keys;
 
     @Option(names = "--by", order = Verb.RARE, paramLabel = "merchant|channel", defaultValue = "merchant",
-        description = "Whether it is the number of the merchant or of the channel (default: ${DEFAULT-VALUE}).")
+        description = "Whether to match by the merchant's number or by the channel's number (default: ${DEFAULT-VALUE}).")
     private Party by;
 
     @Option(names = "--add-legs", order = Verb.RARE,

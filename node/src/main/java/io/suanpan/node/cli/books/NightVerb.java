@@ -23,12 +23,14 @@ import picocli.CommandLine.Option;
 
 /** {@code suanpan night}: does all that the closed book dates still lack, and tells the node how far each has come. */
 @Command(name = "night", sortOptions = false,
-    description = "Reconciles each channel, settles, and proves the bank's balance, for all closed book dates.",
-    footer = {"", "Run it as often as you like, and kill it at any moment: nothing is paid twice.",
-        "Exit codes: 0 done, 1 a failure, 2 wrong usage or bad input, 4 a person must decide, 75 a bill has not come.",
+    description = "Performs the end-of-day run for all closed book dates: channel reconciliation, settlement and bank reconciliation.",
+    footer = {"", "The run is idempotent. You can repeat it, or kill it at any moment: nothing is paid twice.",
+        "Exit codes: 0 done, 1 a failure, 2 wrong usage or bad input, 4 a person must decide, 75 a channel's settlement report (bill) has "
+            + "not arrived.",
         "See docs/operate/end-of-day.md."})
 public final class NightVerb extends Verb {
-    @Option(names = "--plan", paramLabel = "FILE", defaultValue = "night.conf", description = "Plan of the nights (default: ./night.conf).")
+    @Option(names = "--plan", paramLabel = "FILE", defaultValue = "night.conf",
+        description = "Plan file of the end-of-day run (default: ./night.conf).")
     private Path planFile;
 
     @Option(names = "--node", paramLabel = "URL", defaultValue = "http://127.0.0.1:8711",
@@ -36,25 +38,25 @@ public final class NightVerb extends Verb {
     private URI node;
 
     @Option(names = "--accept", paramLabel = "D",
-        description = "Accept the differences and doubts up to this book date, and settle. Differences stay open.")
+        description = "Accept the breaks (differences) and exceptions (doubts) up to this book date, and settle. The breaks stay open.")
     private String accept;
 
     @Option(names = "--clear", paramLabel = "ID", arity = "1..*",
-        description = "End these open differences without a correction, and release what is withheld for them.")
+        description = "Close these open breaks without a correction, and release the money that is withheld for them.")
     private List<String> clear = List.of();
 
     @Mixin
     private OutputFormat.Choice output;
 
-    @Option(names = "--book-date", order = Verb.RARE, paramLabel = "D", description = "Leave out the book dates after this one.")
+    @Option(names = "--book-date", order = Verb.RARE, paramLabel = "D", description = "Skip the book dates after this one.")
     private String bookDate;
 
     @Option(names = "--tcp", order = Verb.RARE, paramLabel = "HOST:PORT",
-        description = "TCP port of the node, if a proxy hides the one that it names.")
+        description = "TCP port of the node, if a proxy hides the port that the node advertises.")
     private String tcp;
 
     @Option(names = "--wait", order = Verb.RARE, paramLabel = "SECONDS", defaultValue = "60",
-        description = "How long to wait for each answer of the node (default: ${DEFAULT-VALUE}).")
+        description = "How long to wait for each answer from the node (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
     @Override

@@ -28,9 +28,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code suanpan reconcile}: compares a book date's postings with a channel's bill. */
-@Command(name = "reconcile", sortOptions = false, description = "Compares the postings of a book date with the bill of a payment channel.",
-    footer = {"", "Exit codes: 0 no differences, 1 differences, 2 wrong usage or bad input, 5 it could not compare.",
-        "It changes no balance. Check the corrections, then run them with suanpan exec."})
+@Command(name = "reconcile", sortOptions = false,
+    description = "Reconciles the postings of a book date with a channel's settlement report (the bill).",
+    footer = {"", "Exit codes: 0 no breaks, 1 breaks (differences) found, 2 wrong usage or bad input, 5 the comparison could not run.",
+        "Reconciliation changes no balance. Check the corrections, then run them with suanpan exec."})
 public final class ReconcileVerb extends Verb {
     @Mixin
     private JournalChoice journal;
@@ -45,7 +46,8 @@ public final class ReconcileVerb extends Verb {
     @Mixin
     private MatchOptions matching;
 
-    @Option(names = "--differences", paramLabel = "FILE", description = "Write all differences to this file: .xlsx, or else CSV.")
+    @Option(names = "--differences", paramLabel = "FILE",
+        description = "Write all breaks to this file, as a workbook if its name ends in .xlsx, and otherwise as CSV.")
     private Path differences;
 
     @Option(names = "--differences-format", order = Verb.RARE, paramLabel = "xlsx|spreadsheet|csv",
@@ -53,14 +55,14 @@ public final class ReconcileVerb extends Verb {
     private TableFormat differencesFormat;
 
     @Option(names = "--corrections", paramLabel = "FILE",
-        description = "Write commands to this file that book the differences to --suspense, one in each line.")
+        description = "Write commands that post the breaks to the --suspense account into this file, one per line.")
     private Path corrections;
 
     @Option(names = "--suspense", paramLabel = "ACCOUNT", description = "With --corrections: the suspense account.")
     private Long suspense;
 
     @Option(names = "--work", order = Verb.RARE, paramLabel = "DIR",
-        description = "Directory for temporary files, with twice the space of both inputs (default: the system's temporary directory).")
+        description = "Directory for temporary files. It needs twice the size of both inputs (default: the system's temporary directory).")
     private Path work;
 
     @Option(names = "--output", paramLabel = "text|json", defaultValue = "text", description = "Format of the summary (default: text).")

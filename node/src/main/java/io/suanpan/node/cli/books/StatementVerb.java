@@ -16,10 +16,10 @@ public final class StatementVerb extends PostingVerb {
     @Option(names = "--account", required = true, paramLabel = "N", description = "Account of the statement.")
     private long account;
 
-    @Option(names = "--from", paramLabel = "T", description = "First time of the statement (default: the beginning).")
+    @Option(names = "--from", paramLabel = "T", description = "Start time of the statement (default: the beginning).")
     private String from;
 
-    @Option(names = "--to", paramLabel = "T", description = "Last time of the statement, inclusive (default: the end).")
+    @Option(names = "--to", paramLabel = "T", description = "End time of the statement, inclusive (default: the end).")
     private String to;
 
     @Option(names = "--format", paramLabel = "csv|ndjson|xlsx|spreadsheet", description = FORMATS)

@@ -23,30 +23,31 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code suanpan bridges}: compares the bridge accounts of a set of clusters and lists what is under way, or creates the set. */
-@Command(name = "bridges", sortOptions = false, description = "Checks the bridges between clusters, and lists the orders under way.",
-    footer = {"", "Exit codes: 0 the bridges mirror each other and no order is overdue, 1 otherwise, 2 wrong usage or a wrong list, "
-        + "5 a cluster does not answer."})
+@Command(name = "bridges", sortOptions = false,
+    description = "Checks the bridge accounts between shards, and lists the cross-shard payments in flight.",
+    footer = {"", "Exit codes: 0 the bridge accounts match and no payment is overdue, 1 otherwise, 2 wrong usage or a wrong list of "
+        + "shards, 5 a shard does not answer."})
 public final class BridgesVerb extends Verb {
     private static final int BRIDGE_CODE = 3002;
     private static final int PLACE_LEDGER = 999;
     private static final int MOST_LINES = 100;
 
     @Option(names = "--cluster", paramLabel = "HOST:PORT,…", required = true,
-        description = "TCP ports of the members of one cluster. Name each cluster, in their order.")
+        description = "TCP ports of the members of one shard. Repeat this option for each shard, in shard order.")
     private List<String> clusters;
 
-    @Option(names = "--create", description = "Make these empty clusters a set, in this order and for ever.")
+    @Option(names = "--create", description = "Make these empty clusters a set of shards. The set and its order are permanent.")
     private boolean creates;
 
     @Option(names = "--overdue", paramLabel = "SECONDS", defaultValue = "300",
-        description = "Time after which an order under way is a failure (default: ${DEFAULT-VALUE}).")
+        description = "Time after which a cross-shard payment in flight is overdue (default: ${DEFAULT-VALUE}).")
     private int overdueS;
 
     @Mixin
     private OutputFormat.Choice output;
 
     @Option(names = "--wait", order = Verb.RARE, paramLabel = "SECONDS", defaultValue = "10",
-        description = "How long to wait for each answer of a cluster (default: ${DEFAULT-VALUE}).")
+        description = "How long to wait for each answer from a shard (default: ${DEFAULT-VALUE}).")
     private int waitS;
 
     @Override

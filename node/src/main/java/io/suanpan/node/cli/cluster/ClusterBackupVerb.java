@@ -12,10 +12,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code suanpan cluster backup}: copies a cluster's log, snapshots and history, until a signal ends it. */
-@Command(name = "backup", description = "Copies the log, the snapshots and the history of a cluster into a directory, continuously.",
-    footer = {"", "SIGTERM or SIGINT ends it. Started again on the same directory, it continues. It prints its progress when that "
-        + "changes. With --once it gives up when it could copy nothing for --wait seconds.",
-        "To create a member's directory from the copy, end the backup and run suanpan cluster seed."})
+@Command(name = "backup", description = "Continuously copies the Raft log, snapshots and history of a cluster into a directory.",
+    footer = {"", "SIGTERM or SIGINT stops it. It resumes when you restart it on the same directory. It prints its progress when that "
+            + "changes. With --once it gives up when it could copy nothing for --wait seconds.",
+        "To create a member's directory from the copy, stop the backup and run suanpan cluster seed."})
 public final class ClusterBackupVerb extends Verb {
     @Mixin
     private SourceOptions source;
@@ -27,7 +27,7 @@ public final class ClusterBackupVerb extends Verb {
     private Path to;
 
     @Option(names = "--once",
-        description = "End when the copy has the newest snapshot, and the log up to the time when the backup started.")
+        description = "Exit when the copy has the newest snapshot, and the log up to the time when the backup started.")
     private boolean once;
 
     @Mixin

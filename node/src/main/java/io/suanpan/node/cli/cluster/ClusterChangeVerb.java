@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 
 /** Subcommand that changes the list of members. */
 abstract class ClusterChangeVerb extends Verb {
-    private static final String STEPS = "The members that stay restart one after the other. The command says first at which steps"
+    private static final String STEPS = "The remaining members restart one at a time. The command first prints at which steps"
         + " payments pause. If it is interrupted, run it again. Exit code 1 if a step is not safe.";
 
     @Mixin
@@ -30,14 +30,16 @@ abstract class ClusterChangeVerb extends Verb {
     private final WaitOption wait = new WaitOption(600);
 
     /** {@code suanpan cluster replace}: gives members other addresses. */
-    @Command(name = "replace", description = "Gives a member another address.",
-        footer = {"", "First stop the old machine. Seed the new one, and start it with the new list: it waits until it may vote.", STEPS})
+    @Command(name = "replace", description = "Replaces a member with one at another address.",
+        footer = {"", "First stop the old machine. Seed the new one, and start it with the new cluster.members: it waits until "
+                + "it may vote.",
+            STEPS})
     static final class Replace extends ClusterChangeVerb {
         @Option(names = "--member", paramLabel = "ID", split = ",", required = true, description = "Id of the member, from 0.")
         private List<Integer> ids;
 
         @Option(names = "--with", paramLabel = "HOST:PORT", split = ",", required = true,
-            description = "Its new address, as in cluster.members.")
+            description = "New address of the member, as in cluster.members.")
         private List<String> with;
 
         @Override
@@ -59,10 +61,10 @@ abstract class ClusterChangeVerb extends Verb {
 
     /** {@code suanpan cluster resize}: adds two members. */
     @Command(name = "resize", description = "Adds two members: from one to three, or from three to five.",
-        footer = {"", "First seed the new members, and start them with the new list: they wait until they may vote.", STEPS})
+        footer = {"", "First seed the new members, and start them with the new cluster.members: they wait until they may vote.", STEPS})
     static final class Resize extends ClusterChangeVerb {
         @Option(names = "--members", paramLabel = "HOST:PORT", split = ",", required = true,
-            description = "The new cluster.members: the present members, and then the new ones.")
+            description = "The new cluster.members: the current members, and then the new ones.")
         private List<String> members;
 
         @Override

@@ -16,9 +16,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code suanpan cluster convert}: makes the directory of a standalone node that of a member. */
-@Command(name = "convert", description = "Makes a stopped standalone node a cluster of one, with all its books and history.",
-    footer = {"", "Payments pause from the stop of the node until the member is ready: for two starts and one snapshot. Journal and"
-        + " history stay where they are. If it is interrupted, run it again. It cannot be undone."})
+@Command(name = "convert", description = "Converts a stopped standalone node to a one-member cluster, with all its state and history.",
+    footer = {"", "Payments pause from the stop of the node until the member is ready, which takes two startups and one snapshot. Journal "
+        + "and history stay where they are. If the conversion is interrupted, run it again. It cannot be undone."})
 final class ClusterConvertVerb extends Verb {
     @Option(names = "--config", paramLabel = "FILE", required = true,
         description = "Settings file of the node (HOCON), now with its own address in cluster.members.")

@@ -13,20 +13,20 @@ import picocli.CommandLine.Option;
 /** {@code suanpan cluster seed}: creates a member's directory from a backup. */
 @Command(name = "seed",
     description = "Creates the directory of a member from a backup, a standby or a stopped member.",
-    footer = {"", "The new directory must not exist, or must be empty. Any member can use it: cluster.member-id decides. The new "
-        + "member waits at its start until it may vote."})
+    footer = {"", "The new directory must not exist, or must be empty. Any member can use it, because its id comes from cluster.member-id. "
+        + "At startup, the new member waits until it may vote."})
 public final class ClusterSeedVerb extends Verb {
     private static final double MIB = 1 << 20;
 
     @Option(names = "--from", paramLabel = "DIR", required = true,
-        description = "Directory of the backup, standby or member. No process may use it.")
+        description = "Directory of the backup, standby or member. It must not be in use.")
     private Path from;
 
     @Option(names = "--to", paramLabel = "DIR", required = true, description = "New directory of the member.")
     private Path to;
 
     @Option(names = "--config", paramLabel = "FILE",
-        description = "Settings file of the member (HOCON). Only those of the journal are used.")
+        description = "Settings file of the member (HOCON). Only the journal settings are used.")
     private Path config;
 
     @Override

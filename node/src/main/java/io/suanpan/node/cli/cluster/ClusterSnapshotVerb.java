@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 
 /** {@code suanpan cluster snapshot}: lets all members take a snapshot at the same log position. */
 @Command(name = "snapshot", description = "Takes a snapshot on all members, and waits until the leader has it.",
-    footer = {"", "Commands continue meanwhile. A member that starts again loads its newest snapshot and replays the log after it.",
+    footer = {"", "The cluster keeps processing commands. A member that restarts loads its newest snapshot and replays the log after it.",
         "If the leader changes, the new leader is asked, unless the snapshot was already taken."})
 public final class ClusterSnapshotVerb extends Verb {
     @Mixin

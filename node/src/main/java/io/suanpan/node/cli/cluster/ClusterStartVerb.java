@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
  * ends them.
  */
 @Command(name = "start", description = "Starts all members of a cluster on this machine, each in its own process.",
-    footer = {"", "SIGTERM or SIGINT ends them. If a member ends earlier, a message says so, and it is not started again."})
+    footer = {"", "SIGTERM or SIGINT stops them. If a member exits earlier, the command reports it and does not restart it."})
 public final class ClusterStartVerb extends Verb {
     private static final int MOST_MEMBERS = 7;
     private static final int LAST_PORT = 65_535;
@@ -39,7 +39,8 @@ public final class ClusterStartVerb extends Verb {
         description = "How fast a failed leader is replaced: default, fast or patient.")
     private TimeoutsName timeouts;
 
-    @Option(names = "--config", paramLabel = "FILE", description = "Settings file (HOCON) for all members; the rest has defaults.")
+    @Option(names = "--config", paramLabel = "FILE",
+        description = "Settings file (HOCON) for all members. Settings that it omits keep their defaults.")
     private Path config;
 
     @Override

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 /** {@code suanpan cluster step-down}: lets the leader step down, so that another member is elected. */
 @Command(name = "step-down", description = "Makes the leader step down, so that another member becomes the leader.",
     footer = {"", "Commands wait until the election is over; none is lost. The cluster chooses the new leader.",
-        "Exit code 1 if there is no majority without the old leader, or if it is not back in time."})
+        "Exit code 1 if there is no quorum without the old leader, or if the old leader does not rejoin in time."})
 public final class ClusterStepDownVerb extends Verb {
     @Mixin
     private NodeOptions nodes;

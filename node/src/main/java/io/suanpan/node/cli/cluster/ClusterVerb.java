@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code suanpan cluster}: commands for clusters, in which each member has the whole state. */
-@Command(name = "cluster", description = "Starts a cluster on this machine, and operates any cluster.",
+@Command(name = "cluster", description = "Starts a Raft cluster on this machine, or operates any cluster.",
     subcommands = {
         ClusterStartVerb.class,
         ClusterStatusVerb.class,

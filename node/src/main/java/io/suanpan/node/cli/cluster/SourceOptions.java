@@ -18,11 +18,11 @@ final class SourceOptions {
     private List<String> from;
 
     @Option(names = "--at", paramLabel = "HOST:PORT", defaultValue = "localhost:9190",
-        description = "Address of this process for the members: a host, and the first of ten UDP ports (default: localhost:9190).")
+        description = "Address at which the members reach this process: a host, and the first of ten UDP ports (default: localhost:9190).")
     private String at;
 
     @Option(names = "--config", paramLabel = "FILE",
-        description = "Settings file (HOCON). Only those of the network are used.")
+        description = "Settings file (HOCON). Only the network settings are used.")
     private Path config;
 
     NodeSettings settings() {

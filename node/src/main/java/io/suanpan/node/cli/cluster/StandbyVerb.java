@@ -26,9 +26,9 @@ import picocli.CommandLine.Option;
  * ends it.
  */
 @Command(name = "standby",
-    description = "Runs a standby: it copies the log of a cluster, applies it and writes a journal, but has no vote.",
-    footer = {"", "SIGTERM or SIGINT ends it. Started again on the same directory, it continues. If the cluster is lost, end the standby "
-        + "and create new members from its directory with suanpan cluster seed."})
+    description = "Runs a standby: a non-voting node that replicates the log of a cluster, applies it and writes a journal.",
+    footer = {"", "SIGTERM or SIGINT stops it. It resumes when you restart it on the same directory. If the cluster is lost, stop the "
+        + "standby and create new members from its directory with suanpan cluster seed."})
 public final class StandbyVerb extends Verb {
     @Mixin
     private SourceOptions source;

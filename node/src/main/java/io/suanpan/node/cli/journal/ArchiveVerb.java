@@ -42,7 +42,7 @@ final class ArchiveVerb extends Verb {
     @ArgGroup
     private Range range = new Range();
 
-    @Option(names = "--keep", description = "Keep all files in the data directory. A node may run on it meanwhile.")
+    @Option(names = "--keep", description = "Keep all files in the data directory. A node can keep running on that directory.")
     private boolean keep;
 
     @Option(names = "--sign-with", paramLabel = "FILE", description = "Ed25519 private key (PKCS#8, PEM) that signs the manifests.")
@@ -56,7 +56,7 @@ final class ArchiveVerb extends Verb {
         @Option(names = "--up-to", paramLabel = "N", description = "Archive files that end at or before this sequence.")
         private Long upTo;
 
-        @Option(names = "--all-closed", description = "Archive all files except the newest one, also those that recovery needs.")
+        @Option(names = "--all-closed", description = "Archive all files except the newest one, including those that recovery needs.")
         private boolean allClosed;
     }
 

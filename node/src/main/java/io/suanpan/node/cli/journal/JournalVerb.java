@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code suanpan journal}: commands for the journal of a stopped node. */
-@Command(name = "journal", description = "Checks, prints, archives or deletes journal files.",
+@Command(name = "journal", description = "Verifies, prints, archives or deletes files of the journal (the write-ahead log).",
     subcommands = {VerifyVerb.class, JournalVerb.Dump.class, ArchiveVerb.class, RetainVerb.class})
 public final class JournalVerb extends Verb {
     /** {@code suanpan journal dump}: prints the commands of a journal. */

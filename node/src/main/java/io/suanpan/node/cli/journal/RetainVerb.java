@@ -21,7 +21,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code suanpan journal retain}: deletes old journal files. */
-@Command(name = "retain", description = "Deletes the oldest journal files that are no longer needed. The settings of the journal decide.",
+@Command(name = "retain",
+    description = "Deletes the oldest journal files that are no longer needed, according to the journal's retention settings.",
     footer = {"",
         "It deletes a file if the file is older than journal.keep-for or beyond journal.keep-bytes, no snapshot or feed needs it, and "
             + "it is archived. Without an archive it must be older than journal.must-keep-for. --force skips the check of feeds, "
@@ -32,7 +33,7 @@ final class RetainVerb extends Verb {
     @Option(names = "--data", paramLabel = "DIR", defaultValue = "data", description = "Directory of the journal (default: ./data).")
     private Path data;
 
-    @Option(names = "--config", paramLabel = "FILE", description = "Settings file (HOCON); the rest has defaults.")
+    @Option(names = "--config", paramLabel = "FILE", description = "Settings file (HOCON). Settings that it omits keep their defaults.")
     private Path config;
 
     @Option(names = "--archive", paramLabel = "DIR",

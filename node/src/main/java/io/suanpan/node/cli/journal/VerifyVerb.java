@@ -22,8 +22,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code suanpan journal verify}: checks a journal. */
-@Command(name = "verify", description = "Checks a journal: checksums, chain, sequences, archives, and the digests by replay.",
-    footer = {"", "If anything is damaged, it prints the first damaged place; exit code 1."})
+@Command(name = "verify",
+    description = "Verifies a journal's checksums, chain, sequences and archives, and replays it to verify the state digests.",
+    footer = {"", "If anything is damaged, it prints the location of the first damage and exits with code 1."})
 final class VerifyVerb extends Verb {
     @Mixin
     private JournalChoice journal;
@@ -32,7 +33,7 @@ final class VerifyVerb extends Verb {
         description = "Ed25519 public key (PEM) that must have signed every archive. Without this option signatures are not checked.")
     private Path publicKey;
 
-    @Option(names = "--fast", description = "Check everything except the digests: without replay, all files in parallel.")
+    @Option(names = "--fast", description = "Check everything except the digests. This skips the replay, and checks all files in parallel.")
     private boolean fast;
 
     @Mixin

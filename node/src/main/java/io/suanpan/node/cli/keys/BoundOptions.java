@@ -9,42 +9,47 @@ import picocli.CommandLine.Option;
 
 /** Options with the bounds of a new key, for {@code @Mixin}. */
 final class BoundOptions {
-    @Option(names = "--ledgers", paramLabel = "LIST", description = "Use and read only these ledgers, such as 156,840.")
+    @Option(names = "--ledgers", paramLabel = "LIST", description = "Restrict the key to these ledgers, such as 156,840.")
     private List<String> ledgers = new ArrayList<>();
 
-    @Option(names = "--accounts", paramLabel = "LIST", description = "Use and read only these accounts, such as 7,100-199.")
+    @Option(names = "--accounts", paramLabel = "LIST", description = "Restrict the key to these accounts, such as 7,100-199.")
     private List<String> accounts = new ArrayList<>();
 
-    @Option(names = "--account-codes", paramLabel = "LIST", description = "Use and read only accounts with these codes.")
+    @Option(names = "--account-codes", paramLabel = "LIST", description = "Restrict the key to accounts with these codes.")
     private List<String> accountCodes = new ArrayList<>();
 
-    @Option(names = "--codes", paramLabel = "LIST", description = "Make and read only transfers with these codes, and no statements.")
+    @Option(names = "--codes", paramLabel = "LIST",
+        description = "Restrict the key to transfers with these codes. It cannot read statements.")
     private List<String> codes = new ArrayList<>();
 
-    @Option(names = "--rules", paramLabel = "NAMES", description = "Use only these fee rules. Their fees may go to other accounts.")
+    @Option(names = "--rules", paramLabel = "NAMES",
+        description = "Restrict the key to these fee rules. Their fees may go to other accounts.")
     private List<String> rules = new ArrayList<>();
 
-    @Option(names = "--scopes", paramLabel = "NAMES", description = "Use and read only the orders of these scopes, and no transfers by id.")
+    @Option(names = "--scopes", paramLabel = "NAMES",
+        description = "Restrict the key to the orders of these scopes. It cannot use or read transfers by id.")
     private List<String> scopes = new ArrayList<>();
 
-    @Option(names = "--max-amount", paramLabel = "N", description = "Largest amount of one posting, in the smallest unit.")
+    @Option(names = "--max-amount", paramLabel = "N", description = "Maximum amount of one posting, in minor units.")
     private String maxAmount;
 
     @Option(names = "--guarded-only",
-        description = "Open and debit only accounts with debits_must_not_exceed_credits. Set no credit limit, and close no account.")
+        description = "The key can open and debit only accounts with the overdraft constraint debits_must_not_exceed_credits. It cannot "
+            + "set credit limits or close accounts.")
     private boolean isGuardedOnly;
 
-    @Option(names = "--needs-scope", description = "Refuse each call on an order that names no scope.")
+    @Option(names = "--needs-scope", description = "Refuse each call on an order that does not specify a scope.")
     private boolean needsScope;
 
-    @Option(names = "--needs-rule", description = "Refuse each order that names no fee rule.")
+    @Option(names = "--needs-rule", description = "Refuse each order that does not specify a fee rule.")
     private boolean needsRule;
 
-    @Option(names = "--no-disputes", description = "Open and decide no dispute.")
+    @Option(names = "--no-disputes", description = "The key cannot open or decide disputes.")
     private boolean hasNoDisputes;
 
     @Option(names = "--channel-facts",
-        description = "With other bounds: fail refunds, dispute refunded money, decide the operator's disputes, and change outcomes.")
+        description = "Let a restricted key record what the channel reports: fail refunds, dispute refunded money, decide the operator's "
+            + "disputes, and change outcomes.")
     private boolean hasChannelFacts;
 
     /**

@@ -22,12 +22,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code suanpan keys}: the keys with which clients use a node. */
-@Command(name = "keys", description = "Creates, lists and revokes the keys of a node.",
+@Command(name = "keys", description = "Creates, lists and revokes the API keys of a node.",
     subcommands = {KeysVerb.Create.class, KeysVerb.ListVerb.class, KeysVerb.Revoke.class})
 public final class KeysVerb extends Verb {
     /** {@code suanpan keys create}: creates a key. */
-    @Command(name = "create", description = "Creates a key and prints it. The node stores only its hash.",
-        footer = {"", "A node that started without any key needs keys from its next start on. A node that started with keys accepts the "
+    @Command(name = "create", description = "Creates an API key and prints it. The node stores only its hash.",
+        footer = {"", "A node that started without any key requires keys after its next restart. A node that started with keys accepts the "
             + "new one within a second."})
     static final class Create extends Verb {
         @Parameters(paramLabel = "NAME", description = "Name of the client, for lists and metrics.")
@@ -44,11 +44,11 @@ public final class KeysVerb extends Verb {
         private String expires;
 
         @Option(names = "--rate", order = Verb.RARE, paramLabel = "N",
-            description = "Most commands a second, on each node. Default: no limit.")
+            description = "Rate limit in commands a second, on each node. Default: no limit.")
         private int rate;
 
         @Option(names = "--certificate", order = Verb.RARE, paramLabel = "FILE",
-            description = "Create no key, but let the client use this certificate (PEM) instead.")
+            description = "Authenticate the client by this certificate (PEM) instead of creating a key.")
         private Path certificate;
 
         @Mixin
@@ -92,7 +92,7 @@ public final class KeysVerb extends Verb {
     }
 
     /** {@code suanpan keys revoke}: revokes a key. */
-    @Command(name = "revoke", description = "Revokes a key. A running node refuses it within a second, and ends its connections.")
+    @Command(name = "revoke", description = "Revokes an API key. A running node refuses it within a second, and closes its connections.")
     static final class Revoke extends Verb {
         @Parameters(paramLabel = "NAME", description = "Name of the key.")
         private String name;
@@ -109,7 +109,7 @@ public final class KeysVerb extends Verb {
     }
 
     /** {@code suanpan keys list}: lists all keys. */
-    @Command(name = "list", description = "Lists all keys, also revoked ones. The journal has their numbers.")
+    @Command(name = "list", description = "Lists all API keys, including revoked ones. The journal refers to keys by their numbers.")
     static final class ListVerb extends Verb {
         private static final int FIRST_BYTES = 1_024;
 

@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 
 /** {@code suanpan holds}: lists open holds. */
 @Command(name = "holds", description = "Lists the open holds of a running node, oldest first.",
-    footer = {"", "Amounts are in the smallest unit of the currency."})
+    footer = {"", "Amounts are in minor units of the currency."})
 public final class HoldsVerb extends Verb {
     private static final String FORMAT = "%-20s  %-20s  %14s  %14s  %12s  %5s  %s";
 

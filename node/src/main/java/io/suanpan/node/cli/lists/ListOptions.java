@@ -26,7 +26,7 @@ final class ListOptions {
         description = "Running node (default: ${DEFAULT-VALUE}).")
     private URI node;
 
-    @Option(names = "--limit", paramLabel = "N", defaultValue = "100", description = "Most rows (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--limit", paramLabel = "N", defaultValue = "100", description = "Maximum number of rows (default: ${DEFAULT-VALUE}).")
     private int limit;
 
     @Mixin

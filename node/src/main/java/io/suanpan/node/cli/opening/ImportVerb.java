@@ -23,17 +23,17 @@ import picocli.CommandLine.Parameters;
 
 /** {@code suanpan import}: moves opening balances from a file into a running node. */
 @Command(name = "import", sortOptions = false,
-    description = "Opens wallets with their balances from a CSV file: checks all rows, books them, and compares every balance.",
+    description = "Imports wallets and their opening balances from a CSV file: validates all rows, posts them, and verifies every balance.",
     footer = {"", "Columns: account_id, balance; optionally frozen, frozen_account_id, owner, name, code, flags, credit_limit, ledger, "
-        + "currency, user_data_128, user_data_64, user_data_32.",
-        "You can kill and repeat it at any moment: no wallet is booked twice.",
-        "Exit codes: 0 done, 1 a failure or differences at the end, 2 wrong usage or faults; then nothing was booked."})
+            + "currency, user_data_128, user_data_64, user_data_32.",
+        "The command is idempotent. You can kill it at any moment and run it again: no wallet is booked twice.",
+        "Exit codes: 0 done, 1 a failure or balances that differ at the end, 2 wrong usage or validation errors (nothing was booked)."})
 public final class ImportVerb extends Verb {
     private static final long MOST_LEDGER = 0xFFFF_FFFFL;
     private static final int MOST_CODE = 0xFFFF;
     private static final int MOST_DECIMALS = 18;
 
-    @Parameters(paramLabel = "FILE", description = "CSV file with a header; also as gzip or ZIP.")
+    @Parameters(paramLabel = "FILE", description = "CSV file with a header row. It can be compressed with gzip or ZIP.")
     private Path file;
 
     @Option(names = "--ledger", paramLabel = "N", required = true, description = "Ledger of all wallets, such as 156 for CNY.")
@@ -43,42 +43,45 @@ public final class ImportVerb extends Verb {
     private int code;
 
     @Option(names = "--against", paramLabel = "ACCOUNT", required = true,
-        description = "Account from which the money comes. If it is missing, it is opened with code 1001.")
+        description = "Offset account from which the opening balances are paid. If it does not exist, it is opened with code 1001.")
     private long against;
 
     @Option(names = "--node", paramLabel = "URL", split = ",", defaultValue = "http://127.0.0.1:8711",
-        description = "The node, or members of a cluster with commas (default: ${DEFAULT-VALUE}). HOST:PORT can also be a TCP port.")
+        description = "The node, or the members of a cluster separated by commas (default: ${DEFAULT-VALUE}). HOST:PORT can also "
+            + "be a TCP port.")
     private List<String> nodes;
 
     @Option(names = "--dry-run", description = "Only check, and show what would be booked.")
     private boolean isDry;
 
-    @Option(names = "--total", paramLabel = "N", description = "Refuse the file unless all its money adds up to N minor units.")
+    @Option(names = "--total", paramLabel = "N", description = "Refuse the file unless its amounts add up to N minor units.")
     private Long total;
 
-    @Option(names = "--decimals", paramLabel = "N", description = "Amounts are in the main unit with N decimals: 99.40 instead of 9940.")
+    @Option(names = "--decimals", paramLabel = "N", description = "Amounts are in major units with N decimals: 99.40 instead of 9940.")
     private Integer decimals;
 
     @Mixin
     private OutputFormat.Choice output;
 
     @Option(names = "--keep-used", order = Verb.RARE,
-        description = "Leave wallets as they are that have another opening balance, or postings without one. Otherwise they are faults.")
+        description = "Skip wallets that have a different opening balance, or have postings but no opening balance. Without this option "
+            + "they are errors.")
     private boolean keepsUsed;
 
     @Option(names = "--amounts", order = Verb.RARE, paramLabel = "plain|point|comma", defaultValue = "plain",
-        description = "Spelling of amounts: 1653.75 (default), 1,653.75 or 1.653,75.")
+        description = "Number format of amounts: 1653.75 (default), 1,653.75 or 1.653,75.")
     private AmountForm form;
 
     @Option(names = "--charset", order = Verb.RARE, paramLabel = "NAME", defaultValue = "UTF-8",
         description = "Charset of a file that is not in UTF-8 or UTF-16, such as GBK.")
     private Charset charset;
 
-    @Option(names = "--round-ids", order = Verb.RARE, description = "Accept long ids although all of them end in zeros.")
+    @Option(names = "--round-ids", order = Verb.RARE,
+        description = "Accept long ids even if all of them end in zeros, as they do after a spreadsheet has rounded them.")
     private boolean hasRoundIds;
 
     @Option(names = "--wait", order = Verb.RARE, paramLabel = "SECONDS", defaultValue = "60",
-        description = "How long to wait for each answer of the node (default: ${DEFAULT-VALUE}).")
+        description = "How long to wait for each answer from the node (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
     @Override

@@ -38,7 +38,7 @@ public final class NodeAddresses {
     private String[] addresses;
 
     @Option(names = "--wait", order = Verb.RARE, paramLabel = "SECONDS", defaultValue = "60",
-        description = "How long to wait for each answer of the node (default: ${DEFAULT-VALUE}).")
+        description = "How long to wait for each answer from the node (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
     /** Connects with the key in {@code SUANPAN_KEY}. With {@code SUANPAN_CERTIFICATE}, the connection has TLS. */

@@ -32,8 +32,8 @@ import picocli.CommandLine.Option;
 
 /** {@code suanpan settle}: pays merchants for a closed book date, books the bank's answers, or lists the settlements. */
 @Command(name = "settle", sortOptions = false,
-    description = "Pays merchants what a closed book date owes them, and books the bank's answers.",
-    footer = {"", "You can kill and repeat it at any moment: nothing is paid twice.",
+    description = "Pays merchants what they are owed for a closed book date, and books the bank's responses.",
+    footer = {"", "The command is idempotent. You can kill it at any moment and run it again: nothing is paid twice.",
         "Exit codes: 0 done, 1 a failure or problems that the report lists, 2 wrong usage or bad input."})
 public final class SettleVerb extends Verb {
     @Option(names = "--plan", paramLabel = "FILE", defaultValue = "plan.conf", description = "Settlement plan (default: ./plan.conf).")
@@ -45,13 +45,14 @@ public final class SettleVerb extends Verb {
     @Option(names = "--dry-run", description = "With --book-date: show the totals, and change nothing.")
     private boolean isDry;
 
-    @Option(names = "--answers", paramLabel = "FILE", arity = "1..*", description = "Book these answers of the bank: CSV or pain.002.")
+    @Option(names = "--answers", paramLabel = "FILE", arity = "1..*", description = "Book these responses from the bank: CSV or pain.002.")
     private List<Path> answers;
 
-    @Option(names = "--decide", paramLabel = "ID", description = "End this unclear payout, or those of this bank file. Ask the bank first.")
+    @Option(names = "--decide", paramLabel = "ID",
+        description = "Resolve this payout whose status is unclear, or the unclear payouts of this bank file. Ask the bank first.")
     private String decided;
 
-    @Option(names = "--as", paramLabel = "paid|rejected|returned", description = "With --decide: what has happened.")
+    @Option(names = "--as", paramLabel = "paid|rejected|returned", description = "With --decide: the actual outcome of the payout.")
     private Decision decision;
 
     @Option(names = "--status", description = "List the settled book dates, and the payouts that wait for the bank.")
@@ -64,11 +65,12 @@ public final class SettleVerb extends Verb {
     private OutputFormat.Choice output;
 
     @Option(names = "--changed-plan", order = Verb.RARE,
-        description = "With --book-date: finish an interrupted run, although the plan or the merchants have changed since.")
+        description = "With --book-date: finish an interrupted run, even if the plan or the merchants have changed since.")
     private boolean takesChangedPlan;
 
     @Option(names = "--unreconciled", order = Verb.RARE,
-        description = "With --book-date: pay by the books, although the night has not compared the bills of that date.")
+        description = "With --book-date: pay according to the ledger, even if the end-of-day run (suanpan night) has not reconciled that "
+            + "date with the channels' settlement reports.")
     private boolean paysUnreconciled;
 
     @Option(names = "--rewrite", order = Verb.RARE, paramLabel = "statements|bank-file",
@@ -76,7 +78,7 @@ public final class SettleVerb extends Verb {
     private String rewrite;
 
     @Option(names = "--after-restore", order = Verb.RARE, paramLabel = "D|none",
-        description = "Let a restored ledger settle again. D is the newest book date whose file the bank has got.")
+        description = "Let a restored ledger settle again. D is the newest book date whose file the bank has received.")
     private String sent;
 
     @Override
