@@ -64,7 +64,7 @@ class CommandsPageTest {
 
     @Test
     void shouldGiveTheValuesOfEveryMemberAndListEveryFlag() throws IOException {
-        final List<String> withValues = table("| member | values |").stream().flatMap(row -> names(row[1]).stream()).toList();
+        final List<String> withValues = table("| field | values |").stream().flatMap(row -> names(row[1]).stream()).toList();
         Stream.of(Operation.values()).filter(one -> !one.isOfNodes()).flatMap(one -> Fields.of(one).list().stream())
             .forEach(field -> assertTrue(withValues.contains(field.text()), field.text()));
         assertEquals(Stream.of(Flag.values()).map(Flag::text).sorted().toList(),
