@@ -49,7 +49,8 @@ class ReleasedSurfaceTest {
         assertEquals(Release.all().stream().map(release -> release.commit() + ' ' + release.format()).toList(), rows);
         for (final Release release : Release.all()) {
             assertTrue(Files.readString(Path.of("../README.md")).contains(release.commit()), "README lacks " + release);
-            assertTrue(Files.readString(Path.of("../CHANGELOG.md")).contains("## Commit " + release.commit()), "no section on " + release);
+            final String rowAndSection = "(?s).*\n\\| (\\S+) \\| " + release.commit() + " \\| " + release.format() + " \\|.*\n## \\1\n.*";
+            assertTrue(Files.readString(Path.of("../CHANGELOG.md")).matches(rowAndSection), "no row or no section on " + release);
         }
     }
 
