@@ -45,8 +45,11 @@ class ReleasedSurfaceTest {
     void shouldNameExactlyTheReleasesInTheManual() throws IOException {
         final List<String> rows = Files.readAllLines(Path.of("../docs/operate/upgrade.md")).stream()
             .dropWhile(line -> !line.startsWith("| release |")).skip(2).takeWhile(line -> !line.isEmpty())
-            .map(line -> line.replaceFirst("^\\| commit (\\w+) \\| (\\d+) .*", "$1 $2")).toList();
-        assertEquals(Release.all().stream().map(release -> release.commit() + ' ' + release.format()).toList(), rows);
+            .map(line -> line.replaceFirst("^\\| (\\S+) \\| (\\d+) .*", "$1 $2")).toList();
+        final String changelog = Files.readString(Path.of("../CHANGELOG.md"));
+        assertEquals(Release.all().stream()
+            .map(release -> changelog.replaceFirst("(?s).*\n\\| (\\S+) \\| " + release.commit() + " \\|.*", "$1 " + release.format()))
+            .toList(), rows);
         for (final Release release : Release.all()) {
             assertTrue(Files.readString(Path.of("../README.md")).contains(release.commit()), "README lacks " + release);
             final String rowAndSection = "(?s).*\n\\| (\\S+) \\| " + release.commit() + " \\| " + release.format() + " \\|.*\n## \\1\n.*";
