@@ -44,8 +44,13 @@ final class BenchOptions {
     private static final double CLUSTER_WARMUP_SECONDS = 90;
     private static final int MOST_ORDERS = 1_024;
     private static final List<String> NOT_FOR_ORDERS = List.of("--hot-share", "--threading", "--idle", "--ring", "--entry", "--force-delay",
-        "--cluster", "--together", "--ipc", "--failover-drill", "--cluster-snapshot", "--snapshot", "--past", "--statements",
+        "--cluster", "--together", "--ipc", "--cluster-snapshot", "--snapshot", "--past", "--statements",
         "--night", "--reconcile", "--settle", "--import", "--crossing", "--sql", "--micro");
+    private static final List<String> FOR_ORDER_DRILL = List.of("--scenario", "--failover-drill", "--silent-leader", "--planned-stop",
+        "--timeouts", "--rate", "--accounts", "--retained", "--seed", "--data", "--keep", "--report", "--name", "--repeat", "--format");
+    private static final int ORDER_DRILL_ACCOUNTS = 10_000;
+    private static final int ORDER_DRILL_RATE = 5_000;
+    private static final int ORDER_DRILL_RETAINED = 500_000;
 
     @Option(names = "--scenario", paramLabel = "SCENARIO", defaultValue = "transfer",
         description = "Commands to send: transfer (default), orders (to a real node), hold-capture or double11.")
@@ -207,7 +212,16 @@ final class BenchOptions {
 
     /** Refuses the options that the scenario would ignore. */
     void checkScenario(final ParseResult line) {
-        if (hasOrders()) {
+        if (hasOrders() && line.hasMatchedOption("--failover-drill")) {
+            line.matchedOptions().forEach(option -> require(FOR_ORDER_DRILL.contains(option.longestName()), option.longestName(),
+                "is not possible with --failover-drill --scenario orders; remove it"));
+            // Three members and their load must fit a laptop.
+            accounts = line.matchedOptionValue("--accounts", ORDER_DRILL_ACCOUNTS);
+            retained = Objects.requireNonNullElse(retained, ORDER_DRILL_RETAINED);
+            if (rate == 0) {
+                rate = ORDER_DRILL_RATE;
+            }
+        } else if (hasOrders()) {
             NOT_FOR_ORDERS.forEach(option -> require(!line.hasMatchedOption(option), option,
                 "is not possible with --scenario orders; put settings of its nodes into --config"));
         } else {

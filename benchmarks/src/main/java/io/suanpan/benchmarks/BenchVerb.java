@@ -6,6 +6,7 @@ import io.suanpan.benchmarks.cluster.EchoCluster;
 import io.suanpan.benchmarks.cluster.FailoverDrill;
 import io.suanpan.benchmarks.cluster.LocalTarget;
 import io.suanpan.benchmarks.cluster.MemberSettings;
+import io.suanpan.benchmarks.cluster.OrderDrill;
 import io.suanpan.benchmarks.cluster.SnapshotStallRun;
 import io.suanpan.benchmarks.reconcile.ReconcileRun;
 import io.suanpan.benchmarks.remote.CrossingRun;
@@ -292,7 +293,7 @@ public final class BenchVerb extends Verb {
         if (options.hasTurns() || options.age() > 0 || report.part != null) {
             return against().compareNodes(options.settings(directory, cluster.members), progress);
         }
-        if (options.hasOrders()) {
+        if (options.hasOrders() && !cluster.drill) {
             final RunSettings run = options.settings(directory, cluster.members);
             if (!run.orders().lanes().isEmpty()) {
                 return runTail(run, progress);
@@ -346,6 +347,9 @@ public final class BenchVerb extends Verb {
         final MemberSettings members = cluster.settings(settings, directory);
         if (cluster.snapshot) {
             return SnapshotStallRun.run(settings.population(), settings.shape(), members, snapshots.compression);
+        }
+        if (options.hasOrders()) {
+            return new OrderDrill(settings, progress).run(members, cluster.failure());
         }
         return cluster.drill ? FailoverDrill.stopLeader(settings, members, cluster.failure()) : BenchRun.run(settings,
             (run, logs) -> LocalTarget.start(members, cluster.together, cluster.ipc), LogSource::journal, progress);

@@ -44,7 +44,8 @@ final class ClusterOptions {
 
     @Option(names = "--failover-drill", hidden = true,
         description = "Starts three members, kills the leader under load (20000 commands a second, or --rate), measures the interruption, "
-            + "and checks that no command was lost or applied twice.")
+            + "and checks that no command was lost or applied twice. With --scenario orders, the Java client pays 5000 orders a second "
+            + "between 10000 accounts.")
     boolean drill;
 
     @Option(names = "--silent-leader", hidden = true,

@@ -46,7 +46,7 @@ public final class FailoverDrill {
         /** It is asked to stop. */
         STOP("TERM");
 
-        private final String signal;
+        final String signal;
 
         Failure(final String signal) {
             this.signal = signal;
@@ -73,10 +73,7 @@ public final class FailoverDrill {
                 report = new FailoverDrill(client, settings.population(), settings.shape(), settings.seed()).run(() -> {
                     stopped.add(leader(client));
                     gateway.begin();
-                    cluster.signal(stopped.get(0), failure.signal);
-                    if (failure == Failure.STOP) {
-                        cluster.awaitEnd(stopped.get(0));
-                    }
+                    cluster.stop(stopped.get(0), failure);
                 }, SECONDS_BEFORE, SECONDS_AFTER, PATIENCE_S);
                 report.put("tcp_recovery_ms", gateway.longestMs()).put("failure", failure.name().toLowerCase(Locale.ROOT));
             } finally {

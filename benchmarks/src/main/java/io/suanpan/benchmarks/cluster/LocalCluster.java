@@ -2,6 +2,7 @@ package io.suanpan.benchmarks.cluster;
 
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.node.cluster.ClusterNodes;
+import io.suanpan.node.cluster.MemberReport;
 import io.suanpan.node.local.MemberProcesses;
 import io.suanpan.replication.client.AeronSessionContext;
 import io.suanpan.replication.client.AeronSessions;
@@ -107,7 +108,8 @@ final class LocalCluster implements AutoCloseable {
         final boolean haveApplied = await(() -> states().stream().allMatch(state -> state.sequence() >= sequence), BETWEEN_LOOKS_NS);
         final List<MemberState> states = states();
         report.check(who + " in one state",
-            haveApplied && states.size() == count && states.stream().map(MemberState::digest).distinct().count() == 1, states.toString());
+            haveApplied && states.size() == count && states.stream().map(MemberState::digest).distinct().count() == 1,
+            states.stream().map(state -> "digest " + Long.toHexString(state.digest()) + " at " + state.sequence()).toList().toString());
     }
 
     /** Waits for a limited time; false = the condition did not come true. */
@@ -122,18 +124,27 @@ final class LocalCluster implements AutoCloseable {
         return true;
     }
 
-    /** Sends {@code KILL} or {@code STOP} to a member that has its own process. */
-    void signal(final int id, final String signal) {
+    /** Id of the leader among members that have their own processes. Waits during an election. */
+    int leader() {
+        final List<Integer> leaders = new ArrayList<>();
+        if (!await(() -> leaders.addAll(nodes.ask().nodes().stream().filter(MemberReport::leads).map(MemberReport::member).toList()),
+            BETWEEN_LOOKS_NS)) {
+            throw new IllegalStateException("the cluster has no leader after " + PATIENCE_S + " s");
+        }
+        return leaders.get(0);
+    }
+
+    /** Stops a member that has its own process, and returns when it is down. */
+    void stop(final int id, final FailoverDrill.Failure failure) {
         try {
-            new ProcessBuilder("sh", "-c", "kill -" + signal + ' ' + processes.process(id).pid()).inheritIO().start().onExit().join();
+            new ProcessBuilder("sh", "-c", "kill -" + failure.signal + ' ' + processes.process(id).pid()).inheritIO().start().onExit()
+                .join();
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot run sh, to stop member " + id, e);
         }
-    }
-
-    /** Waits until a member that has its own process has ended. */
-    void awaitEnd(final int id) {
-        await(() -> !processes.process(id).isAlive(), BETWEEN_LOOKS_NS);
+        if (failure == FailoverDrill.Failure.STOP) {
+            await(() -> !processes.process(id).isAlive(), BETWEEN_LOOKS_NS);
+        }
     }
 
     /** Kills a member that has its own process. */

@@ -44,6 +44,7 @@ public record MemberSettings(
     int members, int basePort, Path directory, TimeoutsName patience, boolean journals, int accounts, int transfers, int holds) {
     private static final int FIRST_PORT = 10_000;
     private static final int PLACES = 50;
+    private static final int FEW_HOLDS = 10_000;
     private static final int TCP_AFTER_HTTP = 10;
     private static final int PORTS = 5 * MemberAddress.PORTS;
 
@@ -71,6 +72,11 @@ public record MemberSettings(
             }
         }
         return PLACEHOLDERS.get(cluster).getLocalPort() + 1 - PORTS;
+    }
+
+    /** The same with spare accounts, so that no member warns of a full table, and with few holds, which paid orders do not need. */
+    MemberSettings forOrders() {
+        return new MemberSettings(members, basePort, directory, patience, journals, accounts + accounts / 2, transfers, FEW_HOLDS);
     }
 
     /** Addresses of the members. */

@@ -18,6 +18,8 @@ import org.HdrHistogram.Histogram;
  * of its JSON object. New versions may add names, but never change them. A figure's name contains its {@link Unit}.
  */
 public final class Report {
+    /** Scenario of a failover under a load of orders. */
+    public static final String ORDER_FAILOVER = "order-failover";
     /** Member that lists the memory of a server over time. */
     public static final String MEMORY_LOG = "memory_log";
     /** Member with the CPU time of each stage of a node, for one new order. */
@@ -289,6 +291,8 @@ public final class Report {
                 ? "no answers for " + Unit.MILLISECONDS.text(number("silence_ms")) + " while the leader stopped"
                 : "answers again " + Unit.MILLISECONDS.text(number("recovery_ms")) + " after the leader "
                     + ("silence".equals(members().get("failure")) ? "fell silent" : "was killed");
+            case ORDER_FAILOVER -> "payments paused for " + Unit.MILLISECONDS.text(number("silence_ms")) + " while the leader was replaced; "
+                + "each of " + Unit.NONE.text(number("orders")) + " orders was paid once";
             case "cluster-snapshot" -> "no commands for " + Unit.MILLISECONDS.text(number("longest_ms")) + " during a snapshot";
             case "past" -> "a refund of a payment on disk takes p99 " + Unit.MICROSECONDS.text(number("refund_p99_us"));
             case "statement-pages" -> "a page of the long account takes " + Unit.NONE.text(number("ratio")) + " times as long";
