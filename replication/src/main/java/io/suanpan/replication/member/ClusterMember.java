@@ -19,6 +19,7 @@ import io.suanpan.replication.upkeep.LeaderWatch;
 import io.suanpan.replication.upkeep.Upkeep;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -56,6 +57,7 @@ public final class ClusterMember implements AutoCloseable {
     private LeaderWatch leaderWatch;
     private Ballots ballots;
     private volatile boolean givesWay;
+    private volatile boolean isEnding;
 
     private ClusterMember(final ClusterMemberContext context) {
         this.context = context;
@@ -103,8 +105,9 @@ public final class ClusterMember implements AutoCloseable {
         }
         archive = ArchiveStart.launch(parts::archive);
         new ClusterFiles(context.directory()).skipUnfinishedSnapshots();
-        final ConsensusModule.Context consensus = parts.consensusModule(door, context.onTermination())
+        final ConsensusModule.Context consensus = parts.consensusModule(door, this::onTermination)
             .clusterTimeConsumerSupplier(unused -> time -> onConsensusCycle());
+        consensus.threadFactory(vital(consensus.threadFactory()));
         if (files.powerFailed()) {
             consensus.startupCanvassTimeoutNs(Math.max(POWER_CANVASS_NS, consensus.startupCanvassTimeoutNs()));
         }
@@ -117,12 +120,31 @@ public final class ClusterMember implements AutoCloseable {
         counters = MemberCounters.of(consensusModule.context(), archive.context());
         threads().expectsWork(Part.LEDGER, () -> lagBytes() > 0);
         service.onStarted(() -> threads().pin(Part.LEDGER)); // only then, because the history counts the cores of the thread that opens it
-        container = ClusteredServiceContainer.launch(parts.container(service, context.onTermination()));
+        final ClusteredServiceContainer.Context hosting = parts.container(service, this::onTermination);
+        container = ClusteredServiceContainer.launch(hosting.threadFactory(vital(hosting.threadFactory())));
         self = new MemberUpkeep(context, parts, counters, service);
         upkeep = new Upkeep(context.upkeep(), self, errors);
         if (context.members().size() > 1) {
             leaderWatch = new LeaderWatch(self, counters.driver()::logEnd, this::commitPosition, () -> givesWay = true, errors);
         }
+    }
+
+    /** Makes threads whose end terminates the member. Aeron calls no hook for an agent that fails while it starts. */
+    private ThreadFactory vital(final ThreadFactory threads) {
+        return agent -> threads.newThread(() -> {
+            try {
+                agent.run();
+            } finally {
+                if (!isEnding) {
+                    onTermination();
+                }
+            }
+        });
+    }
+
+    private void onTermination() {
+        isEnding = true;
+        context.onTermination().run();
     }
 
     /** The media driver would give up a consensus module that is silent for too long. */
@@ -293,6 +315,7 @@ public final class ClusterMember implements AutoCloseable {
 
     @Override
     public void close() {
+        isEnding = true;
         service.expectClose();
         CloseHelper.closeAll(leaderWatch, () -> givesWay = false, upkeep, consensusModule, container, service::awaitSnapshot, host, archive,
             driver, journal == null ? null : journal::close, files);

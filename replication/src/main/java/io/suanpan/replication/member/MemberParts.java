@@ -1,6 +1,7 @@
 package io.suanpan.replication.member;
 
 import io.aeron.Aeron;
+import io.aeron.AeronCounters;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.checksum.Checksum;
@@ -153,7 +154,13 @@ public final class MemberParts {
     public Archive.Context archive() {
         final int fileSyncLevel = context.durability().fileSyncLevel();
         final Checksum checksum = Checksums.newInstance(ArchiveStart.CHECKSUM);
-        return new Archive.Context()
+        final Archive.Context archive = new Archive.Context();
+        if (network.embeddedDriver()) { // a client that the archive makes itself would give up the driver before all others do
+            final Aeron aeron = connectAgent("archive");
+            archive.aeron(aeron).ownsAeronClient(true)
+                .errorCounter(aeron.addCounter(AeronCounters.ARCHIVE_ERROR_COUNT_TYPE_ID, "Archive Errors"));
+        }
+        return archive
             .aeronDirectoryName(aeronDirectory)
             .archiveDir(part(ARCHIVE).toFile())
             .markFileDir(part(MARKS).toFile())
