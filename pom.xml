@@ -732,7 +732,7 @@
                 <artifactId>exec-maven-plugin</artifactId>
                 <executions>
                     <execution>
-                        <id>install-as-snapshot</id>
+                        <id>install-old-versions</id>
                         <phase>install</phase>
                         <goals>
                             <goal>exec</goal>
@@ -741,10 +741,10 @@
                             <skip>${maven.install.skip}</skip>
                             <executable>sh</executable>
                             <arguments>
-                                <argument>${house}/config/install-as-snapshot</argument>
+                                <argument>${house}/config/install-old-versions</argument>
                                 <argument>${settings.localRepository}</argument>
                                 <argument>${project.artifactId}</argument>
-                                <argument>${project.build.directory}/${project.build.finalName}.jar</argument>
+                                <argument>${project.build.directory}/${project.build.finalName}</argument>
                             </arguments>
                         </configuration>
                     </execution>

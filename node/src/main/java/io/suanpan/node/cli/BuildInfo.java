@@ -25,7 +25,7 @@ public record BuildInfo(String version, String commit, boolean changed) {
         return new BuildInfo(properties.getProperty("version"), properties.getProperty("commit"), changed);
     }
 
-    /** Version for people and metrics, for example {@code 0.6.0 (commit 1a2b3c4)}. */
+    /** Version for people and metrics, for example {@code 0.1.0 (commit 1a2b3c4)}. */
     public String text() {
         return version + " (commit " + commit + (changed ? ", changed)" : ")");
     }
