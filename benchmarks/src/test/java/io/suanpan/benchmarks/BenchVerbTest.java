@@ -74,6 +74,7 @@ class BenchVerbTest {
         "bench --cluster localhost:x                       | --cluster: members: there is no port after the colon of localhost:x",
         "bench --members 3 --ipc                           | --ipc: needs --members 1",
         "bench --failover-drill --timeouts none            | Invalid value for option '--timeouts'",
+        "bench --failover-drill --scenario orders --feed   | --feed: is not possible with --failover-drill --scenario orders",
         "bench --via udp                                   | --via: must be tcp, tls or http",
         "bench --via tcp --durability memory               | --via: needs --scenario transfer",
         "bench --via http --in-flight 2                    | --in-flight: must be 1 here",

@@ -24,6 +24,7 @@ import io.suanpan.replication.wire.IngressMessage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
@@ -74,6 +75,21 @@ class ClusterMemberTest {
             rig.start(first);
             assertEquals(last.digest(), rig.awaitEqual(last.sequence()).digest());
             assertEquals(List.of(), rig.faults());
+        }
+    }
+
+    /** Aeron calls no hook for an interrupted agent, just as for one that fails while it starts. */
+    @Test
+    void shouldTerminateWhenItsConsensusThreadEnds() {
+        try (ClusterRig rig = new ClusterRig(directory, 1).withoutJournals().startAll()) {
+            rig.stop(rig.awaitLeader());
+            assertEquals(0, rig.terminations());
+            final Set<Thread> others = Thread.getAllStackTraces().keySet();
+            rig.start(0);
+            rig.awaitLeader();
+            Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().startsWith("consensus-module") && !others.contains(thread)).forEach(Thread::interrupt);
+            ClusterRig.await("the termination", () -> rig.terminations() > 0);
         }
     }
 

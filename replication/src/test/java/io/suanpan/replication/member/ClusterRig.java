@@ -43,6 +43,7 @@ final class ClusterRig implements AutoCloseable {
     private final List<MemberAddress> addresses;
     private final ClusterMember[] members;
     private final AtomicInteger held = new AtomicInteger(-1);
+    private final AtomicInteger terminations = new AtomicInteger();
     private volatile int standing = -1;
     private final List<String> faults = Collections.synchronizedList(new ArrayList<>());
     private Keys keys = new Keys();
@@ -69,6 +70,10 @@ final class ClusterRig implements AutoCloseable {
     ClusterRig keys(final Keys value) {
         keys = value;
         return this;
+    }
+
+    int terminations() {
+        return terminations.get();
     }
 
     ClusterRig withoutJournals() {
@@ -174,7 +179,7 @@ final class ClusterRig implements AutoCloseable {
     ClusterMemberContext context(final int id) {
         final FaultHandler faultHandler = (where, cause) -> faults.add(id + ": " + where + ": " + cause);
         return new ClusterMemberContext().memberId(id).members(addresses).directory(memberDirectory(id)).timeouts(TIMEOUTS)
-            .network(network.apply(id)).logVersion(logVersion)
+            .network(network.apply(id)).logVersion(logVersion).onTermination(terminations::incrementAndGet)
             .upkeep(upkeep.get()).onOutOfReach(fault -> outOfReach.add(fault.getMessage()))
             .service(new LedgerServiceContext().keys(keys).faultHandler(faultHandler).checkpointIntervalNs(checkpointIntervalNs)
                 .answerQueueBytes(answerQueueBytes).snapshots(snapshots).betweenMessages(ledger -> betweenMessages(id, ledger))
