@@ -74,8 +74,8 @@ final class BenchOptions {
     Durability durability;
 
     @Option(names = "--batch", paramLabel = "N", hidden = true,
-        description = "Commands in a batch; with --rate, the most (default 256). With 1, clients send one transfer at "
-            + "a time.")
+        description = "Batch size in commands; with --rate, the maximum batch size (default 256). With 1, clients send one "
+            + "transfer at a time.")
     private Integer batch;
 
     @Option(names = "--sessions", paramLabel = "N", hidden = true,
@@ -103,16 +103,16 @@ final class BenchOptions {
     private Integer legs;
 
     @Option(names = "--arrival", paramLabel = "constant|poisson|bursty|day", defaultValue = "constant", hidden = true,
-        description = "Arrival of payments; the rate is their mean. constant (default); poisson: at random; bursty: half of each "
+        description = "Arrival pattern of payments; the rate is its mean. constant (default); poisson: at random; bursty: half of each "
             + "second's payments in its first tenth; day: a day within --seconds, with five times the mean after midnight.")
     private Arrival arrival;
 
     @Option(names = "--force-delay", paramLabel = "TIME", converter = DurationText.class, hidden = true,
-        description = "Imitates a slower disk: adds this time to each forced write, for example 1ms.")
+        description = "Simulates a slower disk: adds this time to each fsync, for example 1ms.")
     private double forceDelaySeconds;
 
     @Option(names = "--entry-interval", paramLabel = "TIME", converter = DurationText.class, hidden = true,
-        description = "Shortest time between two journal entries, as node.entry-interval, for example 1ms.")
+        description = "Minimum time between two journal entries, as node.entry-interval, for example 1ms.")
     private double intervalSeconds;
 
     @Option(names = "--threading", paramLabel = "shared|dedicated", defaultValue = "shared", hidden = true,
@@ -132,7 +132,7 @@ final class BenchOptions {
     private int ring;
 
     @Option(names = "--entry", paramLabel = "N", defaultValue = "4096", hidden = true,
-        description = "Most commands in one journal entry (default ${DEFAULT-VALUE}).")
+        description = "Maximum number of commands in one journal entry (default ${DEFAULT-VALUE}).")
     private int entry;
 
     @Option(names = "--retained", paramLabel = "N", hidden = true,
@@ -141,8 +141,8 @@ final class BenchOptions {
     private Integer retained;
 
     @Option(names = "--warmup", paramLabel = "SECONDS", hidden = true,
-        description = "Longest warm-up; without a node's port it ends when the compiler rests; 0 = none (default 40; for orders "
-            + "45, in a cluster 90, and with another database 20).")
+        description = "Maximum warm-up time; 0 disables the warm-up (default 40; 45 for orders, 90 for orders in a cluster, and 20 with "
+            + "another database). A run that does not use a node's port ends its warm-up when the JIT compiler is idle.")
     private Double warmup;
 
     @Option(names = "--seconds", paramLabel = "SECONDS", defaultValue = "10",
@@ -166,7 +166,7 @@ final class BenchOptions {
     boolean history;
 
     @Option(names = "--yardsticks", hidden = true,
-        description = "Measures the machine without Suanpan for longer: forced writes of the disk, pauses of an idle thread, and, with "
+        description = "Takes longer baseline measurements of the machine without Suanpan: fsync times, pauses of an idle thread, and, with "
             + "--rate, the latency of an empty pipeline.")
     private boolean yardsticks;
 

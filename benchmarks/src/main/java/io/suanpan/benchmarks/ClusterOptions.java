@@ -43,13 +43,13 @@ final class ClusterOptions {
     TimeoutsName patience;
 
     @Option(names = "--failover-drill", hidden = true,
-        description = "Starts three members, kills the leader under load (20000 commands a second, or --rate), measures the interruption, "
-            + "and checks that no command was lost or applied twice. With --scenario orders, the Java client pays 5000 orders a second "
-            + "between 10000 accounts.")
+        description = "Runs a fault-injection test: starts three members, kills the leader under load (20000 commands a second, or "
+            + "--rate), measures the interruption, and checks that no command was lost or applied twice. With --scenario orders, the Java "
+            + "client pays 5000 orders a second between 10000 accounts.")
     boolean drill;
 
     @Option(names = "--silent-leader", hidden = true,
-        description = "With --failover-drill: freezes the leader with SIGSTOP instead, like a machine that falls silent.")
+        description = "With --failover-drill: freezes the leader with SIGSTOP instead, like a machine that stops responding.")
     boolean silent;
 
     @Option(names = "--planned-stop", hidden = true,

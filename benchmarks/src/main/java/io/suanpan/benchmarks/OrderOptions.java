@@ -20,8 +20,8 @@ final class OrderOptions {
     private static final long MOST_AGE = 1_000_000_000_000L;
 
     @Option(names = "--fees", paramLabel = "rule|legs", hidden = true,
-        description = "Who calculates the fees: rule (default): the ledger; legs: the client, which sends each leg. Builds without fee "
-            + "rules need legs.")
+        description = "Who calculates the fees. With rule (default), the ledger does. With legs, the client does, and sends each leg. "
+            + "Builds without fee rules need legs.")
     private String fees;
 
     @Option(names = "--call", paramLabel = "pay_order|pay", hidden = true,
@@ -34,7 +34,7 @@ final class OrderOptions {
     private long preload;
 
     @Option(names = "--cluster-durability", paramLabel = "cluster|cluster+disk", hidden = true,
-        description = "With --members: what an answered order survives, as cluster.durability (default cluster+disk).")
+        description = "With --members: what an acknowledged order survives, as cluster.durability (default cluster+disk).")
     private String durability;
 
     @Option(names = "--rates", paramLabel = "N", split = ",", hidden = true,
@@ -43,9 +43,9 @@ final class OrderOptions {
     private List<Integer> rates = new ArrayList<>();
 
     @Option(names = "--tail", paramLabel = "LANE", split = ",", hidden = true,
-        description = "Measures only the latency of single orders at the --rates (default 20000). The lanes take turns, for --seconds "
+        description = "Measures only the latency of single orders at the --rates (default 20000). The lanes are interleaved, for --seconds "
             + "each: echo, socket, client, direct (the client with directCallbacks), http, redis, postgresql, and other: a socket to a "
-            + "node of --program. With --embedded: execute, spin. Also names the causes of the first node's slowest calls.")
+            + "node of --program. With --embedded: execute, spin. Also reports the causes of the first node's slowest calls.")
     List<String> lanes = new ArrayList<>();
 
     @Option(names = "--embedded", hidden = true, description = "Measures a node in this process, without ports.")
@@ -57,13 +57,13 @@ final class OrderOptions {
     private boolean echo;
 
     @Option(names = "--turns", hidden = true,
-        description = "Compares order numbers with UUIDv7 ids. Each has nodes of its own, which get the load in short turns, for "
-            + "--seconds each. Members have patient timeouts. Needs twice the memory.")
+        description = "Compares order numbers with UUIDv7 ids. Each has nodes of its own, which get the load in short interleaved periods, "
+            + "for --seconds each. Members have patient timeouts. Needs twice the memory.")
     boolean turns;
 
     @Option(names = "--age", paramLabel = "ORDERS", defaultValue = "0", hidden = true,
-        description = "Compares new books with a scale model of books that have so many orders, in short turns, for --seconds each. It "
-            + "first pays one order for each 1024. Needs twice the memory.")
+        description = "Compares a new ledger with a scale model of a ledger that has this many orders, in short interleaved periods, for "
+            + "--seconds each. It first pays one order for each 1024. Needs twice the memory.")
     long age;
 
     @Option(names = "--numbers", paramLabel = "KIND", hidden = true,
@@ -71,11 +71,12 @@ final class OrderOptions {
     private String numbers;
 
     @Option(names = "--beside", paramLabel = "SYSTEM", split = ",", hidden = true,
-        description = "Compares the highest rate over TCP with that of other systems, in short turns, for --seconds each: embedded, http, "
-            + "cluster, transfers (plain ones, over TCP), redis and postgresql. Each node needs 3 GB of memory.")
+        description = "Compares the highest rate over TCP with that of other systems, in short interleaved periods, for --seconds each: "
+            + "embedded, http, cluster, transfers (plain ones, over TCP), redis and postgresql. Each node needs 3 GB of memory.")
     List<String> beside = new ArrayList<>();
 
-    @Option(names = "--config", paramLabel = "FILE", hidden = true, description = "More settings of the nodes, to try a tuning.")
+    @Option(names = "--config", paramLabel = "FILE", hidden = true,
+        description = "Additional settings for the nodes, for example to test tuning.")
     private Path config;
 
     @Option(names = "--program", paramLabel = "LAUNCHER", hidden = true,

@@ -25,32 +25,33 @@ final class PartOptions {
     int postings;
 
     @Option(names = "--past", paramLabel = "N", hidden = true,
-        description = "Makes N payments, and then measures refunds of those that are only on disk, 200 a second, and the payments "
-            + "beside them. Uses the options of a run, with --history; --rate is that of the payments.")
+        description = "Makes N payments, and then measures refunds of those that are only on disk, 200 a second, and the concurrent "
+            + "payments. Uses the options of a run, with --history; --rate is that of the payments.")
     Long past;
 
     @Option(names = "--night", paramLabel = "ORDERS", hidden = true,
-        description = "Pays a day of so many orders, and closes it with suanpan night after it has left the node's memory. Compares "
-            + "the latency of payments with and without the night. Uses --rate (default 200), --warmup, --seconds, --program and --data.")
+        description = "Pays a day of this many orders, and closes it with the end-of-day run (suanpan night) after the orders have left "
+            + "the node's memory. Compares the latency of payments with and without that run. Uses --rate (default 200), --warmup, "
+            + "--seconds, --program and --data.")
     Long closed;
 
     @Option(names = "--reconcile", paramLabel = "ROWS", hidden = true,
-        description = "Reconciles an export with a bill of ROWS rows each. Uses --data.")
+        description = "Reconciles an export with a channel's settlement report. Each has ROWS rows. Uses --data.")
     Integer rows;
 
     @Option(names = "--settle", paramLabel = "MERCHANTS", hidden = true,
-        description = "Settles three days of so many merchants on a real node, and compares the rate with that of "
-            + "payments and transfers in batches. Uses --data.")
+        description = "Settles three days of this many merchants on a real node, and compares the rate with that of payments and transfers "
+            + "in batches. Uses --data.")
     Integer merchants;
 
     @Option(names = "--import", paramLabel = "WALLETS", hidden = true,
-        description = "Imports three files of so many wallets into a real node, and compares the rate with that of transfers in batches. "
+        description = "Imports three files of this many wallets into a real node, and compares the rate with that of transfers in batches. "
             + "Uses --data.")
     Integer wallets;
 
     @Option(names = "--crossing", paramLabel = "HOST:PORT", hidden = true,
-        description = "Pays between two real nodes through your Seata coordinator at this address, and compares that with payments "
-            + "inside one node. Uses --seata, --warmup, --seconds and --data.")
+        description = "Makes cross-shard payments between two real nodes through your Seata coordinator at this address, and compares them "
+            + "with payments inside one node. Uses --seata, --warmup, --seconds and --data.")
     String coordinator;
 
     @Option(names = "--seata", paramLabel = "CLASSPATH", hidden = true,
@@ -58,7 +59,7 @@ final class PartOptions {
     String seata;
 
     @Option(names = "--sql", paramLabel = "POSTINGS", hidden = true,
-        description = "Exports a book date with so many postings to Parquet and to CSV, and compares totals by merchant with PostgreSQL. "
+        description = "Exports a book date with this many postings to Parquet and to CSV, and compares totals by merchant with PostgreSQL. "
             + "Uses --data.")
     Long queried;
 

@@ -74,11 +74,11 @@ public final class PlanVerb extends Verb {
     private int members;
 
     @Option(names = "--force", paramLabel = "TIME", converter = DurationText.class,
-        description = "Time of a forced write on the disk that you plan to use (default: as measured).")
+        description = "Duration of an fsync on the disk that you plan to use (default: as measured).")
     private double forceSeconds;
 
     @Option(names = "--crossing", paramLabel = "PERCENT", defaultValue = "10",
-        description = "If one cluster is not enough: share of the payments between two clusters (default ${DEFAULT-VALUE}).")
+        description = "If one cluster is not enough: share of cross-shard payments (default ${DEFAULT-VALUE}).")
     private double crossingPercent;
 
     @Option(names = "--crossing-from", order = Verb.RARE, paramLabel = "DIR",

@@ -34,15 +34,16 @@ final class ReportOptions {
     boolean rivals;
 
     @Option(names = "--latency", hidden = true,
-        description = "With --scenario orders: measures latency against rate: embedded, over TCP and in a cluster, beside bare echoes, "
-            + "Redis and PostgreSQL. Then the same take turns, see --tail. About 55 minutes; --only chooses runs. With "
-            + "--data in /dev/shm, the files are in memory.")
+        description = "With --scenario orders: measures latency against rate: embedded, over TCP and in a cluster, compared with bare echo "
+            + "servers, Redis and PostgreSQL. Then it measures the same systems interleaved, see --tail. Takes about 55 minutes; --only "
+            + "chooses runs. With --data in /dev/shm, the files are in memory.")
     boolean latency;
 
     @Option(names = "--against", paramLabel = "LAUNCHER", hidden = true,
-        description = "Compares this build with another, such as ../old/suanpan. Both run at once, and get the same load in short turns, "
-            + "for --seconds each. Prints the rate and each stage's CPU time as ratios. Exit code 1 = a loss of 10 %% or more. Loads "
-            + "that cannot take turns, such as --rate, are compared in five whole runs of each build.")
+        description = "Compares this build with another, such as ../old/suanpan. Both run at once, and get the same load in short "
+            + "interleaved periods, for --seconds each. Prints the rate and each stage's CPU time as ratios. Exit code 1 means a "
+            + "regression of 10 %% or more. Loads that cannot be interleaved, such as --rate, are compared in five whole runs "
+            + "of each build.")
     Path against;
 
     @Option(names = "--only", paramLabel = "NAME", split = ",", hidden = true,
@@ -58,7 +59,7 @@ final class ReportOptions {
         description = "Runs N times, each in a new JVM, and reports medians with intervals (default: 5 with --report, otherwise 1).")
     private Integer repeat;
 
-    @Option(names = "--name", paramLabel = "NAME", hidden = true, description = "Name of that folder, after the date.")
+    @Option(names = "--name", paramLabel = "NAME", hidden = true, description = "Name of the report's folder, after the date.")
     private String name;
 
     /** For the JVMs of a suite. Without a description, so that no help shows it. */

@@ -12,10 +12,10 @@ import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Unmatched;
 
 /** {@code suanpan bench search}: finds the highest rate that holds a limit of latency. */
-@Command(name = "search", description = "Finds the highest rate that holds a limit of latency.",
+@Command(name = "search", description = "Finds the highest rate that meets a latency limit.",
     customSynopsis = "suanpan bench search --p99=TIME [--times=N] [OPTIONS OF BENCH]",
     footer = {"", "A period lasts --seconds (default 60). --rate or --payments adds a period at that rate. A search takes about 5 minutes.",
-        "Exit codes: 0 found, 1 no rate held the limit or a check failed, 2 usage."})
+        "Exit codes: 0 found, 1 no rate met the limit or a check failed, 2 usage."})
 final class SearchVerb extends Verb {
     @ParentCommand
     private BenchVerb bench;
@@ -25,7 +25,7 @@ final class SearchVerb extends Verb {
     private double p99Seconds;
 
     @Option(names = "--times", paramLabel = "N", defaultValue = "3",
-        description = "Successive periods in which the rate must hold the limit (default ${DEFAULT-VALUE}).")
+        description = "Successive periods in which the rate must meet the limit (default ${DEFAULT-VALUE}).")
     private int times;
 
     @Unmatched

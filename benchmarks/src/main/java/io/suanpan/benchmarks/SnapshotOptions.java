@@ -11,7 +11,7 @@ final class SnapshotOptions {
     private static final long MIB = 1L << 20;
 
     @Option(names = "--snapshot", hidden = true,
-        description = "Measures the load without and with snapshots, then a start from the last snapshot. Use it with a --rate of half "
+        description = "Measures the load without and with snapshots, then a restart from the last snapshot. Use it with a --rate of half "
             + "the highest throughput.")
     boolean snapshots;
 
