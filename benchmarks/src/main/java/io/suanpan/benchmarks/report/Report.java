@@ -291,8 +291,9 @@ public final class Report {
                 ? "no answers for " + Unit.MILLISECONDS.text(number("silence_ms")) + " while the leader stopped"
                 : "answers again " + Unit.MILLISECONDS.text(number("recovery_ms")) + " after the leader "
                     + ("silence".equals(members().get("failure")) ? "fell silent" : "was killed");
-            case ORDER_FAILOVER -> "payments paused for " + Unit.MILLISECONDS.text(number("silence_ms")) + " while the leader was replaced; "
-                + "each of " + Unit.NONE.text(number("orders")) + " orders was paid once";
+            case ORDER_FAILOVER ->
+                "payments paused for " + Unit.MILLISECONDS.text(number("silence_ms")) + " while the leader was replaced; "
+                    + "each of " + Unit.NONE.text(number("orders")) + " orders was paid once";
             case "cluster-snapshot" -> "no commands for " + Unit.MILLISECONDS.text(number("longest_ms")) + " during a snapshot";
             case "past" -> "a refund of a payment on disk takes p99 " + Unit.MICROSECONDS.text(number("refund_p99_us"));
             case "statement-pages" -> "a page of the long account takes " + Unit.NONE.text(number("ratio")) + " times as long";

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 /** {@code suanpan restore}: restores a backup. Its subcommands are the steps between the start and the first new payment. */
 @Command(name = "restore", description = "Restores a backup, and recovers later commands from an archive, saved events or saved requests.",
     footer = {"", "The restore stops if a result would differ from the original result. You can kill the command and run it again, until "
-            + "the node starts.",
+        + "the node starts.",
         "The ledger is read-only after recovery: it refuses payments until you run suanpan restore open. See docs/operate/restore.md."},
     subcommands = {RestoreVerb.Status.class, RestoreVerb.Replay.class, RestoreVerb.Open.class, RestoreVerb.Close.class})
 public final class RestoreVerb extends RestoringVerb {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 /** {@code suanpan cluster backup}: copies a cluster's log, snapshots and history, until a signal ends it. */
 @Command(name = "backup", description = "Continuously copies the Raft log, snapshots and history of a cluster into a directory.",
     footer = {"", "SIGTERM or SIGINT stops it. It resumes when you restart it on the same directory. It prints its progress when that "
-            + "changes. With --once it gives up when it could copy nothing for --wait seconds.",
+        + "changes. With --once it gives up when it could copy nothing for --wait seconds.",
         "To create a member's directory from the copy, stop the backup and run suanpan cluster seed."})
 public final class ClusterBackupVerb extends Verb {
     @Mixin

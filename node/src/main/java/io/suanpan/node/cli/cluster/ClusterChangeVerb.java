@@ -32,7 +32,7 @@ abstract class ClusterChangeVerb extends Verb {
     /** {@code suanpan cluster replace}: gives members other addresses. */
     @Command(name = "replace", description = "Replaces a member with one at another address.",
         footer = {"", "First stop the old machine. Seed the new one, and start it with the new cluster.members: it waits until "
-                + "it may vote.",
+            + "it may vote.",
             STEPS})
     static final class Replace extends ClusterChangeVerb {
         @Option(names = "--member", paramLabel = "ID", split = ",", required = true, description = "Id of the member, from 0.")

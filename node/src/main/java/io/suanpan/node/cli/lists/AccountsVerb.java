@@ -10,7 +10,8 @@ import picocli.CommandLine.Option;
 /** {@code suanpan accounts}: lists accounts of one code whose balance is not zero. */
 @Command(name = "accounts",
     description = "Lists the accounts that have a given code and a non-zero balance. The account whose last posting is oldest "
-        + "comes first.", footer = {"", "Amounts are in minor units of the currency."})
+        + "comes first.",
+    footer = {"", "Amounts are in minor units of the currency."})
 public final class AccountsVerb extends Verb {
     private static final String FORMAT = "%-20s  %14s  %6s  %14s  %14s  %14s  %15s";
 

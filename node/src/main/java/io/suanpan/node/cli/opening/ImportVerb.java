@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "import", sortOptions = false,
     description = "Imports wallets and their opening balances from a CSV file: validates all rows, posts them, and verifies every balance.",
     footer = {"", "Columns: account_id, balance; optionally frozen, frozen_account_id, owner, name, code, flags, credit_limit, ledger, "
-            + "currency, user_data_128, user_data_64, user_data_32.",
+        + "currency, user_data_128, user_data_64, user_data_32.",
         "The command is idempotent. You can kill it at any moment and run it again: no wallet is booked twice.",
         "Exit codes: 0 done, 1 a failure or balances that differ at the end, 2 wrong usage or validation errors (nothing was booked)."})
 public final class ImportVerb extends Verb {
