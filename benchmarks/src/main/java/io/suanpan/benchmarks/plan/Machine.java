@@ -16,7 +16,7 @@ import org.agrona.BitUtil;
 /** Size of each machine of a plan. The sizes of records are those of docs/operate/plan.md. Immutable. */
 final class Machine {
     /** CPU time of node and tool for an order, in the report of the night that {@code docs/performance.md} names. */
-    static final double NIGHT_NS = 18_500;
+    static final double NIGHT_NS = 26_300;
     private static final double HOUR_SECONDS = 3_600;
     private static final double GIB = 1 << 30;
     private static final double RESERVE = 1.25;

@@ -77,7 +77,7 @@ class PlanTest {
         assertEquals(Results.read(Path.of("../perf-reports/2027-01-02-night")).runs().get(0).number("night_cpu_ns_per_order"),
             Machine.NIGHT_NS, 100);
         final Report plan = new Plan(new Wish(20_000, 3, 10_000, 1_000_000, 8e7, 400, 30, 3, 0, 0, false), of(engine, port)).report();
-        assertEquals(185, plan.number("night_seconds")); // 80,000,000 × 18.5 µs / 8 cores
+        assertEquals(263, plan.number("night_seconds")); // 80,000,000 × 26.3 µs / 8 cores
     }
 
     @Test
@@ -94,10 +94,10 @@ class PlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"50000, Probably: 12 machines", "1000, Not shown"})
+    @CsvSource({"50000, Probably: 9 machines", "1000, Not shown"})
     void shouldNotExpectLessLatencyOfAClusterThanItsNodeHad(final int p99Us, final String answer) throws IOException {
         final Report plan = new Plan(new Wish(256_000, 3, p99Us, 1_000_000, 1.5e9, 30, 30, 3, 0, 0, false),
-            Calibration.of(Results.read(Path.of("../perf-reports/2026-12-31-orders")))).report();
+            Calibration.of(Results.read(Path.of("../perf-reports/2027-01-02-orders")))).report();
 
         assertTrue(plan.headline().startsWith(answer), plan::headline);
         assertEquals(answer.startsWith("Probably"), plan.isGood());

@@ -50,10 +50,10 @@ class ReleasedSurfaceTest {
         assertEquals(Release.all().stream()
             .map(release -> changelog.replaceFirst("(?s).*\n\\| (\\S+) \\| " + release.commit() + " \\|.*", "$1 " + release.format()))
             .toList(), rows);
+        assertTrue(Files.readString(Path.of("../README.md")).contains("(CHANGELOG.md#releases)"), "README must link to the releases");
         for (final Release release : Release.all()) {
-            assertTrue(Files.readString(Path.of("../README.md")).contains(release.commit()), "README lacks " + release);
             final String rowAndSection = "(?s).*\n\\| (\\S+) \\| " + release.commit() + " \\| " + release.format() + " \\|.*\n## \\1\n.*";
-            assertTrue(Files.readString(Path.of("../CHANGELOG.md")).matches(rowAndSection), "no row or no section on " + release);
+            assertTrue(changelog.matches(rowAndSection), "no row or no section on " + release);
         }
     }
 
