@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
@@ -78,18 +79,24 @@ class ClusterMemberTest {
         }
     }
 
-    /** Aeron calls no hook for an interrupted agent, just as for one that fails while it starts. */
+    /** Aeron calls no hook for an agent that fails while it starts. */
     @Test
-    void shouldTerminateWhenItsConsensusThreadEnds() {
-        try (ClusterRig rig = new ClusterRig(directory, 1).withoutJournals().startAll()) {
+    void shouldTerminateWhenItsConsensusModuleFailsToStart() {
+        try (ClusterRig rig = new ClusterRig(directory, 1).withoutJournals().withHistory().startAll()) {
             rig.stop(rig.awaitLeader());
             assertEquals(0, rig.terminations());
             final Set<Thread> others = Thread.getAllStackTraces().keySet();
+            final AtomicInteger seen = new AtomicInteger(-1);
+            rig.whileLoading(() -> {
+                final Thread consensus = Thread.getAllStackTraces().keySet().stream()
+                    .filter(thread -> thread.getName().startsWith("consensus-module") && !others.contains(thread)).findAny().orElseThrow();
+                consensus.interrupt();
+                ClusterRig.await("the end of the consensus module", () -> !consensus.isAlive());
+                seen.set(rig.terminations());
+            });
             rig.start(0);
-            rig.awaitLeader();
-            Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().startsWith("consensus-module") && !others.contains(thread)).forEach(Thread::interrupt);
-            ClusterRig.await("the termination", () -> rig.terminations() > 0);
+            ClusterRig.await("the failed start", () -> seen.get() >= 0);
+            assertEquals(1, seen.get());
         }
     }
 

@@ -54,6 +54,7 @@ final class ClusterRig implements AutoCloseable {
     /** By member. They survive its restart, like those on disk. */
     private final Map<Integer, MapHistory> histories = new ConcurrentHashMap<>();
     private boolean remembersAll;
+    private Runnable whileLoading;
     private long keepForS;
     private int logVersion = ClusterMemberContext.LOG_VERSION;
     private SnapshotStream snapshots = new StateStream(Compression.LZ4);
@@ -70,6 +71,11 @@ final class ClusterRig implements AutoCloseable {
     ClusterRig keys(final Keys value) {
         keys = value;
         return this;
+    }
+
+    /** Runs on the service's thread of a member with a history, while the consensus module waits for the service's start. */
+    void whileLoading(final Runnable value) {
+        whileLoading = value;
     }
 
     int terminations() {
@@ -183,9 +189,16 @@ final class ClusterRig implements AutoCloseable {
             .upkeep(upkeep.get()).onOutOfReach(fault -> outOfReach.add(fault.getMessage()))
             .service(new LedgerServiceContext().keys(keys).faultHandler(faultHandler).checkpointIntervalNs(checkpointIntervalNs)
                 .answerQueueBytes(answerQueueBytes).snapshots(snapshots).betweenMessages(ledger -> betweenMessages(id, ledger))
-                .history(remembersAll ? () -> histories.computeIfAbsent(id, member -> new MapHistory()) : null)
+                .history(remembersAll ? () -> openHistory(id) : null)
                 .ledger(ledger()))
             .journal(!journals ? null : journal().durability(Durability.PROCESS));
+    }
+
+    private MapHistory openHistory(final int id) {
+        if (whileLoading != null) {
+            whileLoading.run();
+        }
+        return histories.computeIfAbsent(id, member -> new MapHistory());
     }
 
     private LedgerContext ledger() {
