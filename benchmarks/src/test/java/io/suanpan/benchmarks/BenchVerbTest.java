@@ -174,7 +174,7 @@ class BenchVerbTest {
         try (Stream<Path> folders = Files.list(reports)) {
             final Path folder = folders.filter(Files::isDirectory).findFirst().orElseThrow();
             final String page = Files.readString(folder.resolve("report.md"));
-            assertTrue(page.contains("sorting the bill "), page);
+            assertTrue(page.contains("reading our postings "), page);
         }
         assertTrue(Files.readString(reports.resolve("README.md")).contains(" rows/s reconciled"));
         assertFalse(Files.exists(directory.resolve("data")));
