@@ -177,7 +177,7 @@ final class Phases {
                 () -> progress.onProgress(phase, watch.seconds() / duration, rate(tally.answered(), watch.seconds())));
             tally.log().endInterval();
         }
-        while (shape.isClosed() && tally.answered() == 0 && isGoing(load) && watch.seconds() < shape.patience()) {
+        while (shape.isClosed() && isEmpty(tally) && isGoing(load) && watch.seconds() < shape.patience()) {
             Thread.sleep(TICK_MS); // a pause can fill a short period; a throughput needs at least one answer
         }
         final double seconds = watch.seconds();
@@ -214,6 +214,11 @@ final class Phases {
             period.put(Report.STAGES, stageNs);
         }
         return new Period(period, latencies);
+    }
+
+    /** Only new orders count for a rate of orders, and a first answer can be a decline or a refund. */
+    private boolean isEmpty(final Tally tally) {
+        return (settings.orders() == null ? tally.answered() : tally.counts().orders()) == 0;
     }
 
     /** Sends the load of the settings for a short time, and returns the nanoseconds until its last answer. {@link #audit} must follow. */
