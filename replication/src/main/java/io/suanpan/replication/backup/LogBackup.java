@@ -14,6 +14,7 @@ import io.suanpan.replication.driver.MemberThreads;
 import io.suanpan.replication.driver.MemberThreads.Part;
 import io.suanpan.replication.driver.SessionKey;
 import io.suanpan.replication.driver.SocketWindow;
+import io.suanpan.replication.driver.Termination;
 import io.suanpan.replication.errors.AeronErrors;
 import io.suanpan.replication.member.ArchiveStart;
 import io.suanpan.replication.member.ClusterDurability;
@@ -49,6 +50,7 @@ public final class LogBackup implements AutoCloseable {
     private final MemberParts parts;
     private final BackupEvents events;
     private final CopyProgress progress = new CopyProgress();
+    private final Termination termination = new Termination(this::onTermination);
     private LogDirectory files;
     private MediaDriver driver;
     private Archive archive;
@@ -77,6 +79,10 @@ public final class LogBackup implements AutoCloseable {
     /** Ends the backup, because readers of a damaged copy would wait forever. */
     private void onDamage(final DamagedRecordingException damage) {
         ERRORS.onError(damage);
+        ended = true;
+    }
+
+    private void onTermination() {
         ended = true;
     }
 
@@ -139,9 +145,9 @@ public final class LogBackup implements AutoCloseable {
             .clusterBackupProgressTimeoutNs(NO_PROGRESS_NS)
             .credentialsSupplier(new SessionKey(context.key()))
             .idleStrategySupplier(context.network().idleStrategy())
-            .threadFactory(parts.pinned(Part.CONSENSUS))
+            .threadFactory(termination.watching(parts.pinned(Part.CONSENSUS)))
             .eventsListener(events)
-            .terminationHook(() -> ended = true)
+            .terminationHook(termination)
             .errorHandler(ERRORS);
     }
 
@@ -218,13 +224,14 @@ public final class LogBackup implements AutoCloseable {
         return parts.part(MemberParts.CLUSTER).toFile();
     }
 
-    /** Whether the backup has ended, because it stands still, the disk is full or its own records cannot be written. */
+    /** Whether the backup has ended, because its agent has failed, it stalls, or its own records cannot be written. */
     public boolean isEnded() {
         return ended;
     }
 
     @Override
     public void close() {
+        termination.expectClose();
         CloseHelper.closeAll(backup, sourceLog, localArchive, aeron, archive, driver, files);
     }
 }

@@ -12,6 +12,7 @@ import io.suanpan.replication.driver.DriverClock;
 import io.suanpan.replication.driver.LogCopy;
 import io.suanpan.replication.driver.MemberThreads;
 import io.suanpan.replication.driver.MemberThreads.Part;
+import io.suanpan.replication.driver.Termination;
 import io.suanpan.replication.errors.AeronErrors;
 import io.suanpan.replication.feed.JournalFeed;
 import io.suanpan.replication.service.LedgerService;
@@ -19,7 +20,6 @@ import io.suanpan.replication.upkeep.LeaderWatch;
 import io.suanpan.replication.upkeep.Upkeep;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -40,6 +40,7 @@ public final class ClusterMember implements AutoCloseable {
 
     private final AtomicLong consensusCycles = new AtomicLong();
     private final ClusterMemberContext context;
+    private final Termination termination;
     private final MemberParts parts;
     private final AeronErrors errors;
     private final SessionDoor door;
@@ -57,10 +58,10 @@ public final class ClusterMember implements AutoCloseable {
     private LeaderWatch leaderWatch;
     private Ballots ballots;
     private volatile boolean givesWay;
-    private volatile boolean isEnding;
 
     private ClusterMember(final ClusterMemberContext context) {
         this.context = context;
+        this.termination = new Termination(context.onTermination());
         this.errors = new AeronErrors("member " + context.memberId());
         this.parts = new MemberParts(context, context.network().threads(this::leads), errors, this::onDamage);
         this.journal = context.journal() == null ? null : new JournalFeed(context.journal());
@@ -105,9 +106,9 @@ public final class ClusterMember implements AutoCloseable {
         }
         archive = ArchiveStart.launch(parts::archive);
         new ClusterFiles(context.directory()).skipUnfinishedSnapshots();
-        final ConsensusModule.Context consensus = parts.consensusModule(door, this::onTermination)
+        final ConsensusModule.Context consensus = parts.consensusModule(door, termination)
             .clusterTimeConsumerSupplier(unused -> time -> onConsensusCycle());
-        consensus.threadFactory(vital(consensus.threadFactory()));
+        consensus.threadFactory(termination.watching(consensus.threadFactory()));
         if (files.powerFailed()) {
             consensus.startupCanvassTimeoutNs(Math.max(POWER_CANVASS_NS, consensus.startupCanvassTimeoutNs()));
         }
@@ -120,31 +121,13 @@ public final class ClusterMember implements AutoCloseable {
         counters = MemberCounters.of(consensusModule.context(), archive.context());
         threads().expectsWork(Part.LEDGER, () -> lagBytes() > 0);
         service.onStarted(() -> threads().pin(Part.LEDGER)); // only then, because the history counts the cores of the thread that opens it
-        final ClusteredServiceContainer.Context hosting = parts.container(service, this::onTermination);
-        container = ClusteredServiceContainer.launch(hosting.threadFactory(vital(hosting.threadFactory())));
+        final ClusteredServiceContainer.Context hosting = parts.container(service, termination);
+        container = ClusteredServiceContainer.launch(hosting.threadFactory(termination.watching(hosting.threadFactory())));
         self = new MemberUpkeep(context, parts, counters, service);
         upkeep = new Upkeep(context.upkeep(), self, errors);
         if (context.members().size() > 1) {
             leaderWatch = new LeaderWatch(self, counters.driver()::logEnd, this::commitPosition, () -> givesWay = true, errors);
         }
-    }
-
-    /** Makes threads whose end terminates the member. Aeron calls no hook for an agent that fails while it starts. */
-    private ThreadFactory vital(final ThreadFactory threads) {
-        return agent -> threads.newThread(() -> {
-            try {
-                agent.run();
-            } finally {
-                if (!isEnding) {
-                    onTermination();
-                }
-            }
-        });
-    }
-
-    private void onTermination() {
-        isEnding = true;
-        context.onTermination().run();
     }
 
     /** The media driver would give up a consensus module that is silent for too long. */
@@ -315,7 +298,7 @@ public final class ClusterMember implements AutoCloseable {
 
     @Override
     public void close() {
-        isEnding = true;
+        termination.expectClose();
         service.expectClose();
         CloseHelper.closeAll(leaderWatch, () -> givesWay = false, upkeep, consensusModule, container, service::awaitSnapshot, host, archive,
             driver, journal == null ? null : journal::close, files);

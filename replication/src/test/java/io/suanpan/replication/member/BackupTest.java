@@ -13,6 +13,7 @@ import io.suanpan.engine.stream.Campaign;
 import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.entry.EntryView;
 import io.suanpan.journal.file.DirectoryInUseException;
+import io.suanpan.replication.backup.BackupContext;
 import io.suanpan.replication.backup.BackupStatus;
 import io.suanpan.replication.backup.LogBackup;
 import io.suanpan.replication.seed.MemberSeed;
@@ -78,6 +79,18 @@ class BackupTest {
             }
         }
         return entries;
+    }
+
+    /** A standby copies with the same class. Without a source, no check for a stall would end it. */
+    @Test
+    void shouldEndWhenItsAgentFailsToStart() {
+        final NetworkContext failing = new NetworkContext().cores(core -> Thread.currentThread().interrupt(), -1, 0);
+        try (ClusterRig rig = new ClusterRig(directory, 1);
+            LogBackup backup = LogBackup.launch(new BackupContext().members(rig.addresses()).directory(directory.resolve("backup"))
+                .address(FreeAddresses.further(rig.addresses())).network(failing))) {
+            ClusterRig.await("the end of the backup", backup::isEnded);
+            assertFalse(backup.look().live());
+        }
     }
 
     @Test
