@@ -14,6 +14,7 @@ import io.suanpan.backoffice.reconcile.Summary;
 import io.suanpan.backoffice.reconcile.WorkDirectory;
 import io.suanpan.backoffice.reconcile.bill.Bill;
 import io.suanpan.backoffice.reconcile.bill.Kind;
+import io.suanpan.backoffice.settle.stored.AwaitedBill;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.Account;
 import io.suanpan.engine.file.Sha256;
@@ -50,6 +51,7 @@ final class ChannelNights {
     /** First date that is not reconciled. */
     private LocalDate next;
     private boolean isChecked;
+    private List<AwaitedBill> awaited = List.of();
 
     ChannelNights(final Channel channel, final Books books, final NightDirectory directory, final NightReport report,
         final Merchants merchants, final List<ChannelNights> all) {
@@ -79,6 +81,11 @@ final class ChannelNights {
     /** Whether the results before {@link #next} are known to be those of the present bills. */
     boolean isChecked() {
         return isChecked;
+    }
+
+    /** Files of the bill at which {@link #reconcile} has stopped; none = it has not stopped at a bill. */
+    List<AwaitedBill> awaited() {
+        return awaited;
     }
 
     /** Opens the items that are open now. */
@@ -176,6 +183,7 @@ final class ChannelNights {
         forgetOutdated(settled);
         isChecked = true;
         for (; !next.isAfter(last); next = next.plusDays(1)) {
+            awaited = DayBill.look(channel, next);
             final DayBill bill = DayBill.of(channel, next);
             if (bill.missing() != null) {
                 report.add(NightReport.Outcome.WAITING, next + " " + channel.name() + ": waits for " + bill.missing()
@@ -189,6 +197,7 @@ final class ChannelNights {
                 report.add(NightReport.Outcome.DONE, next + " " + channel.name() + ": reads the account's statement: " + e.getMessage());
                 compare(bill, null, progress);
             }
+            awaited = List.of();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.parts.Workers;
+import io.suanpan.backoffice.settle.stored.AwaitedBill;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,13 +33,27 @@ record DayBill(List<Path> files, Path missing) {
                     : Stream.of(path).filter(Files::exists)) {
                 own = all.sorted().toList();
             }
-            if (own.isEmpty() ? !Files.exists(path.resolveSibling(path.getFileName() + "." + NONE))
+            if (own.isEmpty() ? !Files.exists(none(path))
                 : own.stream().anyMatch(file -> !file.equals(path) && file.toString().endsWith(".part"))) {
                 return new DayBill(List.of(), path);
             }
             files.addAll(own);
         }
         return new DayBill(List.copyOf(files), null);
+    }
+
+    /** Looks at each place in which {@link #of} searches. */
+    static List<AwaitedBill> look(final Channel channel, final LocalDate date) throws IOException {
+        final List<AwaitedBill> places = new ArrayList<>();
+        for (final DatedPath name : channel.bill()) {
+            places.add(AwaitedBill.look(date, name.of(date)));
+            places.add(AwaitedBill.look(date, none(name.of(date))));
+        }
+        return places;
+    }
+
+    private static Path none(final Path bill) {
+        return bill.resolveSibling(bill.getFileName() + "." + NONE);
     }
 
     /** Sizes and times, which show cheaply that nothing has changed. */

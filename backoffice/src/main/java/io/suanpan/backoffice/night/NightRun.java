@@ -9,6 +9,7 @@ import io.suanpan.backoffice.settle.AccountLists;
 import io.suanpan.backoffice.settle.Unlisted;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.stored.AwaitedBill;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Withholding;
 import io.suanpan.client.SuanpanClient;
@@ -287,15 +288,15 @@ public final class NightRun {
     }
 
     /** Tells every settlement of a plan what the bills say. If they could not all be checked, none may pay. */
-    private void withhold(final Plan of) {
+    private void withhold(final Plan of) throws IOException {
         final List<Differences> own = differences.stream().filter(each -> counts(of, each.channel())).toList();
-        final LocalDate unreconciled = channels.stream().filter(each -> counts(of, each.channel())).map(ChannelNights::next)
-            .min(LocalDate::compareTo).orElse(LocalDate.MAX);
+        final List<ChannelNights> counted = channels.stream().filter(each -> counts(of, each.channel())).toList();
         new Withholding(
             own.stream().filter(each -> each.channel().money().ledger() == of.ledger()).flatMap(each -> each.claims().stream()).toList(),
-            unreconciled,
-            isChecked ? own.stream().map(Differences::stopped).min(LocalDate::compareTo).orElse(LocalDate.MAX) : plan.firstDate(),
-            unreconciled.isAfter(last) ? LocalDate.EPOCH : last).publish(books, of);
+            counted.stream().map(ChannelNights::next).min(LocalDate::compareTo).orElse(LocalDate.MAX),
+            isChecked ? own.stream().map(Differences::stopped).min(LocalDate::compareTo).orElse(LocalDate.MAX) : plan.firstDate())
+            .publish(books, of);
+        AwaitedBill.note(of, last, counted.stream().flatMap(each -> each.awaited().stream()).toList());
     }
 
     private void settle(final Payouts each) {

@@ -37,6 +37,8 @@ public final class SettleReport {
     /** Null = this call has read no merchant. */
     private final Sweep sweep;
     private final List<Path> files;
+    /** Whether the real run after this dry run would pay nothing. */
+    private boolean wouldWait;
 
     private SettleReport(final Outcome outcome, final Plan plan, final LocalDate date, final Run run, final Sweep sweep,
         final List<Path> files) {
@@ -50,6 +52,12 @@ public final class SettleReport {
 
     static SettleReport of(final Outcome outcome, final Plan plan, final LocalDate date, final Sweep sweep, final List<Path> files) {
         return new SettleReport(outcome, plan, date, null, sweep, files);
+    }
+
+    static SettleReport ofDryRun(final Plan plan, final LocalDate date, final Sweep sweep, final boolean wouldWait) {
+        final SettleReport report = of(Outcome.DRY_RUN, plan, date, sweep, List.of());
+        report.wouldWait = wouldWait;
+        return report;
     }
 
     static SettleReport ofEarlier(final Plan plan, final LocalDate date, final Run run, final List<Path> files) {
@@ -107,7 +115,9 @@ public final class SettleReport {
         if (sweep != null && sweep.totals.withheld() > 0) {
             out.println("Of what is carried forward, " + plan.money(sweep.totals.withheld()) + " is withheld for differences.");
         }
-        if (run == null && sweep != null && !date.isBefore(sweep.withholding.unreconciled())) {
+        if (wouldWait) {
+            out.println("WOULD WAIT: the night has not reconciled this date. Only --unreconciled pays these amounts now.");
+        } else if (isUnreconciled()) {
             out.println("NOT RECONCILED: the night has not compared the bills from " + sweep.withholding.unreconciled()
                 + " on. Their differences can only reduce later payouts.");
         }
@@ -143,11 +153,18 @@ public final class SettleReport {
             sweep.changes.first().forEach(json::escaped);
             json.endArray();
         }
+        if (isUnreconciled()) {
+            json.name("unreconciled_from").text(sweep.withholding.unreconciled().toString()).name("would_wait").bool(wouldWait);
+        }
         json.name("first_problems").startArray();
         firstProblems().forEach(json::escaped);
         json.endArray().name("files").startArray();
         files.forEach(file -> json.escaped(file.toString()));
         return json.endArray().endObject().toString();
+    }
+
+    private boolean isUnreconciled() {
+        return run == null && sweep != null && !date.isBefore(sweep.withholding.unreconciled());
     }
 
     private boolean paysNothing() {

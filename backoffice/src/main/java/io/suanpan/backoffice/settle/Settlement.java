@@ -7,6 +7,7 @@ import io.suanpan.backoffice.settle.bank.Outbox;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.plan.MerchantList;
 import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.stored.AwaitedBill;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Remark;
 import io.suanpan.backoffice.settle.stored.Run;
@@ -93,9 +94,7 @@ public final class Settlement {
             return SettleReport.ofEarlier(plan, date, runs.covering(date), late);
         }
         requireReady(runs, date, newestFile);
-        // A run that has begun, or whose file the bank has got, can no longer wait.
-        if (!paysUnreconciled && runs.of(date) == null && date.isAfter(runs.sentBeforeRestore())
-            && Withholding.awaitsNight(runs, date)) {
+        if (waitsForNight(runs, date)) {
             return SettleReport.of(SettleReport.Outcome.WAITS_FOR_NIGHT, plan, date, null, late);
         }
         for (final Run earlier : runs.all()) { // a slower process may have been killed before it could do that
@@ -125,6 +124,14 @@ public final class Settlement {
         return SettleReport.ofEarlier(plan, date, runs.covering(date), outbox.publish(runs));
     }
 
+    /** A run that has begun, or whose file the bank has got, can no longer wait. */
+    private boolean waitsForNight(final Runs runs, final LocalDate date) throws IOException {
+        if (paysUnreconciled || runs.of(date) != null || !date.isAfter(runs.sentBeforeRestore())) {
+            return false;
+        }
+        return Withholding.isUnreconciled(runs, date) && !AwaitedBill.isStillAwaited(plan, date);
+    }
+
     /** Renames the bank files that have come back into the output directory. Returns a message for each that a person must look at. */
     public List<String> setAsideReturnedFiles() throws IOException {
         outbox.setAsideReturned(runs());
@@ -152,7 +159,7 @@ public final class Settlement {
                 sweep.problems.add("bank-account " + bank.id(),
                     "has only " + plan.money(available) + ", so some payouts would be declined");
             }
-            return SettleReport.of(SettleReport.Outcome.DRY_RUN, plan, date, sweep, List.of());
+            return SettleReport.ofDryRun(plan, date, sweep, waitsForNight(runs, date));
         }
     }
 

@@ -3,6 +3,7 @@ package io.suanpan.backoffice.night;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.backoffice.settle.SettleReport;
 import io.suanpan.backoffice.settle.Settlement;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.plan.Plan;
@@ -13,6 +14,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One bill in several files, and one bill for several clusters. */
 class SharedBillTest {
@@ -89,6 +93,56 @@ class SharedBillTest {
             shop.night();
             assertEquals(0, shop.held());
             final Settlement settlement = new Settlement(shop.client, Plan.read(home.resolve("plan.conf")), SettleProgress.NONE);
+            assertTrue(settlement.dryRun(Shop.FIRST).json().contains("\"would_wait\":false"));
+            final SettleReport report = settlement.run(Shop.FIRST);
+            assertEquals(100, report.total());
+            assertTrue(report.json().contains("\"unreconciled_from\":\"2020-01-06\""));
+        }
+    }
+
+    /** The channel has confirmed 60 of 100. The first column is a file that the night finds, and that is no bill. */
+    @ParameterizedTest
+    @CsvSource({",                       bill 2020-01-06,       60", "bill 2020-01-06,        bill 2020-01-06,       60",
+        ",                       bill 2020-01-06/1.csv, 60", "bill 2020-01-06/1.part, bill 2020-01-06/1.csv, 60",
+        ",                       bill 2020-01-06.none,  0"})
+    void shouldLeaveALateBillToTheNight(final String found, final String late, final long confirmed, @TempDir final Path home)
+        throws IOException {
+        try (Shop shop = shop(home, "bill = \"bill {date}\"")) {
+            sell(shop, "tea", "1", 60);
+            sell(shop, "tea", "2", 40);
+            shop.cut();
+            if (found != null) {
+                Files.createDirectories(home.resolve(found).getParent());
+                shop.write(found, "<html>Please log in</html>");
+            }
+            shop.night();
+            final Settlement settlement = new Settlement(shop.client, Plan.read(home.resolve("plan.conf")), SettleProgress.NONE);
+            assertTrue(settlement.dryRun(Shop.FIRST).json().contains("\"would_wait\":false"));
+
+            if (found != null) {
+                Files.delete(home.resolve(found));
+            }
+            Files.createDirectories(home.resolve(late).getParent());
+            shop.write(late, confirmed == 0 ? "" : HEADER + "tea,sale,1,60,0\n");
+            assertEquals(SettleReport.Outcome.WAITS_FOR_NIGHT, settlement.run(Shop.FIRST).outcome());
+            assertTrue(settlement.dryRun(Shop.FIRST).json().contains("\"would_wait\":true"));
+            assertEquals(0, shop.held());
+            shop.night();
+            assertEquals(confirmed, shop.held());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "2020-01-06\n", "2020-01-06\n2020-01-06 x", "\u0000\u00ff\nx y z"})
+    void shouldWaitIfTheNoteOfMissingBillsIsDamaged(final String note, @TempDir final Path home) throws IOException {
+        try (Shop shop = shop(home, "")) {
+            sell(shop, "tea", "1", 100);
+            shop.cut();
+            shop.night();
+            shop.write("out/.awaited-bills", note);
+            final Settlement settlement = new Settlement(shop.client, Plan.read(home.resolve("plan.conf")), SettleProgress.NONE);
+            assertEquals(SettleReport.Outcome.WAITS_FOR_NIGHT, settlement.run(Shop.FIRST).outcome());
+            shop.night();
             assertEquals(100, settlement.run(Shop.FIRST).total());
         }
     }

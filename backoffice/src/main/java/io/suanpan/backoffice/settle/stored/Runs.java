@@ -148,11 +148,11 @@ public final class Runs {
         return value(withholdings.floorEntry(timeNs));
     }
 
-    void markWithholding(final Plan plan, final long series, final UUID dates, final LocalDate tried) {
+    void markWithholding(final Plan plan, final long series, final UUID dates) {
         final UUID id = Step.REMARK.id(LocalDate.EPOCH, UUID.randomUUID().getLeastSignificantBits() & Long.MAX_VALUE,
             Remark.WITHHELD.ordinal());
         mark(plan, plan.bankAccount(),
-            Command.transfer().id(id).userData64(series).userData128(dates).userData32((int) tried.toEpochDay()));
+            Command.transfer().id(id).userData64(series).userData128(dates));
     }
 
     public boolean hasShortIds(final Run run) {

@@ -16,10 +16,9 @@ import java.util.function.IntFunction;
  *
  * @param unreconciled first book date whose bills are not all compared; {@link LocalDate#MAX} = the plan has no bills
  * @param stopped      first book date that must not be settled; {@link LocalDate#MAX} = none
- * @param tried        last book date for whose bills the night has looked in vain; {@link LocalDate#EPOCH} = none
  */
-public record Withholding(List<Claim> claims, LocalDate unreconciled, LocalDate stopped, LocalDate tried) {
-    public static final Withholding NONE = new Withholding(List.of(), LocalDate.MAX, LocalDate.MAX, LocalDate.EPOCH);
+public record Withholding(List<Claim> claims, LocalDate unreconciled, LocalDate stopped) {
+    public static final Withholding NONE = new Withholding(List.of(), LocalDate.MAX, LocalDate.MAX);
 
     private static final long PREFIX = 0x5E7720;
 
@@ -32,10 +31,10 @@ public record Withholding(List<Claim> claims, LocalDate unreconciled, LocalDate 
         return found;
     }
 
-    /** Returns true if a date has bills, and no night has looked for them yet. */
-    public static boolean awaitsNight(final Runs runs, final LocalDate date) {
+    /** Returns true if a date has bills that no night has compared. */
+    public static boolean isUnreconciled(final Runs runs, final LocalDate date) {
         final Transfer mark = runs.withholding(Long.MAX_VALUE);
-        return mark != null && date.toEpochDay() >= mark.userData128().getMostSignificantBits() && date.toEpochDay() > mark.userData32();
+        return mark != null && date.toEpochDay() >= mark.userData128().getMostSignificantBits();
     }
 
     /** Reads what was valid at a time; null = the node has forgotten it. */
@@ -47,7 +46,7 @@ public record Withholding(List<Claim> claims, LocalDate unreconciled, LocalDate 
         final long[] numbers = mark.userData64() == 0 ? new long[0] : Board.numbers(books, mark.creditAccountId(), ids(mark.userData64()));
         return numbers == null ? null
             : new Withholding(Board.decode(numbers, 0), LocalDate.ofEpochDay(mark.userData128().getMostSignificantBits()),
-                LocalDate.ofEpochDay(mark.userData128().getLeastSignificantBits()), LocalDate.ofEpochDay(mark.userData32()));
+                LocalDate.ofEpochDay(mark.userData128().getLeastSignificantBits()));
     }
 
     /** Replaces the one in the ledger. Dates that were reconciled, and are so no longer, have lost their claims: they are stopped. */
@@ -55,8 +54,8 @@ public record Withholding(List<Claim> claims, LocalDate unreconciled, LocalDate 
         final Runs runs = new Runs(books, plan.controlAccount());
         final Withholding old = read(books, runs, Long.MAX_VALUE);
         final boolean hasGoneBack = old != null && old.unreconciled.isBefore(LocalDate.MAX) && old.unreconciled.isAfter(unreconciled);
-        final Withholding next = hasGoneBack
-            ? new Withholding(claims, old.unreconciled, Collections.min(List.of(stopped, unreconciled)), tried) : this;
+        final Withholding next = hasGoneBack ? new Withholding(claims, old.unreconciled, Collections.min(List.of(stopped, unreconciled)))
+            : this;
         if (next.equals(old)) {
             return;
         }
@@ -69,7 +68,7 @@ public record Withholding(List<Claim> claims, LocalDate unreconciled, LocalDate 
                     notes.subList(first, Math.min(notes.size(), first + Books.PORTION)));
             }
         }
-        runs.markWithholding(plan, series, new UUID(next.unreconciled.toEpochDay(), next.stopped.toEpochDay()), tried);
+        runs.markWithholding(plan, series, new UUID(next.unreconciled.toEpochDay(), next.stopped.toEpochDay()));
     }
 
     private static IntFunction<UUID> ids(final long series) {
