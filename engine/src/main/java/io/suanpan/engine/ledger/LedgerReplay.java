@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class LedgerReplay implements EntryHandler {
     /** End of a message about digests that differ. */
-    public static final String ADVICE = ". If release 5dd34a37 wrote these books, run suanpan migrate: see docs/operate/wrong-hashes.md";
+    public static final String ADVICE = ". If release 0.3 wrote these books, run suanpan migrate: see docs/operate/wrong-hashes.md";
 
     private final Ledger ledger;
     private final FrameWindow results = new FrameWindow(ResultFrame.BYTES);
