@@ -6,7 +6,6 @@ import io.suanpan.benchmarks.report.Report;
 import io.suanpan.client.Account;
 import io.suanpan.client.Batch;
 import io.suanpan.client.Command;
-import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.client.Outcome;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.BiPredicate;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -33,7 +33,7 @@ final class CheckedOrders {
     private final long[] credits;
     private int sent;
     private long sequence;
-    private Outcome firstFailure;
+    private String firstFailure;
 
     /** Prepares orders between the accounts from 1 on, which the ledger must not have yet. */
     CheckedOrders(final SuanpanClient client, final int accounts, final long seed) {
@@ -52,9 +52,7 @@ final class CheckedOrders {
                 .forEach(id -> batch.add(Command.openAccount(id).ledger(Population.LEDGER).code(1)));
             client.execute(batch).forEach(this::onOutcome);
         }
-        onOutcome(client.execute(Command.setRule(Order.RULE, IntStream.range(1, Order.LEGS).mapToObj(
-            fee -> Fee.to(Order.FEE_ACCOUNT, Population.TRANSFER_CODE + fee).fixed(Order.FIXED_FEE).ratePpm(Order.ratePpm(fee)))
-            .toArray(Fee[]::new))));
+        onOutcome(client.execute(Order.clientRule(Order.LEGS)));
     }
 
     /** Sends one request with at most this many new orders, and waits for its answer. Returns their number. */
@@ -78,6 +76,10 @@ final class CheckedOrders {
         return firstFailure != null;
     }
 
+    int sent() {
+        return sent;
+    }
+
     /** Highest sequence in an answer. */
     long sequence() {
         return sequence;
@@ -86,26 +88,30 @@ final class CheckedOrders {
     /** Reads each order and each account. An order that was paid twice shows in the totals of its accounts. */
     void check(final Report report) {
         report.put("orders", sent);
-        report.check("every call succeeded", !hasFailed(), hasFailed() ? firstFailure.toString() : "none is declined or unknown");
+        final int paid = count(sent, n -> OrderRecord.read(order(n).scope(), Order.number(order(n).id())),
+            (n, found) -> found != null && found.captured() == order(n).amount());
+        final int right = count(accounts, Account::read,
+            (id, found) -> found != null && found.debitsPosted() == debits[id] && found.creditsPosted() == credits[id]);
+        report.check("every call succeeded", !hasFailed(), hasFailed() ? firstFailure : "none is declined or unknown");
         if (hasFailed()) {
             return;
         }
-        final int paid = count(sent, n -> OrderRecord.read(order(n).scope(), Order.number(order(n).id())),
-            (n, found) -> found != null && found.captured() == order(n).amount());
         report.check("no order is lost", paid == sent, paid + " of " + sent + " are found as paid");
-        final int right = count(accounts, Account::read,
-            (id, found) -> found.debitsPosted() == debits[id] && found.creditsPosted() == credits[id]);
         report.check("no order is paid twice", right == accounts, right + " of " + accounts + " accounts have the totals of their orders");
     }
 
-    /** Counts the right answers to the reads with the numbers from 1 to {@code last}. */
+    /** Counts the right answers to the reads with the numbers from 1 to {@code last}. Stops at a failure. */
     private <T> int count(final int last, final IntFunction<Request<T>> read, final BiPredicate<Integer, T> isRight) {
         int right = 0;
-        for (int first = 1; first <= last; first += BATCH) {
+        for (int first = 1; first <= last && !hasFailed(); first += BATCH) {
             final List<CompletableFuture<T>> answers = IntStream.range(first, Math.min(first + BATCH, last + 1))
                 .mapToObj(n -> client.submit(read.apply(n))).toList();
-            for (int i = 0; i < answers.size(); i++) {
-                right += isRight.test(first + i, answers.get(i).join()) ? 1 : 0;
+            try {
+                for (int i = 0; i < answers.size(); i++) {
+                    right += isRight.test(first + i, answers.get(i).join()) ? 1 : 0;
+                }
+            } catch (final CompletionException e) {
+                firstFailure = "a read has failed: " + e.getCause().getMessage();
             }
         }
         return right;
@@ -127,7 +133,7 @@ final class CheckedOrders {
         if (outcome.status() == Outcome.Status.SUCCEEDED) {
             sequence = Math.max(sequence, outcome.sequence());
         } else if (firstFailure == null) {
-            firstFailure = outcome;
+            firstFailure = outcome.toString();
         }
     }
 }

@@ -39,7 +39,9 @@ public final class OrderDrill {
             SuanpanClient client = SuanpanClient.connect(addresses).within(Duration.ofMinutes(1))) {
             final CheckedOrders orders = new CheckedOrders(client, settings.population().accounts(), settings.seed());
             orders.open();
+            final long startNs = System.nanoTime();
             pay(orders, "paying orders", CompletableFuture.completedFuture(null), SECONDS_BEFORE);
+            final double reached = orders.sent() / secondsSince(startNs);
             final int leader = cluster.leader();
             final long pauseNs;
             try {
@@ -52,7 +54,7 @@ public final class OrderDrill {
             final Report report = new Report(Report.ORDER_FAILOVER).put("members", members.members())
                 .put("accounts", settings.population().accounts()).put("offered", settings.shape().rate()).put("seed", settings.seed())
                 .put("timeouts", members.patience().toString()).put("failure", failure.name().toLowerCase(Locale.ROOT))
-                .put("silence_ms", pauseNs / 1e6);
+                .put("reached_per_s", reached).put("silence_ms", pauseNs / 1e6);
             orders.check(report);
             if (!orders.hasFailed()) {
                 cluster.checkState(report, "survivors", members.members() - 1, orders.sequence());

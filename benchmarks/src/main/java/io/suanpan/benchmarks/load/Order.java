@@ -61,6 +61,13 @@ public record Order(UUID id, UUID original, long customer, long merchant, long a
             .build();
     }
 
+    /** The same as {@link #rule}, for the Java client. */
+    public static io.suanpan.client.Command clientRule(final int legs) {
+        return io.suanpan.client.Command.setRule(RULE, IntStream.range(1, legs)
+            .mapToObj(fee -> io.suanpan.client.Fee.to(FEE_ACCOUNT, Population.TRANSFER_CODE + fee).fixed(FIXED_FEE).ratePpm(ratePpm(fee)))
+            .toArray(io.suanpan.client.Fee[]::new));
+    }
+
     /** Command of the engine that pays or refunds it. */
     public Command call() {
         return (original != null ? OrderCall.refund(number(original), number(id))

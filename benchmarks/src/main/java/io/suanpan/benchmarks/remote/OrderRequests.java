@@ -7,7 +7,6 @@ import io.suanpan.benchmarks.load.Population;
 import io.suanpan.benchmarks.run.OrderSettings;
 import io.suanpan.client.Command;
 import io.suanpan.client.DerivedIds;
-import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Payment;
@@ -16,7 +15,6 @@ import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
 import java.util.UUID;
-import java.util.stream.IntStream;
 
 /** Converts orders and their refunds into the requests that a gateway would send. Immutable. */
 final class OrderRequests extends ClientRequests {
@@ -52,9 +50,7 @@ final class OrderRequests extends ClientRequests {
 
     /** Sets the fee rule of all orders. */
     Command rule() {
-        return Command.setRule(Order.RULE, IntStream.range(1, settings.legs()).mapToObj(
-            fee -> Fee.to(Order.FEE_ACCOUNT, Population.TRANSFER_CODE + fee).fixed(Order.FIXED_FEE).ratePpm(Order.ratePpm(fee)))
-            .toArray(Fee[]::new));
+        return Order.clientRule(settings.legs());
     }
 
     /** Id under which the ledger has the first leg of an order. */

@@ -40,6 +40,10 @@ class CheckedOrdersTest {
             client.execute(Command.freeze(Order.FEE_ACCOUNT, Command.Side.CREDIT));
             orders.pay(1);
             assertTrue(verdict(orders).startsWith("INVALID: every call succeeded: "), () -> verdict(orders));
+
+            cluster.kill(cluster.leader());
+            final String unread = verdict(new CheckedOrders(client.within(Duration.ofMillis(100)), 10, 1));
+            assertTrue(unread.startsWith("INVALID: every call succeeded: a read has failed: "), unread);
         }
     }
 
