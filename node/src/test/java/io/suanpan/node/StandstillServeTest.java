@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.jdi.Bootstrap;
+import com.sun.jdi.IncompatibleThreadStateException;
 import com.sun.jdi.Location;
 import com.sun.jdi.ThreadReference;
 import com.sun.jdi.VirtualMachine;
@@ -73,8 +74,24 @@ class StandstillServeTest {
     private static void requireEnd(final ServingNode node, final String thread) throws IOException, IllegalConnectorArgumentsException {
         assertTrue(node.isAlive(), node::err);
         final List<ThreadReference> threads = attach(node).allThreads();
-        threads.stream().filter(one -> one.name().matches(thread)).findFirst().orElseThrow(() -> new AssertionError(threads)).suspend();
+        final ThreadReference chosen = threads.stream().filter(one -> one.name().matches(thread)).findFirst()
+            .orElseThrow(() -> new AssertionError(threads));
+        Await.until(chosen.name() + " is suspended", () -> suspendIfParked(chosen));
         requireEnd(node);
+    }
+
+    /** A thread that is suspended while it inflates a class from a jar blocks the collector, and with it all threads. */
+    private static boolean suspendIfParked(final ThreadReference thread) {
+        thread.suspend();
+        try {
+            if (thread.frame(0).location().method().name().equals("park")) {
+                return true;
+            }
+        } catch (final IncompatibleThreadStateException e) {
+            throw new IllegalStateException(e);
+        }
+        thread.resume();
+        return false;
     }
 
     private static VirtualMachine attach(final ServingNode node) throws IOException, IllegalConnectorArgumentsException {
