@@ -3,6 +3,7 @@ package io.suanpan.backoffice.night;
 import io.suanpan.backoffice.camt.BankEntry;
 import io.suanpan.backoffice.camt.BankStatement;
 import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.FileStamp;
 import io.suanpan.backoffice.settle.bank.RankedLines;
 import io.suanpan.backoffice.settle.stored.Books;
 import java.io.IOException;
@@ -35,7 +36,7 @@ record BankDays(Bank bank, Books books) {
     String stamp(final LocalDate date) throws IOException {
         final StringBuilder stamp = new StringBuilder();
         for (final Path file : files(date)) {
-            stamp.append(ChannelNights.stamp(file));
+            stamp.append(FileStamp.of(file));
         }
         return stamp.toString();
     }

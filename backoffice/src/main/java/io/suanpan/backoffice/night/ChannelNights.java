@@ -322,11 +322,6 @@ final class ChannelNights {
         return OrderNumber.hash(channel.essence() + books.epochNs() + hash(channel.format().map()) + share).toString();
     }
 
-    /** Size and time of a file, which show cheaply that it has not changed. */
-    static String stamp(final Path bill) throws IOException {
-        return Files.size(bill) + "@" + Files.getLastModifiedTime(bill);
-    }
-
     static String hash(final Path file) throws IOException {
         if (file == null) {
             return DayBill.NONE;

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.night;
 
+import io.suanpan.backoffice.input.FileStamp;
 import io.suanpan.backoffice.parts.Workers;
 import io.suanpan.backoffice.settle.stored.AwaitedBill;
 import java.io.IOException;
@@ -58,7 +59,7 @@ record DayBill(List<Path> files, Path missing) {
 
     /** Sizes and times, which show cheaply that nothing has changed. */
     String stamp() throws IOException {
-        return joined(part -> ChannelNights.stamp(files.get(part)));
+        return joined(part -> FileStamp.of(files.get(part)));
     }
 
     String hash() throws IOException {

@@ -2,6 +2,7 @@ package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.FileStamp;
 import io.suanpan.backoffice.night.NightReport.Outcome;
 import io.suanpan.backoffice.reconcile.OrderNumber;
 import io.suanpan.backoffice.settle.SettleReport;
@@ -63,7 +64,7 @@ final class Payouts {
 
     /** Books an answer of the bank, unless an earlier night has booked all of it. */
     void answer(final Path file) throws IOException {
-        once(file.getFileName().toString(), ChannelNights.stamp(file), () -> {
+        once(file.getFileName().toString(), FileStamp.of(file), () -> {
             final AnswerReport answer = bank().note(file);
             tell(answer);
             return answer.problems() == 0;

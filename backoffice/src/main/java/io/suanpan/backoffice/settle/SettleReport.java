@@ -37,7 +37,7 @@ public final class SettleReport {
     /** Null = this call has read no merchant. */
     private final Sweep sweep;
     private final List<Path> files;
-    /** Whether the real run after this dry run would pay nothing. */
+    /** True if the real run after this dry run would pay nothing. */
     private boolean wouldWait;
 
     private SettleReport(final Outcome outcome, final Plan plan, final LocalDate date, final Run run, final Sweep sweep,
@@ -164,7 +164,7 @@ public final class SettleReport {
     }
 
     private boolean isUnreconciled() {
-        return run == null && sweep != null && !date.isBefore(sweep.withholding.unreconciled());
+        return run == null && sweep != null && sweep.withholding.isUnreconciled(date);
     }
 
     private boolean paysNothing() {

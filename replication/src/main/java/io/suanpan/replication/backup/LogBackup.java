@@ -224,7 +224,7 @@ public final class LogBackup implements AutoCloseable {
         return parts.part(MemberParts.CLUSTER).toFile();
     }
 
-    /** Whether the backup has ended, because its agent has failed, it stalls, or its own records cannot be written. */
+    /** Returns true if the backup has ended, because its agent has failed, it stalls, or its own records cannot be written. */
     public boolean isEnded() {
         return ended;
     }

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.settle.stored;
 
+import io.suanpan.backoffice.input.FileStamp;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.engine.file.DurableFiles;
 import java.io.IOException;
@@ -28,7 +29,7 @@ public record AwaitedBill(LocalDate date, Path path, String stamp) {
         final StringBuilder seen = new StringBuilder();
         try (Stream<Path> files = Files.isDirectory(path) ? Files.list(path) : Stream.of(path)) {
             for (final Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                seen.append(file.getFileName()).append('/').append(Files.size(file)).append('@').append(Files.getLastModifiedTime(file));
+                seen.append(file.getFileName()).append('/').append(FileStamp.of(file));
             }
         }
         return new AwaitedBill(date, path, UUID.nameUUIDFromBytes(seen.toString().getBytes(StandardCharsets.UTF_8)).toString());

@@ -34,7 +34,11 @@ public record Withholding(List<Claim> claims, LocalDate unreconciled, LocalDate 
     /** Returns true if a date has bills that no night has compared. */
     public static boolean isUnreconciled(final Runs runs, final LocalDate date) {
         final Transfer mark = runs.withholding(Long.MAX_VALUE);
-        return mark != null && date.toEpochDay() >= mark.userData128().getMostSignificantBits();
+        return mark != null && of(mark, List.of()).isUnreconciled(date);
+    }
+
+    public boolean isUnreconciled(final LocalDate date) {
+        return !date.isBefore(unreconciled);
     }
 
     /** Reads what was valid at a time; null = the node has forgotten it. */
@@ -44,9 +48,7 @@ public record Withholding(List<Claim> claims, LocalDate unreconciled, LocalDate 
             return NONE;
         }
         final long[] numbers = mark.userData64() == 0 ? new long[0] : Board.numbers(books, mark.creditAccountId(), ids(mark.userData64()));
-        return numbers == null ? null
-            : new Withholding(Board.decode(numbers, 0), LocalDate.ofEpochDay(mark.userData128().getMostSignificantBits()),
-                LocalDate.ofEpochDay(mark.userData128().getLeastSignificantBits()));
+        return numbers == null ? null : of(mark, Board.decode(numbers, 0));
     }
 
     /** Replaces the one in the ledger. Dates that were reconciled, and are so no longer, have lost their claims: they are stopped. */
@@ -69,6 +71,11 @@ public record Withholding(List<Claim> claims, LocalDate unreconciled, LocalDate 
             }
         }
         runs.markWithholding(plan, series, new UUID(next.unreconciled.toEpochDay(), next.stopped.toEpochDay()));
+    }
+
+    private static Withholding of(final Transfer mark, final List<Claim> claims) {
+        return new Withholding(claims, LocalDate.ofEpochDay(mark.userData128().getMostSignificantBits()),
+            LocalDate.ofEpochDay(mark.userData128().getLeastSignificantBits()));
     }
 
     private static IntFunction<UUID> ids(final long series) {
