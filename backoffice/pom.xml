@@ -13,6 +13,10 @@
     <name>Suanpan :: backoffice</name>
     <description>Exports, statements, audits and reconciliation, from the files of a node.</description>
 
+    <properties>
+        <test.default-forks>2</test.default-forks>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.suanpan</groupId>

@@ -13,6 +13,10 @@
     <name>Suanpan :: feed</name>
     <description>The verb feed: events from a node's journal to Kafka, webhooks and standard output.</description>
 
+    <properties>
+        <test.default-forks>2</test.default-forks>
+    </properties>
+
     <!-- The libraries of the broker and of the schema's validator disagree about these. -->
     <dependencyManagement>
         <dependencies>

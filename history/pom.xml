@@ -15,6 +15,7 @@
 
     <properties>
         <test.campaign-jit>${test.full-jit}</test.campaign-jit>
+        <test.default-forks>2</test.default-forks>
     </properties>
 
     <dependencies>

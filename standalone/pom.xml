@@ -13,6 +13,10 @@
     <name>Suanpan :: standalone</name>
     <description>A whole standalone node without ports, for embedding.</description>
 
+    <properties>
+        <test.default-forks>2</test.default-forks>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.suanpan</groupId>
