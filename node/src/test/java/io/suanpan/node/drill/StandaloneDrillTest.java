@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Drill of a standalone node, and replays of its journal with other compilers, JDKs and processors. */
 @Tag(Campaign.LONG)
@@ -76,12 +78,22 @@ class StandaloneDrillTest {
         replay(jdk.home(), "-XX:TieredStopAtLevel=" + tier);
     }
 
-    /** Haswell has AVX2 and Nehalem has not. Neither has instructions for SHA, so the JVM has other code for the hash on each. */
+    /**
+     * Haswell has AVX2 and Nehalem has not. Neither has instructions for SHA, so the JVM has other code for the hash on each.
+     * {@code -Dsuanpan.turn=N} chooses one of them.
+     */
+    static List<Arguments> processors() {
+        final List<Arguments> all = List.of(Arguments.of(Jdk.OWN, "Haswell"), Arguments.of(Jdk.NEWER, "Nehalem"));
+        final Integer turn = Integer.getInteger("suanpan.turn");
+        return turn == null ? all : List.of(all.get(Math.floorMod(turn, all.size())));
+    }
+
     @ParameterizedTest
-    @CsvSource({"OWN, Haswell", "NEWER, Nehalem"})
+    @MethodSource("processors")
     @Timeout(value = Drill.TIMEOUT_MINUTES, unit = TimeUnit.MINUTES)
     void shouldReplayOnAnEmulatedProcessor(final Jdk jdk, final String processor) throws IOException, InterruptedException {
         assumeTrue(Files.isExecutable(QEMU) && System.getProperty("os.arch").equals("amd64"), "needs qemu-user, and a JDK for x86-64");
+        System.out.println("replay on " + processor + " with " + jdk.home());
         final Path emulated = home.resolve(processor);
         final Path java = Files.writeString(Files.createDirectories(emulated.resolve("bin")).resolve("java"),
             "#!/bin/sh\nexec " + QEMU + " -cpu " + processor + ",check=off '" + jdk.home().resolve("bin/java") + "' \"$@\"\n");
