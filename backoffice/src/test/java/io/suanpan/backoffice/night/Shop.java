@@ -281,9 +281,10 @@ final class Shop implements AutoCloseable {
         ledger.close();
     }
 
-    /** All cases in a campaign; otherwise one, by the seed. */
+    /** In a campaign, the cases that have their turn; otherwise one, by the seed. */
     static <T> List<T> inTurn(final T[] cases) {
-        final int first = Math.floorMod(Seeds.next(Shop.class), cases.length);
-        return IntStream.range(0, Campaign.size(1, cases.length)).mapToObj(i -> cases[(first + i) % cases.length]).toList();
+        final List<T> chosen = Campaign.isOn() ? Campaign.inTurn(List.of(cases))
+            : List.of(cases[Math.floorMod(Seeds.next(Shop.class), cases.length)]);
+        return IntStream.range(0, Campaign.size(1, chosen.size())).mapToObj(i -> chosen.get(i % chosen.size())).toList();
     }
 }

@@ -1,5 +1,7 @@
 package io.suanpan.engine.stream;
 
+import java.util.List;
+
 /**
  * Size of a random or repeated test: small in the default test suite, large in the campaigns ({@code mvn verify -Plong}).
  *
@@ -44,5 +46,17 @@ public final class Campaign {
      */
     public static int step(final int wide, final int narrow) {
         return TIMES == 0 ? wide : Math.max(1, narrow / TIMES);
+    }
+
+    /**
+     * Chooses among the long cases of a campaign. A plain run of CI has a number in {@code SUANPAN_TURN}, which the commit decides.
+     *
+     * @param <T>   a case
+     * @param cases such as the formats of a file
+     * @return the one whose turn it is; all, without that variable
+     */
+    public static <T> List<T> inTurn(final List<T> cases) {
+        final String turn = System.getenv().getOrDefault("SUANPAN_TURN", "");
+        return turn.isEmpty() ? cases : List.of(cases.get(Math.floorMod(Long.parseLong(turn), cases.size())));
     }
 }

@@ -78,14 +78,9 @@ class StandaloneDrillTest {
         replay(jdk.home(), "-XX:TieredStopAtLevel=" + tier);
     }
 
-    /**
-     * Haswell has AVX2 and Nehalem has not. Neither has instructions for SHA, so the JVM has other code for the hash on each.
-     * {@code -Dsuanpan.turn=N} chooses one of them.
-     */
+    /** Haswell has AVX2 and Nehalem has not. Neither has instructions for SHA, so the JVM has other code for the hash on each. */
     static List<Arguments> processors() {
-        final List<Arguments> all = List.of(Arguments.of(Jdk.OWN, "Haswell"), Arguments.of(Jdk.NEWER, "Nehalem"));
-        final Integer turn = Integer.getInteger("suanpan.turn");
-        return turn == null ? all : List.of(all.get(Math.floorMod(turn, all.size())));
+        return Campaign.inTurn(List.of(Arguments.of(Jdk.OWN, "Haswell"), Arguments.of(Jdk.NEWER, "Nehalem")));
     }
 
     @ParameterizedTest
