@@ -2,6 +2,7 @@ package io.suanpan.engine.ledger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.suanpan.engine.command.BalanceRecord;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
@@ -60,7 +61,12 @@ final class OrderOracle {
             CommandFrame.sequence(frames.buffer(), frames.offset(0))));
         final List<Result> expected = model.apply(frames);
         for (int i = 0; i < batch.size(); i++) {
-            assertEquals(expected.get(i), results.get(i), batch.get(i)::toString);
+            if (rig.isCutPage(i)) {
+                final List<BalanceRecord> rows = results.get(i).page().balances();
+                assertEquals(expected.get(i).page().balances().subList(0, rows.size()), rows, batch.get(i)::toString);
+            } else {
+                assertEquals(expected.get(i), results.get(i), batch.get(i)::toString);
+            }
         }
         return results;
     }

@@ -7,6 +7,7 @@ import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderCall;
+import io.suanpan.engine.command.PageFlags;
 import io.suanpan.engine.command.Party;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
@@ -16,11 +17,15 @@ import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Coverage;
 import io.suanpan.engine.stream.OrderStream;
 import io.suanpan.engine.stream.Seeds;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Comparison of the ledger with the model for streams of orders, and the invariants about orders. Most ledgers have a history; some
@@ -112,6 +117,21 @@ class OrderOracleTest {
         oracle.requireSameState();
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 2", "true, 1"})
+    void shouldShowStatementInDryRunThatFillsTheMemory(final boolean isFirstUndone, final int rows) {
+        final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.NEWEST, 0);
+        final List<Command> batch = new ArrayList<>();
+        batch.add(transfer(1, 3, isFirstUndone ? TransferFlags.DRY_RUN : 0));
+        IntStream.range(2, 100).forEach(id -> batch.add(transfer(id, 2, TransferFlags.DRY_RUN)));
+        batch.add(transfer(100, 3, TransferFlags.DRY_RUN));
+        batch.add(Command.of(Operation.ACCOUNT_BALANCES).id(3).flags(PageFlags.CREDITS | PageFlags.REVERSED | TransferFlags.DRY_RUN)
+            .rowLimit(20).build());
+
+        assertEquals(rows, oracle.apply(batch).get(100).page().balances().size());
+        oracle.requireSameState();
+    }
+
     /** One call can overwrite its own records. A restart compares the digest, and debits with credits. */
     @Test
     void shouldKeepItsBooksInTinyTables() {
@@ -153,6 +173,11 @@ class OrderOracleTest {
             coverage.add(results);
             stream.onResults(results);
         }
+    }
+
+    private static Command transfer(final long id, final long payee, final int flags) {
+        return Command.of(Operation.TRANSFER).id(id).debitAccountId(1).creditAccountId(payee).amount(1).ledger(156).code(1).flags(flags)
+            .build();
     }
 
     private static void upgrade(final OrderOracle oracle) {

@@ -23,8 +23,12 @@ import io.suanpan.engine.ledger.recall.FrameIds;
 import io.suanpan.engine.ledger.recall.PreparedIds;
 import io.suanpan.engine.log.Numbering;
 import io.suanpan.engine.past.PastStatements;
+import io.suanpan.engine.sbe.MessageHeaderEncoder;
+import io.suanpan.engine.sbe.PageResultDecoder;
+import io.suanpan.engine.sbe.PageResultEncoder;
 import io.suanpan.engine.state.ImageMemory;
 import io.suanpan.engine.state.StateCapture;
+import java.util.BitSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +42,7 @@ final class OrderRig {
     private final SplittableRandom random;
     private final CommandBatch sent;
     private final FrameWindow window = new FrameWindow(CommandFrame.BYTES);
+    private final BitSet cutPages = new BitSet();
 
     private Ledger ledger;
     private Bounds bounds = Bounds.NONE;
@@ -77,6 +82,11 @@ final class OrderRig {
     /** Frames of the last batch, as they were stamped when the ledger accepted it. */
     FrameWindow frames() {
         return window;
+    }
+
+    /** Whether a result of the last batch is a page that ends early, because its own dry run has filled the memory. */
+    boolean isCutPage(final int index) {
+        return cutPages.get(index);
     }
 
     /** Applies a batch until the ledger accepts it. Returns one result for each command. */
@@ -135,10 +145,34 @@ final class OrderRig {
         }
         final ResultBatch results = new ResultBatch(ledger.rows());
         ledger.apply(window, results.frames().wrap(new UnsafeBuffer(new byte[count * ResultFrame.BYTES]), count));
+        allowForLongDryRuns(results, before);
         final List<Result> decoded = new PastStatements(history, task -> task.accept(ledger)).continued(results).toList();
         ledger.rows().free(results);
         assertFalse(ledger.rows().isInUse(), "rows are left");
         window.skip(before);
         return decoded.subList(before, count);
+    }
+
+    /**
+     * A node's memory holds four times the records that a batch can make, so its history has all that a page names. One dry run can fill
+     * the tiny memory of a test. A page in it then names records that the history has not written, or that were undone.
+     */
+    private void allowForLongDryRuns(final ResultBatch results, final int before) {
+        cutPages.clear();
+        for (int i = before; i < results.count(); i++) {
+            if (results.isPage(i) && results.details(i).dryRun() && isAheadOfHistory(results.page(i))) {
+                history.force();
+                if (isAheadOfHistory(results.page(i))) {
+                    new PageResultEncoder()
+                        .wrap(results.frames().buffer(), results.frames().offset(i) + MessageHeaderEncoder.ENCODED_LENGTH)
+                        .olderDebit(0).olderCredit(0);
+                    cutPages.set(i - before);
+                }
+            }
+        }
+    }
+
+    private boolean isAheadOfHistory(final PageResultDecoder page) {
+        return Math.max(page.olderDebit(), page.olderCredit()) > history.written();
     }
 }
