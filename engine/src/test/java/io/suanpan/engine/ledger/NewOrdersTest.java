@@ -30,6 +30,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -127,9 +128,14 @@ class NewOrdersTest {
         }
     }
 
+    /** A wild stream can leave no order for the quick path. Another world then follows. */
     @Test
     void shouldAnswerTheStreamsOfTheModelAlike() {
-        forSeeds(WORLDS / 3, seed -> {
+        final AtomicInteger missing = new AtomicInteger(WORLDS / 3);
+        forSeeds(WORLDS, seed -> {
+            if (missing.get() == 0) {
+                return;
+            }
             final Pair pair = new Pair(OrderOracle::withHistory, seed);
             final OrderStream stream = new OrderStream(seed).withCalls().wild();
             pair.quick.prepare(seed % 2 == 0);
@@ -138,8 +144,9 @@ class NewOrdersTest {
                 stream.onResults(pair.apply("", stream.batch(RulesVersion.NEWEST)));
             }
             pair.requireSameTables();
-            assertTrue(pair.quick.ledger().paidQuickly() > 0);
+            missing.addAndGet(-Long.signum(pair.quick.ledger().paidQuickly()));
         });
+        assertEquals(0, missing.get(), "the streams are too tame");
     }
 
     @Test
