@@ -3,6 +3,7 @@ package io.suanpan.engine.ledger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
@@ -13,6 +14,7 @@ import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.command.TransferRecord;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Coverage;
 import io.suanpan.engine.stream.OrderStream;
@@ -97,6 +99,20 @@ class OrderOracleTest {
                 .map(shares -> oracle.apply(OrderCall.refund("A", "R").payees(shares)).code()).toList());
         assertEquals(1, oracle.apply(OrderCall.refund("A", "S").payee(3)).amount());
         assertEquals(99, oracle.apply(OrderCall.failRefund("A", "R")).order().kept());
+        oracle.requireSameState();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 10", "45, 5", "90, 0"})
+    void shouldReturnOfOtherLegsOnlyTheShareOfThisRefund(final long withoutThem, final long returned) {
+        final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.NEWEST, 0);
+        final Id128 id = oracle.apply(OrderCall.pay("A", List.of(new Party(1, 100)), List.of(new Party(2, 90), new Party(3, 10)))).id();
+        oracle.apply(List.of(Command.of(Operation.REFUND).id(1).reference(id).amount(withoutThem).build()));
+
+        final Result rest = oracle.apply(List.of(
+            Command.of(Operation.REFUND).id(2).reference(id).amount(CommandFrame.ALL).flags(TransferFlags.PROPORTIONAL).build())).get(0);
+
+        assertEquals(List.of(90 - withoutThem, returned), rest.details().legs().stream().map(TransferRecord::amount).toList());
         oracle.requireSameState();
     }
 

@@ -48,6 +48,7 @@ public final class OrderAudit implements PostingListener {
     private final Set<String> done = new HashSet<>();
     private final Set<Id128> followed = new HashSet<>();
     private boolean heedsNumbers;
+    private boolean refundsHeedOrders;
     private int undone;
 
     /** All that has one scope and number. */
@@ -67,6 +68,10 @@ public final class OrderAudit implements PostingListener {
         private final Id128 source;
         /** Amount that was not given back; of a hold, 1 while it is open. */
         private long left;
+        /** Sum of its proportional refunds. */
+        private long withFees;
+        /** Whether a call on its order has made it, or has given some of it back. */
+        private boolean isOfCalls;
         private boolean wasDisputed;
         private boolean isTakenTwice;
 
@@ -75,6 +80,7 @@ public final class OrderAudit implements PostingListener {
             this.sale = sale;
             this.source = source;
             left = posting.kind() == Operation.HOLD ? 1 : posting.amount();
+            isOfCalls = posting.order() != null;
         }
 
         boolean isHold() {
@@ -90,6 +96,7 @@ public final class OrderAudit implements PostingListener {
     /** Notes the rules of the next batch. */
     public void expect(final RulesVersion rules) {
         heedsNumbers = rules.has(RuleChange.NUMBERS_ARE_ORDERS);
+        refundsHeedOrders = rules.has(RuleChange.REFUND_HEEDS_ORDER);
     }
 
     @Override
@@ -132,7 +139,7 @@ public final class OrderAudit implements PostingListener {
             if (command.operation() == Operation.CANCEL_ORDER) {
                 requireCancelled(command, result);
             } else if (payments.containsKey(command.reference()) && result.reversed() != Reversed.TOMBSTONE) {
-                requireUndone(command, payments.get(command.reference()));
+                requireUndone(command, result, payments.get(command.reference()));
             }
         }
     }
@@ -186,6 +193,7 @@ public final class OrderAudit implements PostingListener {
 
     private void giveBack(final Posting posting, final Leg original, final long amount) {
         original.left -= amount;
+        original.isOfCalls |= posting.order() != null;
         original.wasDisputed |= amount < 0;
         refunded.put(posting.id(), original);
         final Balances receiver = amount < 0 ? posting.credit() : posting.debit();
@@ -221,11 +229,15 @@ public final class OrderAudit implements PostingListener {
         require(sale.movedAt <= sale.cancelledAt && sale.legs.stream().allMatch(leg -> leg.left == 0), "money has stayed moved", command);
     }
 
-    /** From version 4 on, a rule can keep fees at a refund. */
-    private void requireUndone(final Command command, final List<Leg> payment) {
+    /** From version 4 on, a rule can keep fees at a refund. From version 6 on, those of money that went back without them stay. */
+    private void requireUndone(final Command command, final Result result, final List<Leg> payment) {
+        final Leg first = payment.get(0);
+        final boolean isProportional = command.operation() == Operation.REFUND && (command.flags() & TransferFlags.PROPORTIONAL) != 0;
+        first.withFees += isProportional ? result.amount() : 0;
+        final boolean keepsFees = (heedsNumbers && !first.posting.rule().isEmpty())
+            || (refundsHeedOrders && first.isOfCalls && first.withFees < first.posting.amount());
         final boolean isReversed = command.operation() == Operation.REVERSE && (command.flags() & TransferFlags.LINKED) == 0;
-        final boolean isRefunded = command.operation() == Operation.REFUND && (command.flags() & TransferFlags.PROPORTIONAL) != 0
-            && command.amount() == CommandFrame.ALL && (!heedsNumbers || payment.get(0).posting.rule().isEmpty());
+        final boolean isRefunded = isProportional && command.amount() == CommandFrame.ALL && !keepsFees;
         if (isReversed || isRefunded) {
             undone++;
             require(
