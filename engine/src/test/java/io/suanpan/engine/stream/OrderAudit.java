@@ -168,7 +168,8 @@ public final class OrderAudit implements PostingListener {
     }
 
     private static boolean wasOnlyHeld(final Sale sale, final Result before) {
-        return sale.legs.stream().filter(leg -> leg.posting.sequence() < before.sequence()).allMatch(leg -> leg.isHold() && leg.left == 0);
+        return sale.legs.stream().filter(leg -> leg.posting.sequence() < before.sequence())
+            .allMatch(leg -> leg.isHold() ? leg.left == 0 : leg.posting.amount() == 0);
     }
 
     private void add(final Posting posting, final Leg hold) {
