@@ -100,7 +100,9 @@ public enum RuleChange {
     /** A refund can name the share of each payee. */
     REFUND_IN_SHARES(6, null),
     /** A hold with a number keeps the book date of its expiry. */
-    DATED_EXPIRY(6, "an expiry has no book date");
+    DATED_EXPIRY(6, "an expiry has no book date"),
+    /** An order whose payment is forgotten, but not its refunds or disputes, belongs to commands with ids. */
+    FORGOTTEN_SALE(6, "a won dispute or a failed refund of a forgotten payment can answer ok, and move nothing");
 
     private final int since;
     private final String fault;

@@ -73,6 +73,8 @@ final class ModelOrder {
             readNotes();
         }
         hasOtherMoney |= !isMade() && isLastDeclineFollowed && cancellation() == null;
+        hasOtherMoney |= state.rules() >= 6 && !isMade()
+            && events.stream().anyMatch(note -> note.isDone(Kind.REFUND) || note.isDone(Kind.DISPUTE));
         hasOtherMoney |= sales(openHolds(), hold -> hold.target().role() == 0 ? 0 : number.captured(hold.target())) > captured();
     }
 

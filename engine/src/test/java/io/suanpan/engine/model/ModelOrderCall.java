@@ -186,6 +186,9 @@ final class ModelOrderCall {
             case REFUND_ORDER, DISPUTE_ORDER -> planReturn(planner);
             case CLOSE_DISPUTE -> planClose();
             default -> {
+                if (order.takenByDisputes() > 0) { // of a forgotten payment
+                    yield ResultCode.ORDER_DISPUTED;
+                }
                 attempt = 1;
                 amount = order.left() + order.reserved();
                 moves = planner.cancel(order);
@@ -256,6 +259,7 @@ final class ModelOrderCall {
                 && order.events().stream().noneMatch(note -> note.isDone(Kind.CANCELLATION) && !order.hasEnded(note));
             final List<ModelMove> all = isCountedOn ? new ModelOrderMoves(state, rule).failRefund(order, moves, amount) : moves;
             moves = order.holds().size() + order.postings().size() + all.size() > MOST_LEGS ? moves : all;
+            moves = order.isMade() ? moves : List.of(); // before version 6, of a forgotten payment
             return when(amount == 0, ResultCode.REFUND_NOT_FOUND);
         } else if (isLast) {
             amount = order.reserved();
@@ -310,7 +314,7 @@ final class ModelOrderCall {
         final long changes = order.events().stream().filter(ModelNote::isOutcome).count()
             - order.disputes().filter(one -> order.end(one) != null).count();
         isForced = state.rules() >= 6 || (order.end(dispute) != null && won <= order.won(dispute));
-        moves = new ModelFacts(order).close(dispute, won, stamped.has(OrderFrames.RETURN_FEE));
+        moves = order.isMade() ? new ModelFacts(order).close(dispute, won, stamped.has(OrderFrames.RETURN_FEE)) : List.of();
         return when(order.end(dispute) != null && changes == MOST_DISPUTES, ResultCode.STEPS_EXHAUSTED);
     }
 

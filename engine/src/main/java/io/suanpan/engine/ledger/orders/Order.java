@@ -284,6 +284,16 @@ final class Order {
         return legs.isSaleLeft() || hasOpenHold || hasOtherMoney || disputed != 0;
     }
 
+    /** Returns true if a refund or a dispute of it was done. */
+    boolean hasGivenBack() {
+        for (int i = 0; i < stepCount; i++) {
+            if (steps[i].isDone() && (steps[i].kind == OrderEvent.Kind.REFUND || steps[i].kind == OrderEvent.Kind.DISPUTE)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns true if nothing of it has stayed moved, not even a fee. */
     boolean isUndone() {
         long left = chargedBack;

@@ -112,6 +112,8 @@ final class OrderReader implements NamedRecords.Visitor {
             complete();
         } else if (isFollowed && order.cancellation() == null) { // by an attempt with an id of its own
             onOtherMoney();
+        } else if (books.rules().has(RuleChange.FORGOTTEN_SALE) && order.hasGivenBack()) { // a tombstone has replaced the payment
+            onOtherMoney();
         }
     }
 
