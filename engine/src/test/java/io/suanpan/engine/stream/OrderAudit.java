@@ -177,7 +177,7 @@ public final class OrderAudit implements PostingListener {
         final String number = posting.merchantReference();
         final Sale sale = posting.order() != null ? posting.order().role() == Roles.COVER ? new Sale() : sale(name(posting.order().terms()))
             : !payment.isEmpty() ? payment.get(0).sale
-            : isDerived(posting.id(), number, ReferenceIds.ENTRY, "transfer", "hold") ? sale(" " + number)
+            : isDerived(posting.id(), number, ReferenceIds.ENTRY, "transfer", "hold") && !mayLackAttempts(posting) ? sale(" " + number)
             : hold == null ? new Sale() : hold.sale;
         final Leg leg = new Leg(posting, sale, hold == null ? posting.paymentId() : hold.source);
         sale.isOfOlderRules |= !heedsNumbers;
@@ -190,6 +190,13 @@ public final class OrderAudit implements PostingListener {
         legs.put(posting.id(), leg);
         payment.add(leg);
         sale.legs.add(leg);
+    }
+
+    /** Older rules let a capture take the id of a later attempt to transfer, without the attempts that lead to it. */
+    private boolean mayLackAttempts(final Posting posting) {
+        final String number = posting.merchantReference();
+        return !heedsNumbers && posting.kind() == Operation.CAPTURE && isDerived(posting.id(), number, "transfer")
+            && !posting.id().equals(ReferenceIds.id("transfer", number, 1));
     }
 
     private void giveBack(final Posting posting, final Leg original, final long amount) {
