@@ -117,6 +117,19 @@ class OrderOracleTest {
     }
 
     @Test
+    void shouldReturnAllOtherLegsWithAFirstLegOfZero() {
+        final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.NEWEST, 0);
+        oracle.apply(OrderCall.pay("A", List.of(new Party(1, 100)), List.of(new Party(2, 10), new Party(3, 90))).authorize(0));
+        final Id128 id = oracle.apply(OrderCall.capture("A", "1").amount(2)).id();
+
+        final Result all = oracle.apply(List.of(
+            Command.of(Operation.REFUND).id(1).reference(id).amount(CommandFrame.ALL).flags(TransferFlags.PROPORTIONAL).build())).get(0);
+
+        assertEquals(List.of(0L, 2L), all.details().legs().stream().map(TransferRecord::amount).toList());
+        oracle.requireSameState();
+    }
+
+    @Test
     void shouldLetNoCommandWithAnIdReturnTheFixedFeeOfSeveralCaptures() {
         final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.NEWEST, 0);
         for (final int fixed : List.of(0, 10)) {

@@ -155,7 +155,8 @@ final class ModelLegs {
         final ModelRefund refund = new ModelRefund(List.copyOf(legs.values()), state.feeRules().at(first.rule()), amount);
         refund.returnFees(first.content().amount() - first.refundable() + amount, first.content().amount(), 0,
             state.rules() < 4 ? RoundingMode.DOWN : RoundingMode.UP);
-        if (state.rules() >= 6 && (first.role() != 0 || first.has(ModelRecord.DISPUTED) || first.has(ModelRecord.ORDER_FEES))) {
+        if (state.rules() >= 6 && first.refundable() < first.content().amount()
+            && (first.role() != 0 || first.has(ModelRecord.DISPUTED) || first.has(ModelRecord.ORDER_FEES))) {
             refund.returnOnlyOwnShare(first.content().amount() - first.refundable(), amount, first.content().amount());
         }
         return legs.keySet().stream().collect(Collectors.toMap(number -> number, number -> refund.due(legs.get(number))));

@@ -175,7 +175,7 @@ public final class LegRules {
         if (books.rules().has(RuleChange.FEES_BLOCK_NOTHING)) {
             refunded.roundUpWhereLacking(total, gross, 0);
         }
-        if (heedsOrder) {
+        if (heedsOrder && before > 0) {
             refunded.keepWithheldFees(before, total, gross);
         }
         for (int number = 2; number <= count; number++) {
