@@ -126,8 +126,9 @@ class SimulatedOperatorTest {
 
     private static Stream<Arguments> months() {
         final Set<Trouble> all = EnumSet.complementOf(EnumSet.of(Trouble.PROCESSING));
+        final List<Trouble> alone = Campaign.isOn() ? Campaign.inTurn(List.of(Trouble.values())) : List.of();
         return Stream.concat(Shop.inTurn(new Boolean[] {false, true}).stream().map(booksFacts -> Arguments.of(all, booksFacts)),
-            Stream.of(Trouble.values()).limit(Campaign.size(0, Trouble.values().length)).map(one -> Arguments.of(Set.of(one), false)));
+            alone.stream().map(one -> Arguments.of(Set.of(one), false)));
     }
 
     private void begin(final Shop opened, final boolean booksFacts) throws IOException {

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Drill of a standalone node, and replays of its journal with other compilers, JDKs and processors. */
@@ -72,8 +71,12 @@ class StandaloneDrillTest {
         drill.judge();
     }
 
+    static List<Arguments> compilers() {
+        return Campaign.inTurn(List.of(Arguments.of(Jdk.OWN, 1), Arguments.of(Jdk.NEWER, 1), Arguments.of(Jdk.NEWER, 4)));
+    }
+
     @ParameterizedTest
-    @CsvSource({"OWN, 1", "NEWER, 1", "NEWER, 4"})
+    @MethodSource("compilers")
     void shouldReplayWithCompilersUpToATier(final Jdk jdk, final int tier) throws IOException, InterruptedException {
         replay(jdk.home(), "-XX:TieredStopAtLevel=" + tier);
     }
