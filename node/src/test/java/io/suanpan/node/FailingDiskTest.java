@@ -7,14 +7,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
+import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.journal.file.PageCache;
+import io.suanpan.journal.file.UnwrittenPages;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -27,6 +37,12 @@ class FailingDiskTest extends OrdersThroughFailures {
     private static final long MOST_FAILING_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int MOST_FAILING_BATCHES = 30;
     private static final int BATCHES_IN_CACHE = 10;
+    private static final int PART_BYTES = 1 << 16;
+    private static final Set<PosixFilePermission> PRIVATE = PosixFilePermissions.fromString("rw-------");
+
+    enum Failed {
+        DATA, ZEROS_BEHIND, ZEROS_WITHIN
+    }
 
     private enum Next {
         RESTART, REMOUNT
@@ -100,6 +116,68 @@ class FailingDiskTest extends OrdersThroughFailures {
 
             assertThrows(IOException.class, () -> PageCache.drop(file));
             assertArrayEquals(written, Files.readAllBytes(file));
+        }
+    }
+
+    /** Zeros are pages that were touched before their use. Held pages are those that a Chronicle tailer has mapped. */
+    @ParameterizedTest
+    @CsvSource({"DATA, false", "DATA, true", "ZEROS_BEHIND, false", "ZEROS_BEHIND, true", "ZEROS_WITHIN, false"})
+    void shouldStoreFailedPagesAndLaterWritesToThem(final Failed failed, final boolean isHeld) throws IOException {
+        final byte[] content = new byte[3 * PART_BYTES];
+        random.nextBytes(content);
+        final int failedAt = failed == Failed.ZEROS_WITHIN ? PART_BYTES : 2 * PART_BYTES;
+        final ByteBuffer part = ByteBuffer.wrap(content, failedAt, PART_BYTES);
+        try (VolatileDisk disk = new VolatileDisk(home, true)) {
+            final Path file = Files.createFile(Files.createDirectory(disk.root().resolve("data")).resolve("file"),
+                PosixFilePermissions.asFileAttribute(PRIVATE));
+            write(file, ByteBuffer.wrap(content, 0, PART_BYTES), 0);
+            if (failed == Failed.ZEROS_WITHIN) {
+                write(file, ByteBuffer.wrap(content, 2 * PART_BYTES, PART_BYTES), 2 * PART_BYTES);
+            } else {
+                write(file, ByteBuffer.wrap(content, PART_BYTES, PART_BYTES), PART_BYTES);
+            }
+            disk.refuseWrites();
+            assertThrows(IOException.class, () -> write(file, failed == Failed.DATA ? part : ByteBuffer.allocate(PART_BYTES), failedAt));
+            disk.takeWrites();
+
+            try (HeldPages pages = new HeldPages(file.getParent())) {
+                if (isHeld) {
+                    pages.hold();
+                }
+                UnwrittenPages.write(file);
+                if (failed != Failed.DATA) {
+                    write(file, part, failedAt);
+                }
+            }
+
+            disk.remount();
+            assertArrayEquals(content, Files.readAllBytes(file));
+            assertEquals(PRIVATE, Files.getPosixFilePermissions(file));
+            assertArrayEquals(new String[] {"file"}, file.getParent().toFile().list());
+        }
+    }
+
+    @Test
+    void shouldStoreALockWhoseFirstWriteHasFailed() throws IOException {
+        try (VolatileDisk disk = new VolatileDisk(home, true)) {
+            disk.refuseWrites();
+            assertThrows(UncheckedIOException.class, () -> DirectoryLock.take(disk.root()).close());
+            disk.takeWrites();
+            try (DirectoryLock lock = DirectoryLock.take(disk.root())) {
+                lock.opened("first boot", true, 0);
+            }
+
+            disk.remount();
+            try (DirectoryLock lock = DirectoryLock.take(disk.root())) {
+                assertTrue(lock.powerMayHaveFailed("second boot"));
+            }
+        }
+    }
+
+    private static void write(final Path file, final ByteBuffer bytes, final long at) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            assertEquals(bytes.remaining(), channel.write(bytes, at));
+            channel.force(true);
         }
     }
 

@@ -49,6 +49,9 @@ public final class DirectoryLock implements AutoCloseable {
         lastState = lines.length > 2 && !lines[2].isEmpty() ? lines[2] : OPEN;
         forcedSequence = lines.length > 3 && lines[3].matches("\\d{1,18}") ? Long.parseLong(lines[3]) : 0;
         durability = lines.length > 4 ? lines[4] : "";
+        if (lastBoot.isEmpty() && OPEN.equals(lastState) && forcedSequence == 0 && durability.isEmpty()) {
+            channel.truncate(0); // the file tells nothing yet, and its page may be one that must not be written again; see UnwrittenPages
+        }
         write(lastBoot, lastState);
         DurableFiles.force(taken);
     }

@@ -1,8 +1,11 @@
 package io.suanpan.journal.file;
 
+import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.SparseCopy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.slf4j.Logger;
@@ -12,38 +15,69 @@ import org.slf4j.LoggerFactory;
  * Repair of a file after a failed write. Linux then marks the pages as clean, and keeps them in its cache. Reads still show them, and a
  * later force succeeds without writing them. So a start must not rely on the files of an unclean end before it has compared the cache with
  * the disk.
+ *
+ * <p>Such a page must never be written again. ext4 can leave its extent marked as unwritten, and then reads zeros from the disk, although
+ * the second write and its force have succeeded. So failed data moves into a new file, and pages of zeros leave the cache.
  */
 public final class UnwrittenPages {
     private static final Logger LOG = LoggerFactory.getLogger(UnwrittenPages.class);
+    private static final String COPY = "unwritten.part";
     private static final int PIECE_BYTES = 1 << 20;
     private static final int PAGE_BYTES = DirectFile.BLOCK_BYTES;
     private static final ByteBuffer ZEROS = ByteBuffer.allocate(PAGE_BYTES).asReadOnlyBuffer();
 
+    private long lackedPages;
+    /** End of the last page that has more than zeros. */
+    private long usedBytes;
+
     private UnwrittenPages() {}
 
     /**
-     * Forces a file that nobody writes, so that the disk has all that a read shows.
+     * Forces a file that this process has not opened and nobody writes, so that the disk has all that a read shows.
      *
-     * @throws IOException if the disk still fails
+     * @throws IOException if the disk still fails, or has no room for a copy of a file whose write has failed
      */
     public static void write(final Path file) throws IOException {
+        final Path copy = file.resolveSibling(COPY);
+        final UnwrittenPages found = new UnwrittenPages();
+        try {
+            Files.deleteIfExists(copy);
+            found.compare(file);
+            if (found.lackedPages > 0) {
+                replace(file, copy);
+                LOG.warn("{}: the disk lacked {} pages, because a write has failed. They are written now. Check the disk", file,
+                    found.lackedPages);
+            } else {
+                OperatingSystem.current().release(file, found.usedBytes); // it also takes the pages that a tailer has mapped
+                PageCache.drop(file);
+            }
+        } catch (final IOException e) {
+            throw new IOException("cannot force " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private void compare(final Path file) throws IOException {
         final ByteBuffer shown = ByteBuffer.allocateDirect(PIECE_BYTES);
         final ByteBuffer stored = DirectFile.memory(PIECE_BYTES);
-        long pages = 0;
         try (FileChannel cache = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
             FileChannel disk = DirectFile.openToRead(file)) {
             forceIfPossible(cache);
             for (long at = 0; at < cache.size(); at += PIECE_BYTES) {
                 readShown(cache, shown, at);
                 readStored(disk, stored, at);
-                pages += writeDifferent(cache, shown, stored, at);
+                comparePiece(cache, shown, stored, at);
             }
             cache.force(true);
-        } catch (final IOException e) {
-            throw new IOException("cannot force " + file + ": " + e.getMessage(), e);
         }
-        if (pages > 0) {
-            LOG.warn("{}: the disk lacked {} pages, because a write has failed. They are written now. Check the disk", file, pages);
+    }
+
+    private static void replace(final Path file, final Path copy) throws IOException {
+        try {
+            new SparseCopy().file(file, copy);
+            Files.setPosixFilePermissions(copy, Files.getPosixFilePermissions(file));
+            DurableFiles.publish(copy, file);
+        } finally {
+            Files.deleteIfExists(copy);
         }
     }
 
@@ -64,7 +98,7 @@ public final class UnwrittenPages {
         shown.flip();
     }
 
-    /** Bytes that cannot be read beside the cache count as different. */
+    /** Leaves out the bytes that cannot be read beside the cache. */
     private static void readStored(final FileChannel disk, final ByteBuffer stored, final long at) {
         stored.clear();
         try {
@@ -77,21 +111,23 @@ public final class UnwrittenPages {
         stored.flip();
     }
 
-    /** Returns the number of pages that the disk certainly lacked. An unread page of zeros stays, because it may take no space. */
-    private static int writeDifferent(final FileChannel cache, final ByteBuffer shown, final ByteBuffer stored, final long at)
+    /** A page that cannot be compared is written in place, unless it has only zeros and may take no space. */
+    private void comparePiece(final FileChannel cache, final ByteBuffer shown, final ByteBuffer stored, final long at)
         throws IOException {
-        int lacked = 0;
         for (int first = 0; first < shown.limit(); first += PAGE_BYTES) {
             final int bytes = Math.min(PAGE_BYTES, shown.limit() - first);
             final ByteBuffer page = shown.slice(first, bytes);
-            final boolean isRead = first + bytes <= stored.limit();
-            if (!page.equals(isRead ? stored.slice(first, bytes) : ZEROS.slice(0, bytes))) {
-                lacked += isRead ? 1 : 0;
-                while (page.hasRemaining()) {
+            final boolean isUsed = !page.equals(ZEROS.slice(0, bytes));
+            if (isUsed) {
+                usedBytes = at + first + bytes;
+            }
+            if (first + bytes <= stored.limit()) {
+                lackedPages += page.equals(stored.slice(first, bytes)) ? 0 : 1;
+            } else {
+                while (isUsed && page.hasRemaining()) {
                     cache.write(page, at + first + page.position());
                 }
             }
         }
-        return lacked;
     }
 }
