@@ -39,11 +39,14 @@ final class VolatileDisk implements AutoCloseable {
     private static final String OPTIONS = "loop,commit=3600,noauto_da_alloc,noinit_itable,noatime";
     private static final Pattern FREE_BLOCKS = Pattern.compile("(?:  Free blocks: |\\G(?!\\A), )(\\d+)-(\\d+)");
     private static final String POOL = "size=1g";
+    private static final String LARGEST_REQUEST = "queue/max_sectors_kb";
 
     /** Null = the disk is not thin. */
     private final Path pool;
     private final Path image;
     private final Path root;
+    /** Largest request of the loop device before {@link #splitRequests}; null = it is unchanged. */
+    private String usualRequest;
 
     /** Mounts an empty disk below a directory. Skips the test if this process may not mount. */
     VolatileDisk(final Path home, final boolean isThin) throws IOException {
@@ -54,6 +57,27 @@ final class VolatileDisk implements AutoCloseable {
             (isThin ? makeThin() : run("sh", "-c", "mkfs.ext4 -q -b 4096 -N 8192 -J size=16 \"$0\" 8G", image))
                 && run("mount", "-o", OPTIONS, image, root),
             "this needs mkfs.ext4, and the right to mount a loop device");
+        if (isThin) {
+            splitRequests();
+        }
+    }
+
+    /** A loop device can report success for a write of which the pool took only the first pages. One page is stored whole, or fails. */
+    private void splitRequests() throws IOException {
+        usualRequest = Files.readString(device().resolve(LARGEST_REQUEST));
+        Files.writeString(device().resolve(LARGEST_REQUEST), Integer.toString(PAGE_BYTES / 1024));
+    }
+
+    /** The device would keep the setting for its next user. */
+    private void restoreRequests() throws IOException {
+        if (usualRequest != null) {
+            Files.writeString(device().resolve(LARGEST_REQUEST), usualRequest);
+            usualRequest = null;
+        }
+    }
+
+    private Path device() throws IOException {
+        return Path.of("/sys/block").resolve(Path.of(Files.getFileStore(root).name()).getFileName());
     }
 
     private boolean makeThin() throws IOException {
@@ -140,18 +164,21 @@ final class VolatileDisk implements AutoCloseable {
 
     /** Empties the cache, which loses only the pages whose write has failed. No process may use the disk. */
     int remount() throws IOException {
+        restoreRequests();
         assertTrue(run("umount", root) && run("mount", "-o", OPTIONS, image, root));
+        splitRequests();
         return 0;
     }
 
     @Override
     public void close() throws IOException {
+        restoreRequests();
         assertTrue(run("umount", "-l", root) && (pool == null || run("umount", "-l", pool)));
     }
 
     /** A copy counts only if the kernel has not used the device meanwhile. */
     private void copyImage(final Path copy) throws IOException {
-        final Path device = Path.of("/sys/block").resolve(Path.of(Files.getFileStore(root).name()).getFileName());
+        final Path device = device();
         String before;
         do {
             before = Files.readString(device.resolve("stat"));
