@@ -8,6 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,14 +39,18 @@ public final class UnwrittenPages {
      * @throws IOException if the disk still fails, or has no room for a copy of a file whose write has failed
      */
     public static void write(final Path file) throws IOException {
+        write(file, DirectFile::openToRead);
+    }
+
+    static void write(final Path file, final Function<Path, FileChannel> openDisk) throws IOException {
         final Path copy = file.resolveSibling(COPY);
         final UnwrittenPages found = new UnwrittenPages();
         try {
             Files.deleteIfExists(copy);
-            found.compare(file);
+            found.compare(file, openDisk);
             if (found.lackedPages > 0) {
                 replace(file, copy);
-                LOG.warn("{}: the disk lacked {} pages, because a write has failed. They are written now. Check the disk", file,
+                LOG.warn("{}: the disk lacked {} pages, because a write or a read has failed. They are written now. Check the disk", file,
                     found.lackedPages);
             } else {
                 OperatingSystem.current().release(file, found.usedBytes); // it also takes the pages that a tailer has mapped
@@ -56,16 +61,20 @@ public final class UnwrittenPages {
         }
     }
 
-    private void compare(final Path file) throws IOException {
+    private void compare(final Path file, final Function<Path, FileChannel> openDisk) throws IOException {
         final ByteBuffer shown = ByteBuffer.allocateDirect(PIECE_BYTES);
         final ByteBuffer stored = DirectFile.memory(PIECE_BYTES);
         try (FileChannel cache = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
-            FileChannel disk = DirectFile.openToRead(file)) {
+            FileChannel disk = openDisk.apply(file)) {
             forceIfPossible(cache);
             for (long at = 0; at < cache.size(); at += PIECE_BYTES) {
                 readShown(cache, shown, at);
-                readStored(disk, stored, at);
-                comparePiece(cache, shown, stored, at);
+                if (disk == null) {
+                    writeInPlace(cache, shown, at);
+                } else {
+                    readStored(disk, stored, at);
+                    countLacked(shown, stored, at);
+                }
             }
             cache.force(true);
         }
@@ -98,36 +107,48 @@ public final class UnwrittenPages {
         shown.flip();
     }
 
-    /** Leaves out the bytes that cannot be read beside the cache. */
     private static void readStored(final FileChannel disk, final ByteBuffer stored, final long at) {
         stored.clear();
         try {
-            if (disk != null) {
-                disk.read(stored, at);
-            }
+            disk.read(stored, at);
         } catch (final IOException e) {
             stored.clear();
         }
         stored.flip();
     }
 
-    /** A page that cannot be compared is written in place, unless it has only zeros and may take no space. */
-    private void comparePiece(final FileChannel cache, final ByteBuffer shown, final ByteBuffer stored, final long at)
-        throws IOException {
+    /** The disk also lacks a page that it cannot read. */
+    private void countLacked(final ByteBuffer shown, final ByteBuffer stored, final long at) {
         for (int first = 0; first < shown.limit(); first += PAGE_BYTES) {
-            final int bytes = Math.min(PAGE_BYTES, shown.limit() - first);
-            final ByteBuffer page = shown.slice(first, bytes);
-            final boolean isUsed = !page.equals(ZEROS.slice(0, bytes));
-            if (isUsed) {
-                usedBytes = at + first + bytes;
-            }
-            if (first + bytes <= stored.limit()) {
-                lackedPages += page.equals(stored.slice(first, bytes)) ? 0 : 1;
-            } else {
-                while (isUsed && page.hasRemaining()) {
-                    cache.write(page, at + first + page.position());
-                }
+            final ByteBuffer page = page(shown, first);
+            noteUse(page, at + first);
+            if (first >= stored.limit() || !page.equals(page(stored, first))) {
+                lackedPages++;
             }
         }
+    }
+
+    /** For file systems without direct reads. A page of zeros is left out, because it may take no space. */
+    private void writeInPlace(final FileChannel cache, final ByteBuffer shown, final long at) throws IOException {
+        for (int first = 0; first < shown.limit(); first += PAGE_BYTES) {
+            final ByteBuffer page = page(shown, first);
+            final boolean isUsed = noteUse(page, at + first);
+            while (isUsed && page.hasRemaining()) {
+                cache.write(page, at + first + page.position());
+            }
+        }
+    }
+
+    /** Returns whether the page has more than zeros. */
+    private boolean noteUse(final ByteBuffer page, final long at) {
+        final boolean isUsed = !page.equals(ZEROS.slice(0, page.limit()));
+        if (isUsed) {
+            usedBytes = at + page.limit();
+        }
+        return isUsed;
+    }
+
+    private static ByteBuffer page(final ByteBuffer piece, final int first) {
+        return piece.slice(first, Math.min(PAGE_BYTES, piece.limit() - first));
     }
 }
