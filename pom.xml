@@ -757,6 +757,10 @@
         <!-- mvn verify -Pgates -DskipTests: linters, licence and dependency checks. They take as long as the tests, so CI runs them apart. -->
         <profile>
             <id>gates</id>
+            <properties>
+                <!-- Regular expression for the names of the files that Error Prone reads, without ".java". -->
+                <gates.names>.*</gates.names>
+            </properties>
             <build>
                 <plugins>
                     <plugin>
@@ -796,7 +800,7 @@
                                 <arg>-Xep:EnumOrdinal:OFF</arg>
                                 <arg>-Xep:ThreadPriorityCheck:OFF</arg>
                                 <arg>-XepDisableWarningsInGeneratedCode</arg>
-                                <arg>-XepExcludedPaths:.*/generated-(test-)?sources/.*</arg>
+                                <arg>-XepExcludedPaths:.*/generated-(test-)?sources/.*|(?!.*/(${gates.names})\.java$).*</arg>
                             </compilerArgs>
                         </configuration>
                     </plugin>
