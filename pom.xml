@@ -59,7 +59,7 @@
         <!-- Compilers of the tests' JVMs. The quick one is best for short tests. Where tests calculate for long, the hottest methods are
              worth optimising; without escape analysis, each allocation stays visible. -->
         <test.quick-jit>-XX:TieredStopAtLevel=1</test.quick-jit>
-        <test.full-jit>-XX:TieredStopAtLevel=4</test.full-jit>
+        <test.full-jit>"@${house}/config/jvm-optimise.flags"</test.full-jit>
         <test.late-jit>${test.full-jit} "@${house}/config/jvm-late.flags" -XX:-DoEscapeAnalysis</test.late-jit>
         <test.default-jit>${test.quick-jit}</test.default-jit>
         <test.campaign-jit>${test.late-jit}</test.campaign-jit>
