@@ -18,7 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -37,14 +37,16 @@ class ClusterBooksTest {
     private Path home;
     private ReleasedData data;
 
-    @BeforeEach
-    void unpack() throws Exception {
-        data = ReleasedData.unpack(release.commit(), "cluster", home);
+    /** Leaves out the other nodes, each of which has up to 200 MB. */
+    private void unpack(final String node) throws Exception {
+        data = ReleasedData.unpack(release.commit(), "cluster", home,
+            Stream.of("member-0", "member-1", "member-2", "standby", "backup").filter(other -> !other.equals(node)).toArray(String[]::new));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"member-0", "standby"})
     void shouldAuditAndReadTheBooksAlsoWithoutTheFirstJournalFile(final String node) throws Exception {
+        unpack(node);
         final String own = "--data @" + node;
         assertTrue(data.run(0, "audit " + own).contains("EQUAL"));
         assertTrue(data.run(0, "snapshot list --check " + own).contains(" accounts, "));
@@ -67,6 +69,7 @@ class ClusterBooksTest {
 
     @Test
     void shouldCopyARecordingIntoAPlainStart() throws Exception {
+        unpack("member-0");
         final SnapshotCatalog recordings = SnapshotRange.catalog(data.path("member-0"));
         final ReplayStarts starts = new ReplayStarts(data.path("member-0"));
         starts.add(recordings, recordings.list().get(0), 0, () -> {});
@@ -75,6 +78,7 @@ class ClusterBooksTest {
 
     @Test
     void shouldRefuseADamagedRecording() throws Exception {
+        unpack("member-0");
         final Path recording = SnapshotRange.catalog(data.path("member-0")).list().get(0).file();
         try (FileChannel file = FileChannel.open(recording, StandardOpenOption.WRITE)) {
             file.write(ByteBuffer.wrap("not a part of any state".repeat(4).getBytes(StandardCharsets.UTF_8)), 8_000);
@@ -85,6 +89,7 @@ class ClusterBooksTest {
 
     @Test
     void shouldNotCountASnapshotThatAStandbyHasNotJournaled() throws Exception {
+        unpack("standby");
         for (final JournalFile file : JournalFiles.of(data.path("standby")).list().stream().skip(1).toList()) {
             Files.delete(file.path());
         }

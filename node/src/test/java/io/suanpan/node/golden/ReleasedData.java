@@ -43,11 +43,14 @@ public record ReleasedData(Path home) {
     /**
      * Unpacks test data.
      *
-     * @param kind {@code standalone}, {@code aging}, {@code killed} or {@code cluster}
+     * @param kind    {@code standalone}, {@code aging}, {@code killed} or {@code cluster}
+     * @param without directories that the test does not read
      */
-    public static ReleasedData unpack(final String commit, final String kind, final Path home) throws IOException, InterruptedException {
-        final Process tar = new ProcessBuilder("tar", "--extract", "--touch", "--no-same-owner", "--directory", home.toString())
-            .redirectErrorStream(true).start();
+    public static ReleasedData unpack(final String commit, final String kind, final Path home, final String... without)
+        throws IOException, InterruptedException {
+        final Process tar = new ProcessBuilder(Stream.concat(
+            Stream.of("tar", "--extract", "--touch", "--no-same-owner", "--directory", home.toString()),
+            Stream.of(without).map(directory -> "--exclude=./" + directory)).toList()).redirectErrorStream(true).start();
         try (InputStream in = new ZstdInputStream(Files.newInputStream(Path.of("src/test/resources/released", commit + '-' + kind
             + ".tar.zst"))); OutputStream out = tar.getOutputStream()) {
             in.transferTo(out);
