@@ -83,15 +83,20 @@ final class VolatileDisk implements AutoCloseable {
     private boolean makeThin() throws IOException {
         final Path layout = pool.resolveSibling("layout");
         if (!run("mount", "-t", "tmpfs", "-o", POOL, "pool", pool) || !run("sh", "-c",
-            "mkfs.ext4 -q -b 4096 -N 8192 -J size=16 \"$0\" 900M && fallocate -l 900M \"$0\" && dumpe2fs \"$0\" > \"$1\"", image, layout)) {
+            "mkfs.ext4 -q -b 4096 -N 8192 -J size=16 \"$0\" 900M && dumpe2fs \"$0\" > \"$1\"", image, layout)) {
             return false;
         }
+        long used = 0;
         for (final MatchResult free : FREE_BLOCKS.matcher(Files.readString(layout)).results().toList()) {
-            final long first = Long.parseLong(free.group(1));
-            assertTrue(
-                run("fallocate", "-p", "-o", first * PAGE_BYTES, "-l", (Long.parseLong(free.group(2)) + 1 - first) * PAGE_BYTES, image));
+            allocate(used, Long.parseLong(free.group(1)) * PAGE_BYTES);
+            used = (Long.parseLong(free.group(2)) + 1) * PAGE_BYTES;
         }
+        allocate(used, Files.size(image));
         return true;
+    }
+
+    private void allocate(final long from, final long to) throws IOException {
+        assertTrue(from == to || run("fallocate", "-o", from, "-l", to - from, image));
     }
 
     boolean isThin() {
