@@ -18,9 +18,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,22 +36,44 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ParameterizedClass
 @MethodSource(Release.IN_TURN)
 class ClusterBooksTest {
+    @TempDir
+    private static Path unpacked;
     @Parameter
     private Release release;
     @TempDir
     private Path home;
     private ReleasedData data;
 
-    /** Leaves out the other nodes, each of which has up to 200 MB. */
-    private void unpack(final String node) throws Exception {
-        data = ReleasedData.unpack(release.commit(), "cluster", home,
-            Stream.of("member-0", "member-1", "member-2", "standby", "backup").filter(other -> !other.equals(node)).toArray(String[]::new));
+    /** The archive has 800 MB, so it is read once. */
+    @BeforeParameterizedClassInvocation
+    static void unpack(final Release release) throws Exception {
+        final Path all = Files.createDirectory(unpacked.resolve(release.commit()));
+        ReleasedData.unpack(release.commit(), "cluster", all, "member-1", "member-2", "backup");
+    }
+
+    @AfterParameterizedClassInvocation
+    static void removeUnpacked(final Release release) {
+        IoUtil.delete(unpacked.resolve(release.commit()).toFile(), false);
+    }
+
+    /** Copies one node, and the files beside it. Keeps hard links and empty directories. */
+    private void copy(final String node) throws Exception {
+        final Path all = unpacked.resolve(release.commit());
+        final List<String> command = new ArrayList<>(List.of("cp", "-a", all.resolve(node).toString()));
+        try (Stream<Path> files = Files.list(all)) {
+            files.filter(Files::isRegularFile).map(Path::toString).forEach(command::add);
+        }
+        command.add(home.toString());
+        final Process copy = new ProcessBuilder(command).redirectErrorStream(true).start();
+        final String said = new String(copy.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, copy.waitFor(), said);
+        data = new ReleasedData(home);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"member-0", "standby"})
     void shouldAuditAndReadTheBooksAlsoWithoutTheFirstJournalFile(final String node) throws Exception {
-        unpack(node);
+        copy(node);
         final String own = "--data @" + node;
         assertTrue(data.run(0, "audit " + own).contains("EQUAL"));
         assertTrue(data.run(0, "snapshot list --check " + own).contains(" accounts, "));
@@ -69,7 +96,7 @@ class ClusterBooksTest {
 
     @Test
     void shouldCopyARecordingIntoAPlainStart() throws Exception {
-        unpack("member-0");
+        copy("member-0");
         final SnapshotCatalog recordings = SnapshotRange.catalog(data.path("member-0"));
         final ReplayStarts starts = new ReplayStarts(data.path("member-0"));
         starts.add(recordings, recordings.list().get(0), 0, () -> {});
@@ -78,7 +105,7 @@ class ClusterBooksTest {
 
     @Test
     void shouldRefuseADamagedRecording() throws Exception {
-        unpack("member-0");
+        copy("member-0");
         final Path recording = SnapshotRange.catalog(data.path("member-0")).list().get(0).file();
         try (FileChannel file = FileChannel.open(recording, StandardOpenOption.WRITE)) {
             file.write(ByteBuffer.wrap("not a part of any state".repeat(4).getBytes(StandardCharsets.UTF_8)), 8_000);
@@ -89,7 +116,7 @@ class ClusterBooksTest {
 
     @Test
     void shouldNotCountASnapshotThatAStandbyHasNotJournaled() throws Exception {
-        unpack("standby");
+        copy("standby");
         for (final JournalFile file : JournalFiles.of(data.path("standby")).list().stream().skip(1).toList()) {
             Files.delete(file.path());
         }
