@@ -16,16 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Nights against a {@link SimulatedBank}, with kills, changed terms, bad rows and a bank account that is short at times. */
 @Tag(Campaign.SCALED)
-@Timeout(value = 30, unit = TimeUnit.MINUTES) // in CI, it gets only the processor time that a drill leaves
 class SimulatedBankTest {
     private static final long MIRROR = 11_002;
     private static final List<Long> MERCHANTS = List.of(10_012_001L, 10_022_001L, 100_032_001L, 100_042_001L);

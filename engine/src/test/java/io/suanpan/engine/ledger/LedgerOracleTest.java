@@ -25,8 +25,10 @@ class LedgerOracleTest {
     private static final int COMMANDS_A_WORLD = 2_000;
     private static final int SAME_WORLDS = Campaign.size(60, 500);
     private static final int NEW_WORLDS = Campaign.size(40, 500);
+    /** CI takes a long silence for a hang. */
+    private static final int WORLDS_A_REPORT = 100;
 
-    /** In CI, this test gets only the processor time that the default tests leave. */
+    /** In CI, this test gets only the processor time that a drill leaves. */
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void shouldAgreeWithModel() {
@@ -45,6 +47,10 @@ class LedgerOracleTest {
             final RulesVersion rules = seed % 5 == 0 ? RulesVersion.V2 : RulesVersion.NEWEST;
             new LedgerOracle(stream.world().context(), rules, coverage)
                 .requireAgreement(seed, stream.batches(COMMANDS_A_WORLD));
+            final long done = seed - first + 1;
+            if (done % WORLDS_A_REPORT == 0) {
+                System.out.println(done + " of " + worlds + " worlds agree");
+            }
         }
     }
 }

@@ -21,13 +21,11 @@ import io.suanpan.engine.stream.OrderStream;
 import io.suanpan.engine.stream.Seeds;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,7 +34,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * forget. Some begin under older rules. All restart from their state.
  */
 @Tag(Campaign.SCALED)
-@Timeout(value = 30, unit = TimeUnit.MINUTES) // in CI, it gets only the processor time that the default tests leave
 class OrderOracleTest {
     private static final int WORLDS = Campaign.size(8, 20);
     private static final int MOST_WORLDS = 60;
