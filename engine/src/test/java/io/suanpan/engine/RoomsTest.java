@@ -19,6 +19,7 @@ class RoomsTest {
     private static final String ROOMS = """
         api:
         sbe:
+        background: api
         file: api
         settings: api
         wire: api sbe
@@ -38,7 +39,7 @@ class RoomsTest {
         ledger.orders: ledger.rules
         ledger.answers: ledger.orders
         ledger: ledger.answers settings
-        past: ledger
+        past: ledger background
         ring: past
         host: ring check metrics
         stages: host

@@ -1,5 +1,6 @@
 package io.suanpan.history;
 
+import io.suanpan.engine.background.Courtesy;
 import io.suanpan.engine.host.ThreadEnd;
 import io.suanpan.history.index.FilterCache;
 import io.suanpan.history.index.IndexShape;
@@ -28,6 +29,7 @@ final class Indexer {
     private final Consumer<String> warnings;
     private final FilterCache cache;
     private final long markBytes;
+    private final Courtesy courtesy = new Courtesy();
 
     private Thread thread;
     private volatile boolean isStopping;
@@ -127,7 +129,7 @@ final class Indexer {
             throw new CancellationException();
         }
         if (rows.last() - rows.index().last() <= 2L * shape.scanRows()) {
-            Thread.yield();
+            courtesy.giveWay();
         }
     }
 

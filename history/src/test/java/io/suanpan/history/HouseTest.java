@@ -19,4 +19,9 @@ class HouseTest extends HouseRules {
         requireSeesOnly("segments", "filters", "blocks", "runs");
         requireSeesOnly("references", "filters", "blocks", "runs");
     }
+
+    @Test
+    void shouldKeepAShareOfItsCore() {
+        requireCourtesyInsteadOfYield();
+    }
 }

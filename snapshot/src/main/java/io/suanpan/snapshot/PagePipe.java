@@ -1,5 +1,6 @@
 package io.suanpan.snapshot;
 
+import io.suanpan.engine.background.Courtesy;
 import io.suanpan.engine.host.ThreadEnd;
 import io.suanpan.snapshot.file.PageSink;
 import io.suanpan.snapshot.format.HeaderCodec;
@@ -22,6 +23,7 @@ final class PagePipe implements AutoCloseable {
     private final BlockingQueue<PageSlot> free = new ArrayBlockingQueue<>(SLOTS);
     private final BlockingQueue<PageSlot> filled = new ArrayBlockingQueue<>(SLOTS + 1);
     private final PageSlot end = new PageSlot(0);
+    private final Courtesy courtesy = new Courtesy();
     private final Thread thread;
     private volatile Exception failure;
     private long bytes;
@@ -74,7 +76,7 @@ final class PagePipe implements AutoCloseable {
             while (slot != end) {
                 sink.write(slot.encode(encoder));
                 free.add(slot);
-                Thread.yield(); // to calls that wait for this core
+                courtesy.giveWay();
                 slot = filled.take();
             }
             final ByteBuffer last = encoder.trailer();

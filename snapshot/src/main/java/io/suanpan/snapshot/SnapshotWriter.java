@@ -1,5 +1,6 @@
 package io.suanpan.snapshot;
 
+import io.suanpan.engine.background.Courtesy;
 import io.suanpan.engine.ledger.StoredRecords;
 import io.suanpan.engine.sbe.MessageHeaderEncoder;
 import io.suanpan.engine.state.StateCapture;
@@ -25,6 +26,7 @@ public final class SnapshotWriter {
     private final SnapshotContext context;
     private final long bytesPerSecond;
     private final BooleanSupplier isUnwanted;
+    private final Courtesy courtesy = new Courtesy();
     /** Null = it writes all records. */
     private StoredRecords leftOut;
 
@@ -91,7 +93,7 @@ public final class SnapshotWriter {
             if (leftOut != null) {
                 leftOut.leaveOut(pages.table().name(), pages.from(), pages.words(), pages.count());
             }
-            Thread.yield(); // a call that waits for this core would otherwise wait for a whole time slice
+            courtesy.giveWay();
             final PageSlot slot = claim(pages, pipe).fill(pages);
             final int used = slot.usedBytes();
             pipe.publish(slot);

@@ -1,5 +1,6 @@
 package io.suanpan.engine.past;
 
+import io.suanpan.engine.background.Courtesy;
 import io.suanpan.engine.command.HoldStatus;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.TransferFlags;
@@ -45,6 +46,7 @@ public final class PostingScan {
     private final UnsafeBuffer scope = new UnsafeBuffer(new byte[OrderFrames.SCOPE_BYTES]);
     private final PostingRow row = new PostingRow();
     private final PostingRow.Writer writer = new PostingRow.Writer();
+    private final Courtesy courtesy = new Courtesy();
     private Consumer<Consumer<Ledger>> onLedger;
     private RecordHistory history;
     private RecordView view;
@@ -132,9 +134,9 @@ public final class PostingScan {
     }
 
     /** Payments that wait for this core go first. */
-    private static void giveWay(final long records) {
+    private void giveWay(final long records) {
         if (records % STEP == STEP - 1) {
-            Thread.yield();
+            courtesy.giveWay();
         }
     }
 

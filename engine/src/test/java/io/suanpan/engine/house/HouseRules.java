@@ -81,6 +81,11 @@ public abstract class HouseRules {
             .dependOnClassesThat(resideInAPackage(root + "..").and(DescribedPredicate.not(resideInAnyPackage(visible)))).check(classes);
     }
 
+    /** For a module of background work, which would starve on a busy host if it yielded at each step. */
+    protected final void requireCourtesyInsteadOfYield() {
+        requireNoUse("java.lang.Thread.yield.*");
+    }
+
     private void requireNoUse(final String members) {
         final Predicate<String> isRefused = Pattern.compile(members).asMatchPredicate();
         noClasses().should()

@@ -1,5 +1,6 @@
 package io.suanpan.history.pace;
 
+import io.suanpan.engine.background.Courtesy;
 import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 
@@ -21,6 +22,7 @@ public final class WriterPace implements Steps {
     private final Thread writer;
     private final EarlyForcer forcer;
     private final boolean hasFewCores;
+    private final Courtesy courtesy = new Courtesy();
     private volatile boolean isLedgerBusy;
     private volatile double backlog;
 
@@ -71,7 +73,7 @@ public final class WriterPace implements Steps {
             LockSupport.park(this);
         }
         if (backlog <= YIELDS) {
-            Thread.yield();
+            courtesy.giveWay();
         }
     }
 
