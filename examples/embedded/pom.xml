@@ -23,7 +23,7 @@
         <dependency>
             <groupId>io.suanpan</groupId>
             <artifactId>suanpan-standalone</artifactId>
-            <version>0.6.0</version>
+            <version>0.7.0</version>
         </dependency>
     </dependencies>
 
@@ -65,7 +65,7 @@
                 <dependency>
                     <groupId>io.suanpan</groupId>
                     <artifactId>suanpan-standalone</artifactId>
-                    <version>0.6.0</version>
+                    <version>0.7.0</version>
                     <exclusions>
                         <exclusion>
                             <groupId>org.rocksdb</groupId>

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Lets a released build write the test data in ../resources/released.
 
-    node/src/test/python/write_released_data.py COMMIT [standalone|aging|killed|cluster]...
+    node/src/test/python/write_released_data.py COMMIT [standalone|aging|killed|indexed|cluster]...
 
 Run it once for each release. It needs tar, zstd, openssl, and the ports from 23400 to 23499 on 127.0.0.1. Beside the
 directories of the nodes, each archive has what the released build answered:
@@ -13,12 +13,14 @@ directories of the nodes, each archive has what the released build answered:
     calls.ndjson     from format 4 on: calls on orders that were done, and whose order was not cancelled
     orders.ndjson    from format 4 on: all orders of those calls at the end, also the cancelled ones
     statement.txt    sequence and four balances for each posting of account 2
+    old.ndjson       only `indexed`: batches of payments that were all made, and that have left memory
     DATE.csv         export of each closed book date
 """
 
 import json
 import os
 import random
+import re
 import shutil
 import signal
 import subprocess
@@ -41,8 +43,11 @@ MEMBERS = [f"127.0.0.1:{23420 + 10 * member}" for member in range(3)]
 DATES = ["2024-03-01", "2024-03-02", "2024-03-03", "2024-03-04"]
 BALANCES = ["debits_pending", "debits_posted", "credits_pending", "credits_posted"]
 ACCOUNTS = 12
+OLD_PARTIES = (13, 14)
 # More records than a ledger with a history has in memory.
 FILLER = 330_000
+# Factor of the scale model, in which a history has an index from 65,536 records on.
+SCALE = 1024
 SETTINGS = """\
 node { entry-commands = 512, page-rows = 8192, ring-commands = 16384 }
 ledger { accounts = 16, closings = 40, groups = 8, holds = 200, transfers = 300, velocities = 4 }
@@ -276,6 +281,39 @@ class Traffic:
         self.calls += [call for call, answer in zip(calls, self.send(calls)) if answer["result"] == "ok"]
         self.orders.append({"op": "lookup_order", **name})
 
+    def later_facts_on_order(self) -> None:
+        """Sends an order with a refund in shares, and a refund by the channel or a failed cancellation."""
+        name = {"number": f"单-{self.new_id()}", **self.random.choice([{}, {"scope": "shop-a"}])}
+        payees = [{"account": 4, "amount": 200}, {"account": 5, "amount": 300}]
+        step = {**name, "op": "refund_order", "order_number": name["number"], "number": "1"}
+        calls: list[Json] = [
+            {"op": "pay_order", **name, "amount": 500, "rule": "shop", "payer": 1, "payees": payees},
+            {**step, "amount": 50, "payees": [{"account": 4, "amount": 40}, {"account": 5, "amount": 10}]},
+        ]
+        if self.random.randrange(2):
+            calls.append({**step, "number": "2", "amount": 70, "by_channel": True})
+        else:
+            self.send([*calls, {"op": "cancel_order", **name}])
+            calls = [{**step, "op": "fail_refund", "number": name["number"]}]
+        self.calls += [call for call, answer in zip(calls, self.send(calls)) if answer["result"] == "ok"]
+        self.orders.append({"op": "lookup_order", **name})
+
+    def old_payment(self, index: int) -> Json:
+        """Returns a new payment between accounts that no random command names. Some numbers rise, and some do not."""
+        payer, payee = OLD_PARTIES
+        sale = {"op": "pay_order", "payer": payer, "payee": payee, "amount": 500, "rule": "shop"}
+        leg = {"debit_account_id": payer, "credit_account_id": payee, "amount": 1, "ledger": 156, "code": 9}
+        if index % 1000 == 999:  # far below the others of its series
+            return {**sale, "number": f"A-{index // 1000:07}"}
+        return [
+            {**sale, "number": f"{self.random.getrandbits(48):012x}"},
+            {"op": "transfer", "id": self.random.getrandbits(52) | 1 << 52, **leg},
+            {"op": "transfer", "id": 10**6 + index, "reference": f"own-{index}", **leg},
+            {"op": "pay", "reference": f"P-{index:07}", "rule": "shop", **leg, "amount": 500},
+            {**sale, "number": f"{index}", "scope": "shop-b"},
+            {**sale, "number": f"A-{1000 + index:07}"},
+        ][min(index % 16, 5)]
+
     def begin(self) -> None:
         guarded = ["debits_must_not_exceed_credits", "history"]
         self.send(
@@ -325,6 +363,8 @@ class Traffic:
                 self.calls_on_order()
             if self.rules >= 5 and self.random.randrange(3) == 0:
                 self.facts_on_order()
+            if self.rules >= 6 and self.random.randrange(3) == 0:
+                self.later_facts_on_order()
 
     def day(self, number: int) -> None:
         self.run(25)
@@ -371,8 +411,9 @@ class Release:
         )
 
     @contextmanager
-    def process(self, arguments: str) -> Iterator["subprocess.Popen[bytes]"]:
-        with subprocess.Popen([self.launcher, *arguments.split()], cwd=self.home) as process:
+    def process(self, arguments: str, scale: int = 1) -> Iterator["subprocess.Popen[bytes]"]:
+        options = {"SUANPAN_JAVA_OPTS": f"{os.environ['SUANPAN_JAVA_OPTS']} -Dsuanpan.history.scale={scale}"}
+        with subprocess.Popen([self.launcher, *arguments.split()], cwd=self.home, env=os.environ | options) as process:
             try:
                 yield process
             finally:
@@ -479,6 +520,36 @@ def killed(release: Release) -> None:
     (home / "archiving.conf").unlink()
 
 
+def is_indexed() -> bool:
+    with urllib.request.urlopen(f"http://127.0.0.1:{HTTP}/metrics", timeout=120) as answer:
+        return re.search(rb"^suanpan_history_index_behind_records\S* 0(\.0)?$", answer.read(), re.MULTILINE) is not None
+
+
+def indexed(release: Release) -> None:
+    """From format 6 on: a stopped node of the scale model, whose history has merged runs and an index of old ids."""
+    home = release.home
+    (home / "suanpan.conf").write_text(release.settings + "journal.roll-bytes = 4 MiB\nsnapshot.keep = 1\n")
+    traffic = Traffic(release.format)
+    filler = {"op": "transfer", "debit_account_id": 11, "credit_account_id": 12, "amount": 0, "ledger": 156, "code": 9}
+    old: list[list[Json]] = []
+    with release.process(f"serve --config suanpan.conf --data data --http {HTTP}", SCALE):
+        wait_for(lambda: is_ready(HTTP))
+        traffic.begin()
+        post(HTTP, "/v1/commands", [{"op": "open_account", "id": each, "ledger": 156, "code": 1} for each in OLD_PARTIES])
+        for day in range(1, len(DATES)):
+            traffic.day(day)
+            for _ in range(70):
+                old.append([traffic.old_payment(200 * len(old) + i) for i in range(200)])
+                if any(answer["result"] != "ok" for answer in post(HTTP, "/v1/commands", old[-1])):
+                    raise ValueError("an old payment was not made")
+        for first in range(0, 270_000, 5000):  # these take little room, and push the others out of memory
+            post(HTTP, "/v1/commands", [{**filler, "id": 10**7 + first + i} for i in range(5000)])
+        post(HTTP, "/v1/snapshots")
+        wait_for(lambda: is_indexed() and any((home / "data/history/ids").glob("*.keys")))
+        traffic.write(home)
+    (home / "old.ndjson").write_text("".join(json.dumps(batch, separators=(",", ":")) + "\n" for batch in old))
+
+
 def cluster(release: Release) -> None:
     """Three killed members, of which `member-2` has missed the last commands; a `standby`; a `backup`."""
     home = release.home
@@ -522,7 +593,7 @@ def cluster(release: Release) -> None:
 def main(commit: str, kinds: list[str]) -> None:
     # With the optimising compiler, 5dd34a37 calculates wrong hashes on some processors.
     os.environ["SUANPAN_JAVA_OPTS"] = "-XX:TieredStopAtLevel=1"
-    for write in (standalone, aging, killed, cluster):
+    for write in (standalone, aging, killed, indexed, cluster):
         if write.__name__ in kinds:
             with tempfile.TemporaryDirectory() as home:
                 write(Release(commit, Path(home)))
@@ -551,4 +622,4 @@ def main(commit: str, kinds: list[str]) -> None:
 
 
 if __name__ == "__main__":
-    main(sys.argv[1], sys.argv[2:] or ["standalone", "aging", "killed", "cluster"])
+    main(sys.argv[1], sys.argv[2:] or ["standalone", "aging", "killed", "indexed", "cluster"])

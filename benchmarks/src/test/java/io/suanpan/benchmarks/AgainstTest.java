@@ -34,6 +34,7 @@ class AgainstTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
+        "e46d3ddf | ledger-orders ledger-single-orders ledger-pay ledger-transfers",
         "4f2ba305 | ledger-orders ledger-single-orders ledger-pay ledger-transfers",
         "781be79a | ledger-orders ledger-single-orders ledger-pay ledger-transfers",
         "5dd34a37 | ledger-pay ledger-transfers",

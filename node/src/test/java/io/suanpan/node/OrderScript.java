@@ -20,6 +20,7 @@ final class OrderScript {
     private final SplittableRandom random;
     private final boolean hasCalls;
     private final boolean hasFacts;
+    private final boolean hasAllFacts;
     private final List<String> sent = new ArrayList<>();
     private final List<String> made = new ArrayList<>(List.of("1"));
     /** Number of the newest order that only calls name. */
@@ -29,6 +30,7 @@ final class OrderScript {
         random = new SplittableRandom(seed);
         hasCalls = rules.has(RuleChange.ORDER_CALLS);
         hasFacts = rules.has(RuleChange.CHANNEL_FACTS);
+        hasAllFacts = rules.has(RuleChange.ALL_FACTS);
     }
 
     /** Operations that succeed now and then. */
@@ -95,6 +97,9 @@ final class OrderScript {
     /** Draws a call with the operations and members of {@link RuleChange#CHANNEL_FACTS}. */
     private String laterStep(final int sale) {
         final String step = name("order_number", sale) + ",'number':'" + random.nextInt(2) + "'" + any("", "", ",'metadata':{'by':'渠道'}");
+        if (hasAllFacts && random.nextInt(4) == 0) {
+            return latestStep(sale, step);
+        }
         final String party = any("", "", ",'payee':4", ",'payer':1");
         return switch (random.nextInt(16)) {
             case 0 -> "'op':'fail_order'," + name("number", sale) + any("", ",'attempt':1");
@@ -105,6 +110,16 @@ final class OrderScript {
             case 11, 12 -> "'op':'dispute_order'," + step + party + ",'despite_refunds':true" + any("", ",'amount':70,'fee':5");
             default -> "'op':'close_dispute'," + step + ",'round':" + random.nextInt(1, 4) + ",'outcome':"
                 + any("'lost'", "'won','amount':30", "'won','return_fee':true");
+        };
+    }
+
+    /** Draws a call with the members of {@link RuleChange#ALL_FACTS} and {@link RuleChange#REFUND_IN_SHARES}. */
+    private String latestStep(final int sale, final String step) {
+        return switch (random.nextInt(6)) {
+            case 0, 1 -> "'op':'refund_order'," + step + ",'by_channel':true" + any("", ",'amount':333");
+            case 2, 3 -> "'op':'refund_order'," + step + ",'amount':90,'payees':[{'account':4,'amount':70},{'account':3,'amount':20}]";
+            case 4 -> "'op':'cancel_order'," + name("number", sale) + any("", ",'attempt':2");
+            default -> "'op':'fail_refund'," + name("order_number", sale) + ",'number':'单-" + sale + "'" + any("", ",'attempt':1");
         };
     }
 

@@ -22,7 +22,7 @@ public enum RulesVersion {
     V4(4),
     /** Rules of the release 4f2ba305. */
     V5(5),
-    /** Rules that no release has yet. */
+    /** Rules of the release e46d3ddf. */
     V6(6);
 
     /** Oldest version that this build supports. */

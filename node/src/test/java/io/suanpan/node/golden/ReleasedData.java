@@ -43,7 +43,7 @@ public record ReleasedData(Path home) {
     /**
      * Unpacks test data.
      *
-     * @param kind    {@code standalone}, {@code aging}, {@code killed} or {@code cluster}
+     * @param kind    {@code standalone}, {@code aging}, {@code killed}, {@code indexed} or {@code cluster}
      * @param without directories that the test does not read
      */
     public static ReleasedData unpack(final String commit, final String kind, final Path home, final String... without)
