@@ -116,7 +116,7 @@ public final class DiskHistory implements RecordHistory {
 
     /** Whether searches by reference are refused until the history is rebuilt. */
     public boolean lacksReferences() {
-        return references.needRebuild();
+        return references.areLost();
     }
 
     /** Number of records that are not on disk yet. Any thread; approximate. */

@@ -139,12 +139,7 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
 
     @Override
     public boolean areLost() {
-        return lastLost() > 0 && rebuilt.rows(lastLost()) == null;
-    }
-
-    /** Returns true if references are lost or damaged, and no rebuilt history stands in. */
-    boolean needRebuild() {
-        return areLost() || (isDamaged && rebuiltRows(0) == null);
+        return (lastLost() > 0 && rebuilt.rows(lastLost()) == null) || (isDamaged && rebuiltRows(0) == null);
     }
 
     private long lastLost() {

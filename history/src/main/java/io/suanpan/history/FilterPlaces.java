@@ -3,13 +3,12 @@ package io.suanpan.history;
 import io.suanpan.engine.host.ThreadEnd;
 import io.suanpan.history.blocks.BlockFiles;
 import io.suanpan.history.filters.CommonFilter;
+import io.suanpan.history.filters.FileFilter;
 import io.suanpan.history.filters.IdFilter;
-import io.suanpan.history.filters.MappedFilter;
 import io.suanpan.history.filters.RunFilter;
 import io.suanpan.history.index.OldIds;
 import io.suanpan.history.runs.Catalog;
 import io.suanpan.history.runs.Run;
-import io.suanpan.history.runs.RunGroup;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -23,19 +22,20 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.agrona.CloseHelper;
 
 /**
  * Decides where the filter of each run is. The newest are on the heap. A large run needs none once the index of old ids has it. Until then,
- * it needs one if its ids are in no order, and gets a {@link MappedFilter}. A thread of its own makes the large ones, so that neither a
+ * it needs one if its ids are in no order, and gets a {@link FileFilter}. A thread of its own makes the large ones, so that neither a
  * start nor the writer waits for them. One thread at a time.
  */
 final class FilterPlaces implements AutoCloseable {
-    /** Smaller runs are not worth a mapping: they are merged soon. */
-    private static final int LEAST_MAPPED = 1 << 12;
+    /** Smaller runs are not worth a file: they are merged soon. */
+    private static final int LEAST_IN_FILE = 1 << 12;
     /** The runs' own filters get at least one part of the heap in so many. */
     private static final int OWN_SHARE = 8;
-    /** Ids whose filters the calling thread maps itself. */
-    private static final int MAPPED_AT_ONCE = 1 << 22;
+    /** Ids whose filters the calling thread copies itself. */
+    private static final int COPIED_AT_ONCE = 1 << 22;
 
     private final BlockFiles files;
     private final long heapBytes;
@@ -44,25 +44,27 @@ final class FilterPlaces implements AutoCloseable {
     private final Set<Long> failed = new HashSet<>();
     private final OldIds index;
     private final long eraRows;
-    private final Runnable onMapped;
+    private final Runnable onCopied;
     /** Filters that the thread makes or has made, by the numbers of their runs. */
-    private final Map<Long, CompletableFuture<RunFilter>> ordered = new HashMap<>();
-    private final ExecutorService mapper = Executors.newSingleThreadExecutor(task -> {
+    private final Map<Long, CompletableFuture<FileFilter>> ordered = new HashMap<>();
+    private final ExecutorService copier = Executors.newSingleThreadExecutor(task -> {
         final Thread thread = new Thread(task, "history-filters");
         thread.setDaemon(true);
         return thread;
     });
-    private long mappedNow;
+    /** Filters in files that are open. */
+    private final Set<FileFilter> open = new HashSet<>();
+    private long copiedNow;
     private volatile boolean isClosed;
 
-    /** Creates the places; {@code onMapped} must call {@link #fit}. */
-    FilterPlaces(final BlockFiles files, final HistoryContext context, final OldIds index, final Runnable onMapped) {
+    /** Creates the places; {@code onCopied} must call {@link #fit}. */
+    FilterPlaces(final BlockFiles files, final HistoryContext context, final OldIds index, final Runnable onCopied) {
         this.files = files;
         this.heapBytes = context.filterBytes();
         this.damageListener = context.damageListener();
         this.eraRows = context.indexShape().eraRows();
         this.index = index;
-        this.onMapped = onMapped;
+        this.onCopied = onCopied;
     }
 
     /** Reads the filters of a catalog that was stored. */
@@ -73,7 +75,7 @@ final class FilterPlaces implements AutoCloseable {
             final Run run = runs[i];
             if (!isSpared(run)) {
                 room -= run.entries() * IdFilter.BYTES_PER_ID;
-                runs[i] = withGroup(run.with(room >= 0 ? read(run, () -> run.readFilter(files)) : mapped(run), null));
+                runs[i] = run.with(room >= 0 ? read(run, () -> run.readFilter(files)) : inFile(run), null);
             }
         }
         return new Catalog(stored.lost(), stored.deleted(), stored.stretches(), Arrays.asList(runs));
@@ -83,7 +85,7 @@ final class FilterPlaces implements AutoCloseable {
     Catalog fit(final Catalog catalog) {
         final Run[] runs = catalog.runs().toArray(Run[]::new);
         final Set<CommonFilter> kept = new HashSet<>();
-        mappedNow = 0;
+        copiedNow = 0;
         if (!ordered.isEmpty()) {
             cancelAllBut(catalog.runs().stream().filter(run -> !isSpared(run)).map(Run::number).collect(Collectors.toSet()));
         }
@@ -99,18 +101,21 @@ final class FilterPlaces implements AutoCloseable {
             final boolean isSpared = isSpared(run);
             final RunFilter own = isSpared ? null : run.filter();
             room -= own == null ? 0 : own.bytes();
-            runs[i] = withGroup(run.with(isSpared || (own != null && room >= 0) ? own : mapped(run),
-                kept.contains(run.common()) ? run.common() : null));
+            runs[i] = run.with(isSpared || (own != null && room >= 0) ? own : inFile(run),
+                kept.contains(run.common()) ? run.common() : null);
         }
+        closeAllBut(runs);
         return new Catalog(catalog.lost(), catalog.deleted(), catalog.stretches(), Arrays.asList(runs));
     }
 
-    /** Waits for the filter that is being made. The caller must not hold what {@code onMapped} needs. */
+    /** Waits for the filter that is being made. The caller must not hold what {@code onCopied} needs. */
     @Override
     public void close() {
         isClosed = true;
-        mapper.shutdownNow();
-        ThreadEnd.await(mapper);
+        copier.shutdownNow();
+        ThreadEnd.await(copier);
+        cancelAllBut(Set.of());
+        closeAllBut();
     }
 
     /** The index leads to an era, so smaller runs still need their filters. */
@@ -121,42 +126,60 @@ final class FilterPlaces implements AutoCloseable {
     private void cancelAllBut(final Set<Long> numbers) {
         for (final long number : List.copyOf(ordered.keySet())) {
             if (!numbers.contains(number)) {
-                ordered.remove(number).cancel(false);
+                final CompletableFuture<FileFilter> filter = ordered.remove(number);
+                filter.cancel(false);
+                if (!filter.isCompletedExceptionally()) {
+                    used(filter.join());
+                }
             }
         }
     }
 
-    /** A run keeps what it has until the thread has made its filter. */
-    private RunFilter mapped(final Run run) {
-        if (run.filter() instanceof MappedFilter) {
-            return run.filter();
-        }
-        if (!run.ids().isScattered() || run.entries() < LEAST_MAPPED || failed.contains(run.number()) || isClosed) {
-            return null;
-        }
-        if (!ordered.containsKey(run.number()) && mappedNow + run.entries() <= MAPPED_AT_ONCE) {
-            mappedNow += run.entries();
-            return read(run, () -> run.mapFilter(files));
-        }
-        return ordered.computeIfAbsent(run.number(), number -> order(run)).isDone() ? read(run, () -> take(run)) : run.filter();
+    /** A search that still has a closed filter only reads its run. */
+    private void closeAllBut(final Run... runs) {
+        final Set<FileFilter> unused = new HashSet<>(open);
+        Arrays.stream(runs).map(Run::filter).forEach(unused::remove);
+        unused.forEach(FileFilter::close);
+        open.removeAll(unused);
     }
 
-    private CompletableFuture<RunFilter> order(final Run run) {
-        final CompletableFuture<RunFilter> filter = new CompletableFuture<>();
-        mapper.execute(() -> {
+    private FileFilter used(final FileFilter filter) {
+        open.add(filter);
+        return filter;
+    }
+
+    /** A run keeps what it has until the thread has made its filter. */
+    private RunFilter inFile(final Run run) {
+        if (run.filter() instanceof FileFilter) {
+            return run.filter();
+        }
+        if (!run.ids().isScattered() || run.entries() < LEAST_IN_FILE || failed.contains(run.number()) || isClosed) {
+            return null;
+        }
+        if (!ordered.containsKey(run.number()) && copiedNow + run.entries() <= COPIED_AT_ONCE) {
+            copiedNow += run.entries();
+            return read(run, () -> used(run.copyFilter(files)));
+        }
+        return ordered.computeIfAbsent(run.number(), number -> order(run)).isDone() ? read(run, () -> used(take(run))) : run.filter();
+    }
+
+    private CompletableFuture<FileFilter> order(final Run run) {
+        final CompletableFuture<FileFilter> filter = new CompletableFuture<>();
+        copier.execute(() -> {
             try {
-                if (!filter.isCancelled()) {
-                    filter.complete(run.mapFilter(files));
+                final FileFilter made = filter.isCancelled() ? null : run.copyFilter(files);
+                if (!filter.complete(made)) {
+                    CloseHelper.close(made);
                 }
             } catch (final IOException | RuntimeException e) { // also if a merge has replaced the run; nobody takes it then
                 filter.completeExceptionally(e);
             }
-            onMapped.run();
+            onCopied.run();
         });
         return filter;
     }
 
-    private RunFilter take(final Run run) throws IOException {
+    private FileFilter take(final Run run) throws IOException {
         try {
             return ordered.get(run.number()).join();
         } catch (final CompletionException e) {
@@ -165,13 +188,6 @@ final class FilterPlaces implements AutoCloseable {
             }
             throw new IOException(e.getCause());
         }
-    }
-
-    /** The filter of a group takes no heap. */
-    private Run withGroup(final Run run) {
-        final RunGroup group = run.group();
-        return group == null || group.filter() != null || failed.contains(run.number()) ? run
-            : run.ending(new RunGroup(group.after(), group.shape(), read(run, () -> group.mapFilter(run, files))));
     }
 
     private interface Reading {
@@ -183,8 +199,8 @@ final class FilterPlaces implements AutoCloseable {
             return reading.read();
         } catch (final DamagedHistoryException e) {
             damageListener.accept(e.getMessage());
-        } catch (final IOException ignored) {
-            // A node must start on a full disk too. The next write reports the disk.
+        } catch (final IOException | HistoryException ignored) {
+            // A node must start on a full or faulty disk too. The next write or search reports the disk.
         }
         failed.add(run.number());
         return null;

@@ -82,7 +82,7 @@ final class Indexer {
 
     private boolean isNeeded() {
         final Catalog now = rows.catalog();
-        return now.last() - now.after() >= shape.firstRows() || !rows.index().isEmpty();
+        return now.last() - now.after() >= shape.eraRows() || !rows.index().isEmpty();
     }
 
     private void run() {
@@ -92,7 +92,7 @@ final class Indexer {
                 work(writer);
             } catch (final CancellationException e) {
                 return;
-            } catch (final IOException | RuntimeException | InternalError e) { // the error: a mapped file cannot be read
+            } catch (final IOException | RuntimeException e) {
                 warnings.accept("it cannot be written: " + e + ". No record is lost, and the node tries again each minute. Check the disk");
                 pause();
             }
@@ -101,7 +101,7 @@ final class Indexer {
 
     private void work(final IndexWriter writer) throws IOException {
         long ready = 0;
-        long lookedNs = System.nanoTime();
+        long lookedNs = System.nanoTime() - LOOK_NS;
         while (!isStopping) {
             final long seen = wakes.get();
             final Catalog now = rows.catalog();
@@ -112,10 +112,11 @@ final class Indexer {
             if (hasWorked) {
                 rows.placeFilters();
             }
-            if ((!hasWorked && seen != served) || System.nanoTime() - lookedNs >= LOOK_NS) {
+            if (System.nanoTime() - lookedNs >= LOOK_NS) {
                 lookedNs = System.nanoTime();
-                cache.look(now.last());
+                cache.sample();
             }
+            cache.look(now.last(), writer.reads(), this::giveWay);
             if (!hasWorked && seen == wakes.get() && !isStopping) {
                 served = seen;
                 LockSupport.parkNanos(LOOK_NS);

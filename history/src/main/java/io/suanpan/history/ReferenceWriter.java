@@ -206,7 +206,7 @@ final class ReferenceWriter implements AutoCloseable {
         final long after = now.files().last();
         collectHashes(now.open().subList(0, count));
         try (BlockWriter blocks = files.create(stretch.number());
-            RunWriter run = new RunWriter(files, nextNumber(), hashes.size(), false, null, buffer)) {
+            RunWriter run = new RunWriter(files, nextNumber(), hashes.size(), false, buffer)) {
             long ordinal = after;
             long lastNs = now.lastNs();
             for (final ReferenceCatalog.OpenBlock block : now.open().subList(0, count)) {

@@ -86,7 +86,7 @@ final class RowScan implements IndexWriter.Rows {
         final BlockFiles files = references.files();
         try (RocksIterator blocks = files.blocksOf(number, after + 1)) {
             for (long next = after + 1, count = 1; next <= last; count++) {
-                final Block block = files.block(blocks, number);
+                final Block block = blockAt(blocks, number, next);
                 final long first = block == null ? Long.MAX_VALUE : block.ordinal() - RowBlock.rows(block.bytes()) + 1;
                 if (first > next) {
                     throw files.unreadable("record " + next + " is missing", null);
@@ -100,6 +100,16 @@ final class RowScan implements IndexWriter.Rows {
             }
         }
         return last;
+    }
+
+    /** A brief fault of the disk must leave no hole. A search tells it from damage. */
+    private Block blockAt(final RocksIterator blocks, final long number, final long ordinal) {
+        try {
+            return references.files().block(blocks, number);
+        } catch (final DamagedHistoryException e) {
+            references.files().ceiling(number, 0, ordinal);
+            throw references.files().unusable("could not be read for a moment: " + e.getCause().getMessage(), e);
+        }
     }
 
     /** The fees of an order are of its family. So they are not even unpacked, unless an era begins among them. */

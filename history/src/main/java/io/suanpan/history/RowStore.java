@@ -23,11 +23,9 @@ import io.suanpan.history.runs.CommonFilters;
 import io.suanpan.history.runs.IdRange;
 import io.suanpan.history.runs.Run;
 import io.suanpan.history.runs.RunFilters;
-import io.suanpan.history.runs.RunGroup;
 import io.suanpan.history.runs.RunMerge;
 import io.suanpan.history.runs.RunWriter;
 import io.suanpan.history.runs.SegmentIds;
-import io.suanpan.history.segments.GroupWriter;
 import io.suanpan.history.segments.Portion;
 import io.suanpan.history.segments.SegmentWriter;
 import java.io.IOException;
@@ -68,7 +66,6 @@ final class RowStore implements AutoCloseable {
     private final Consumer<Stretches> joins;
     private final CommonFilters commonFilters;
     private final FilterPlaces filterPlaces;
-    private final GroupWriter groups;
     private final SearchCounts counts = new SearchCounts();
     private final OldIds index;
     private final OldSieve oldSieve;
@@ -106,7 +103,6 @@ final class RowStore implements AutoCloseable {
         damageListener = context.damageListener();
         keepForMs = context.keepForMs();
         clockMs = context.clockMs();
-        groups = new GroupWriter(segmentRows);
         RocksLibrary.load();
         files = new BlockFiles(context.directory(), context.cacheBytes(), steps, HistoryException::of);
         joins = context.scale() == 1 ? files.joins(damageListener) : stretches -> {}; // in a model, a segment stands for a joined file
@@ -116,7 +112,7 @@ final class RowStore implements AutoCloseable {
             ids = new SegmentIds(segmentRows, hash, steps);
             index = new OldIds(context.directory(), context.indexShape(), hash.salt(), counts, this::witness, context.indexListener());
             oldSieve = new OldSieve(index);
-            commonFilters = new CommonFilters(context.filterBytes(), context.scale(), index::last);
+            commonFilters = new CommonFilters(context.filterBytes(), context.scale());
             filterPlaces = new FilterPlaces(files, context, index, this::placeFilters);
             load(stored == null ? Catalog.EMPTY : Catalog.load(stored));
         } catch (final RuntimeException e) {
@@ -421,7 +417,7 @@ final class RowStore implements AutoCloseable {
         if (segment != null) {
             segment.add(portion, packer, packsLegs);
             if (portion.isAwaited || ids.size() + portion.rows > segmentRows) {
-                finishSegment(!portion.isAwaited);
+                finishSegment();
             }
         }
     }
@@ -435,13 +431,12 @@ final class RowStore implements AutoCloseable {
         return new SegmentWriter(files.create(stretch.number()), stretch.number(), after, ids, notes);
     }
 
-    private void finishSegment(final boolean isFull) throws RocksDBException {
+    private void finishSegment() throws RocksDBException {
         final long after = segment.after();
         final IdRange range = ids.range();
         final CommonFilter common = commonFilters.add(ids, range);
-        try (SegmentWriter rows = segment; RunWriter run = new RunWriter(files, nextNumber(), ids.size(), true, null, block)) {
+        try (SegmentWriter rows = segment; RunWriter run = new RunWriter(files, nextNumber(), ids.size(), true, block)) {
             segment = null;
-            groups.add(ids, after, isFull && hasGroups(), run);
             ids.write(run, after);
             files.add(List.of(rows.finish(), run.finish()));
             notes.write(files);
@@ -455,11 +450,6 @@ final class RowStore implements AutoCloseable {
             damageListener.accept(e.getMessage());
             mergesNoMore = true;
         }
-    }
-
-    /** The catalog of format 2 has no place for groups. And they save nothing where segments are merged only once. */
-    private boolean hasGroups() {
-        return isVersioned && (long) RunGroup.SEGMENTS * segmentRows < RunMerge.largest(commonFilters);
     }
 
     /**
@@ -519,7 +509,7 @@ final class RowStore implements AutoCloseable {
         use(next);
     }
 
-    /** Releases the filters that the index has made needless, and takes those that were mapped. Any thread. */
+    /** Releases the filters that the index has made needless, and takes those that were copied to files. Any thread. */
     synchronized void placeFilters() {
         use(catalog);
     }

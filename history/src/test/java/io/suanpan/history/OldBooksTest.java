@@ -27,7 +27,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -60,7 +62,7 @@ class OldBooksTest {
         books.close();
     }
 
-    /** All commands and calls, between rising numbers. Files get damaged and lost, and the books go back to earlier states. */
+    /** All commands and calls, between rising numbers. Files get damaged, lost and unreadable, and the books go back to earlier states. */
     @Test
     void shouldFindAllThatAPlainMapHas() throws IOException {
         final OrderStream stream = new OrderStream(random.nextLong()).withCalls().wild();
@@ -84,6 +86,7 @@ class OldBooksTest {
             }
             books.open();
             random.ints(100, 0, sent.size()).forEach(batch -> books.search(sent.get(batch)));
+            searchWhileReadsFail();
         }
         fill(600);
         sent.forEach(books::search);
@@ -147,6 +150,21 @@ class OldBooksTest {
         Await.until("a warning", () -> !books.warnings.isEmpty());
         assertTrue(books.history.indexStatus().behindRecords() > 0);
         sent.forEach(books::search);
+    }
+
+    /** Reads of an open file fail behind the place at which it is cut. */
+    private void searchWhileReadsFail() throws IOException {
+        books.settle();
+        books.history.indexer().stop();
+        final Map<Path, byte[]> whole = new HashMap<>();
+        for (final Path file : books.indexFiles()) {
+            whole.put(file, Files.readAllBytes(file));
+            Files.write(file, Arrays.copyOf(whole.get(file), random.nextInt(whole.get(file).length)));
+        }
+        random.ints(100, 0, sent.size()).forEach(batch -> books.search(sent.get(batch)));
+        for (final Map.Entry<Path, byte[]> file : whole.entrySet()) {
+            Files.write(file.getKey(), file.getValue());
+        }
     }
 
     private byte[] replaceNumbers(final byte[] catalog) throws RocksDBException {

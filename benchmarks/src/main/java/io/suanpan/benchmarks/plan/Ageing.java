@@ -36,7 +36,7 @@ record Ageing(Wish wish) {
     }
 
     boolean hasIndex() {
-        return wish.dailyPayments() * wish.legs() * wish.rememberDays() >= IndexShape.USUAL.firstRows();
+        return wish.dailyPayments() * wish.legs() * wish.rememberDays() >= IndexShape.USUAL.eraRows();
     }
 
     String numbers() {

@@ -58,6 +58,7 @@ public final class BlockFiles implements AutoCloseable {
     private final FileJoiner joiner;
     /** Keeps the database open while a thread reads it. */
     private final ReentrantReadWriteLock readers = new ReentrantReadWriteLock();
+    private final FailedReads failedReads = new FailedReads();
     private final AtomicInteger created = new AtomicInteger();
     /** Whether there are packed references, or will be soon. */
     private boolean needsVersions;
@@ -139,11 +140,7 @@ public final class BlockFiles implements AutoCloseable {
 
     /** Last written catalog; null = the history is new. */
     public byte[] catalog() {
-        try {
-            return database.get(CATALOG);
-        } catch (final RocksDBException e) {
-            throw unreadable(e.getMessage(), e);
-        }
+        return read(() -> database.get(CATALOG));
     }
 
     /** Replaces the catalog. Forces it to disk, with all notes that were written before. */
@@ -260,11 +257,27 @@ public final class BlockFiles implements AutoCloseable {
             if (!database.isOwningHandle()) {
                 throw new IllegalStateException("the history in " + directory + " is closed");
             }
-            return reading.read();
+            return attempt(reading);
         } catch (final RocksDBException e) {
+            if (RocksFaults.isFailedRead(e) && !failedReads.add(e.getMessage(), System.nanoTime())) {
+                throw unusable("cannot be read now: " + e.getMessage() + ". Check the disk, and try again. If a node does not start for"
+                    + " this reason, move this directory away and run `suanpan history rebuild`", e);
+            }
             throw unreadable(e.getMessage(), e);
         } finally {
             readers.readLock().unlock();
+        }
+    }
+
+    private static <T> T attempt(final Reading<T> reading) throws RocksDBException {
+        for (int attempt = 1;; attempt++) {
+            try {
+                return reading.read();
+            } catch (final RocksDBException e) {
+                if (attempt == FailedReads.ATTEMPTS || !RocksFaults.isFailedRead(e)) {
+                    throw e;
+                }
+            }
         }
     }
 
@@ -302,7 +315,7 @@ public final class BlockFiles implements AutoCloseable {
         return read(() -> {
             try (RocksIterator blocks = database.newIterator()) {
                 blocks.seek(key(number, hash, ordinal));
-                return block(blocks, number);
+                return current(blocks, number);
             }
         });
     }
@@ -312,7 +325,7 @@ public final class BlockFiles implements AutoCloseable {
         return read(() -> {
             final List<Block> found = new ArrayList<>();
             try (RocksIterator blocks = blocksOf(number, first)) {
-                for (Block next = block(blocks, number); next != null; next = block(blocks, number)) {
+                for (Block next = current(blocks, number); next != null; next = current(blocks, number)) {
                     found.add(next);
                     if (next.ordinal() >= last || found.size() == most) {
                         break;
@@ -329,7 +342,7 @@ public final class BlockFiles implements AutoCloseable {
         return read(() -> {
             try (RocksIterator blocks = database.newIterator()) {
                 blocks.seekForPrev(key(number, hash, ordinal));
-                return block(blocks, number);
+                return current(blocks, number);
             }
         });
     }
@@ -348,12 +361,16 @@ public final class BlockFiles implements AutoCloseable {
 
     /** Block at an iterator's position; null = the number has no more blocks. */
     public Block block(final RocksIterator blocks, final long number) {
+        try {
+            return current(blocks, number);
+        } catch (final RocksDBException e) {
+            throw unreadable(e.getMessage(), e);
+        }
+    }
+
+    private static Block current(final RocksIterator blocks, final long number) throws RocksDBException {
         if (!blocks.isValid()) {
-            try {
-                blocks.status();
-            } catch (final RocksDBException e) {
-                throw unreadable(e.getMessage(), e);
-            }
+            blocks.status();
             return null;
         }
         final byte[] key = blocks.key();

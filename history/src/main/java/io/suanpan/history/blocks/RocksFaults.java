@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
 
 /** Faults of RocksDB that look like damage, but are none. */
 public final class RocksFaults {
@@ -25,6 +26,12 @@ public final class RocksFaults {
     /** Whether the operating system lacks something for a moment. The files are whole then. */
     static boolean isShortage(final Exception fault) {
         return fault instanceof RocksDBException && SHORTAGES.stream().anyMatch(String.valueOf(fault.getMessage())::contains);
+    }
+
+    /** Whether the disk has refused a read. A later one may succeed. */
+    static boolean isFailedRead(final RocksDBException fault) {
+        return fault.getStatus() != null && fault.getStatus().getCode() == Status.Code.IOError && !isShortage(fault)
+            && !String.valueOf(fault.getMessage()).contains("No such file");
     }
 
     /**

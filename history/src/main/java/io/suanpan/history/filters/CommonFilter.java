@@ -4,8 +4,7 @@ package io.suanpan.history.filters;
  * Filter of the ids of many runs, for ids that are in no order. Such an id may be in every run. This filter answers for
  * all of them with one access to memory. An id that passes it, up to three of a hundred, is then searched in each run.
  *
- * <p>New segments add one {@linkplain IdHash#ofPayment key for all legs of a payment}. A merge has only the hashes of the ids, so it
- * cannot add to such a filter; its keys are those hashes.
+ * <p>New segments add one {@linkplain IdHash#ofPayment key for all legs of a payment}.
  *
  * <p>The writer thread adds keys; any thread asks, for runs that it found in the catalog after their keys were added.
  */
@@ -16,14 +15,12 @@ public final class CommonFilter {
     private static final int PADDING = 2;
 
     private final long[] words;
-    private final boolean isOfPayments;
     private final int[] lines = new int[TOGETHER];
     /** Number of keys that still find room, which is one byte for each. */
     private long room;
     private long touched;
 
-    public CommonFilter(final long keys, final boolean isOfPayments) {
-        this.isOfPayments = isOfPayments;
+    public CommonFilter(final long keys) {
         words = new long[PADDING + IdFilter.words(keys / 2)];
         room = keys;
     }
@@ -39,10 +36,6 @@ public final class CommonFilter {
 
     public long bytes() {
         return (long) (words.length - PADDING) * Long.BYTES;
-    }
-
-    public long key(final IdHash hash, final long hi, final long lo) {
-        return isOfPayments ? hash.ofPayment(hi, lo) : hash.of(hi, lo);
     }
 
     /** Adds the first keys of an array. A loop either calculates or reads. */

@@ -135,11 +135,6 @@ public final class IdFilter implements RunFilter {
         return word >>> bits & word >>> (bits >>> 6);
     }
 
-    /** Whether a word has the bits that a hash sets at an index of its line. */
-    static boolean hasBits(final long word, final int index, final long hash) {
-        return (~word & mask(bits(hash) >>> (12 * index))) == 0;
-    }
-
     /** The two bits of a word that the low 12 bits name; shifts of a long use only the low 6. */
     private static long mask(final long bits) {
         return 1L << bits | 1L << (bits >>> 6);

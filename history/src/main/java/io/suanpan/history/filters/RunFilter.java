@@ -1,6 +1,6 @@
 package io.suanpan.history.filters;
 
-/** Filter of the hashes of one {@code Run}, or of a {@code RunGroup}. Any thread. */
+/** Filter of the hashes of one {@code Run}. Any thread. */
 public interface RunFilter {
     /** False if the run certainly does not have a hash. */
     boolean mayHave(long hash);

@@ -1,4 +1,4 @@
-/** Hashes of ids, and Bloom filters of them. The writer fills a filter; any thread asks it. */
+/** Hashes of ids, Bloom filters of them, and the reader of their files. The writer fills a filter; any thread asks it. */
 @Internal
 package io.suanpan.history.filters;
 

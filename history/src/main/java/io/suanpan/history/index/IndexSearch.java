@@ -1,10 +1,11 @@
 package io.suanpan.history.index;
 
 import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.history.filters.ReadBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Search in the index by one thread, from {@link OldIds#search} until it is closed. It keeps the files mapped meanwhile. Allocates
+ * Search in the index by one thread, from {@link OldIds#search} until it is closed. It keeps the files open meanwhile. Allocates
  * nothing.
  */
 public final class IndexSearch implements AutoCloseable {
@@ -15,7 +16,7 @@ public final class IndexSearch implements AutoCloseable {
     public enum Effort {
         /** Only lets the processor load the memory for the next one. */
         TOUCH,
-        /** Asks the filters that are in the page cache. The others let every id pass. */
+        /** Asks the filters that are in memory or in the page cache. The others let every id pass. */
         CACHED,
         /** Asks all filters, and reads the buckets of those that an id passes. */
         EXACT
@@ -27,7 +28,7 @@ public final class IndexSearch implements AutoCloseable {
     boolean hasMetUncached;
 
     private final Series series = new Series();
-    private final long[] mark = new long[Mark.WORDS];
+    private final ReadBuffer buffer = new ReadBuffer();
     private OldIds index;
     private Layers layers;
     private long family;
@@ -43,8 +44,8 @@ public final class IndexSearch implements AutoCloseable {
     }
 
     /** As {@link RecordHistory#floor}. */
-    public long floor(final UnsafeBuffer buffer, final int numberAt, final int scopeAt) {
-        series.take(buffer, numberAt, scopeAt);
+    public long floor(final UnsafeBuffer text, final int numberAt, final int scopeAt) {
+        series.take(text, numberAt, scopeAt);
         long floor = 1; // no file ends with the first row
         for (int kind = 0; kind < Series.KINDS && (floor == 1 || layers.last - floor > FEW_SCANS * index.shape.scanRows()); kind++) {
             if (layers.marks[kind].length > 0 && series.turnTo(kind)) {
@@ -89,10 +90,10 @@ public final class IndexSearch implements AutoCloseable {
             oldest++;
         }
         for (int i = marks.length - 1; i >= oldest; i--) {
-            if (marks[i].lacks(series, mark)) {
+            if (marks[i].lacks(series, buffer)) {
                 return marks[i].name.last();
             }
-            if (i == marks.length - 1 && i > oldest + 1 && !marks[oldest].lacks(series, mark)) {
+            if (i == marks.length - 1 && i > oldest + 1 && !marks[oldest].lacks(series, buffer)) {
                 break;
             }
         }
@@ -123,9 +124,9 @@ public final class IndexSearch implements AutoCloseable {
 
     private long ask(final KeyFile file, final KeyFilter filter, final long key, final long end, final Effort effort) {
         final int line = filter.lineOf(key);
-        final boolean isCached = filter.isCached;
+        final boolean isCached = filter.pieces.isCached;
         if (effort == Effort.TOUCH) {
-            sink += isCached ? file.word(line) : 0;
+            sink += filter.pieces.touch(line);
             return 0;
         }
         if (!isCached && effort == Effort.CACHED) {
@@ -134,16 +135,19 @@ public final class IndexSearch implements AutoCloseable {
         }
         filters++;
         if (isOtherFamily) {
-            filter.searches++;
+            filter.pieces.searches++;
             blocks += isCached ? 0 : 1;
         }
-        if (!filter.passes(line, key)) {
+        if (!filter.pieces.read(line, buffer)) {
+            return end;
+        }
+        if (!KeyFilter.passes(buffer.words(), key)) {
             return 0;
         }
         if (effort == Effort.CACHED) {
             return end;
         }
         blocks++;
-        return file.newest(line, key, end);
+        return file.newest(KeyFilter.bucketOf(buffer.words()), key, end, buffer);
     }
 }

@@ -9,17 +9,10 @@ package io.suanpan.history.index;
 public record IndexShape(int eraBits, int fileBits) {
     public static final IndexShape USUAL = new IndexShape(22, 26);
 
-    /** Fewer eras have so few runs that they need no index. */
-    private static final int FIRST_ERAS = 16;
     private static final int MOST_SCANNED_ERAS = 64;
 
     public long eraRows() {
         return 1L << eraBits;
-    }
-
-    /** Rows from which on a history has an index. */
-    public long firstRows() {
-        return FIRST_ERAS * eraRows();
     }
 
     /** Most rows whose keys are collected at once. */

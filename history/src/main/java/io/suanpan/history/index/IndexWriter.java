@@ -2,6 +2,7 @@ package io.suanpan.history.index;
 
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.history.filters.ReadBuffer;
 import io.suanpan.history.pace.Steps;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -36,11 +37,11 @@ public final class IndexWriter implements AutoCloseable {
     private final Rows rows;
     private final Steps steps;
     private final NewKeys keys;
-    private final KeyFileWriter files = new KeyFileWriter();
     private final MarkTable[] tables = new MarkTable[Series.KINDS];
     private final Series series = new Series();
-    private final long[] mark = new long[Mark.WORDS];
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    private final ReadBuffer reads = new ReadBuffer(buffer);
+    private final KeyFileWriter files = new KeyFileWriter(reads);
     /** Rows that cannot be read: their last ordinal, by the one before their first. They stay a hole. */
     private final TreeMap<Long, Long> unreadable = new TreeMap<>();
 
@@ -74,7 +75,7 @@ public final class IndexWriter implements AutoCloseable {
             final MarkFile[] stored = index.layers().marks[kind];
             tables[kind] = new MarkTable(Math.min(markBytes, MOST_MARK_BYTES));
             int newest = stored.length - 1;
-            while (newest >= 0 && !tables[kind].load(stored[newest])) {
+            while (newest >= 0 && !tables[kind].load(stored[newest], reads)) {
                 newest--;
             }
         }
@@ -82,6 +83,8 @@ public final class IndexWriter implements AutoCloseable {
 
     /** Does some work for a history with the rows above one ordinal up to another. Returns false if there was none. */
     public boolean work(final long firstAfter, final long last) throws IOException {
+        final long nowNs = System.nanoTime();
+        index.layers().files.forEach(file -> file.repeatFailedRead(nowNs));
         if (firstAfter != index.layers().after || hasDamage()) {
             index.replace(index.layers().files, firstAfter);
         }
@@ -103,7 +106,7 @@ public final class IndexWriter implements AutoCloseable {
                 tables[kind].add(series);
                 final MarkFile[] stored = index.layers().marks[kind];
                 for (int i = stored.length - 1; i >= 0 && stored[i].name.last() >= ordinal; i--) {
-                    isMarked &= !stored[i].lacks(series, mark);
+                    isMarked &= !stored[i].lacks(series, reads);
                 }
             }
         }
@@ -124,6 +127,11 @@ public final class IndexWriter implements AutoCloseable {
                 contradictsKeys |= search.newest(section, hi, lo, 0, ordinal, IndexSearch.Effort.EXACT) != ordinal;
             }
         }
+    }
+
+    /** Memory for reads, which other work of this thread may use between two calls of {@link #work}. */
+    public ReadBuffer reads() {
+        return reads;
     }
 
     @Override
@@ -186,7 +194,8 @@ public final class IndexWriter implements AutoCloseable {
         }
         final Layers layers = index.layers();
         if (last > layers.last || layers.holes.keySet().stream().anyMatch(hole -> hole.after() < last && hole.last() > from)) {
-            writeKeys(index.name(IndexName.KEYS, from, last, 0, 0), List.of(keys));
+            final KeyFile file = writeKeys(index.name(IndexName.KEYS, from, last, 0, 0), List.of(keys));
+            layers.keyFiles().filter(before -> before.name.last() == from).forEach(before -> FilterCache.inherit(before, file));
         }
         return true;
     }
@@ -201,7 +210,7 @@ public final class IndexWriter implements AutoCloseable {
             try (IndexOutput output = create(index.name(kind, index.layers().after, last, table.bits(), table.isFull() ? 1 : 0))) {
                 table.write(output);
                 output.finish();
-                index.add(output.name);
+                ((MarkFile) index.add(output.name)).slots.isNeeded = stored.length > 0 && stored[stored.length - 1].slots.isNeeded;
             }
         }
     }
@@ -213,7 +222,7 @@ public final class IndexWriter implements AutoCloseable {
             if (merge == null) {
                 break;
             }
-            if (index.directory.toFile().getUsableSpace() < SPARE * merge.inputs().stream().mapToLong(f -> f.bytes.capacity()).sum()) {
+            if (index.directory.toFile().getUsableSpace() < SPARE * merge.inputs().stream().mapToLong(IndexFile::bytes).sum()) {
                 throw new IOException("the disk is almost full");
             }
             final int bits = merge.bits(shape);

@@ -1,8 +1,9 @@
 package io.suanpan.history.index;
 
+import io.suanpan.history.filters.ReadBuffer;
 import io.suanpan.history.runs.IdRange;
 import java.io.IOException;
-import java.nio.MappedByteBuffer;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -16,34 +17,39 @@ final class KeyFile extends IndexFile implements KeySource {
     static final int SECTION_WORDS = 7;
     /** The header is one piece, whose value is the number of the file's words. */
     static final int HEADER_WORDS = 64;
+    /** Nearly every bucket has fewer words. */
+    private static final int USUAL_BUCKET = 48;
+    /** More entries than its keys can have in all eras. A damaged count must not exhaust the heap. */
+    private static final int LARGEST_BUCKET = 1 << 22;
 
     /** For each section; null = it is empty. */
     final KeyFilter[] filters = new KeyFilter[Section.ALL.size()];
 
     private final IndexShape shape;
 
-    KeyFile(final IndexName name, final MappedByteBuffer bytes, final long seed, final IndexShape shape) {
-        super(name, bytes, seed);
+    KeyFile(final IndexName name, final Path path, final long seed, final IndexShape shape) throws IOException {
+        super(name, path, seed);
         this.shape = shape;
-        isDamaged = !verify(0, HEADER_WORDS - 1) || (int) word(0) != words();
+        final long[] header = new long[HEADER_WORDS];
+        isDamaged = !readPieces(0, HEADER_WORDS, HEADER_WORDS, header, new ReadBuffer()) || (int) header[0] != words();
         for (int section = 0; section < filters.length && !isDamaged; section++) {
             final int at = 1 + section * SECTION_WORDS;
-            if (word(at + 2) > 0) {
-                filters[section] = new KeyFilter(this, (int) word(at), (int) word(at + 1), word(at + 2),
-                    new IdRange(word(at + 3), word(at + 4), word(at + 5), word(at + 6), 0));
+            if (header[at + 2] > 0) {
+                filters[section] = new KeyFilter(this, (int) header[at], (int) header[at + 1], header[at + 2],
+                    new IdRange(header[at + 3], header[at + 4], header[at + 5], header[at + 6], 0));
             }
         }
     }
 
-    /** Last row up to an ordinal that may have a key, by the bucket of its line; 0 = none. Reads the disk. */
-    long newest(final int line, final long key, final long upTo) {
-        final int bucket = bucketOf(line);
-        if (bucket < 0) {
+    /** Last row up to an ordinal that may have a key, by its bucket; 0 = none. Reads the disk. If that fails, any row may have it. */
+    long newest(final int bucket, final long key, final long upTo, final ReadBuffer buffer) {
+        final int count = readBucket(bucket, buffer);
+        if (count < 0) {
             return upTo;
         }
         long newest = 0;
-        for (int at = bucket + (int) word(bucket); at > bucket; at--) {
-            final long entry = word(at);
+        for (int at = count; at > 0; at--) {
+            final long entry = buffer.words()[at];
             if (entry >>> ERA_BITS == key && endOf(entry) - shape.eraRows() < upTo) {
                 newest = Math.max(newest, endOf(entry));
             }
@@ -68,51 +74,69 @@ final class KeyFile extends IndexFile implements KeySource {
     public void gather(final Section section, final long fromKey, final long endKey, final long after, final KeyEntries entries)
         throws IOException {
         final KeyFilter filter = filters[section.ordinal()];
-        final int first = bucketOf(filter.lineOf(fromKey));
-        final int last = bucketOf(filter.lineOf(endKey - 1));
-        if (first < 0 || last < 0) {
-            throw damage();
-        }
+        final int first = bucketOf(filter, fromKey, entries.buffer);
+        final int last = bucketOf(filter, endKey - 1, entries.buffer);
+        final int lastCount = readBucket(last, entries.buffer);
         final int start = entries.size;
-        final int end = start + last + 1 + (int) word(last) - first;
-        final long[] copy = entries.reserve(end - start);
-        bytes.asLongBuffer().get(first, copy, start, end - start);
+        final int end = start + last + 1 + lastCount - first;
+        if (lastCount < 0 || !read(first, end - start, entries.reserve(end - start), start, entries.buffer)) {
+            throw unreadable();
+        }
+        final long[] copy = entries.words;
         for (int bucket = start, count; bucket < end; bucket += 1 + count) {
             count = (int) copy[bucket];
-            if (count < 0 || count >= end - bucket || copy[bucket] != sealOf(copy, bucket, count, seed + first + bucket - start, count)) {
-                throw damage();
+            if (count < 0 || count >= end - bucket || !verify(first + bucket - start, copy, bucket, count)) {
+                isDamaged = true;
+                throw unreadable();
             }
-            System.arraycopy(copy, bucket + 1, copy, entries.size, count);
-            entries.size += count;
+            entries.size = sift(copy, bucket + 1, bucket + 1 + count, entries.size, fromKey, endKey, after);
         }
-        entries.size = sift(copy, start, entries.size, fromKey, endKey, Math.max(after, name.after()));
     }
 
-    Stream<KeyFilter> filters() {
-        return Arrays.stream(filters).filter(Objects::nonNull);
+    @Override
+    Stream<Pieces> parts() {
+        return Arrays.stream(filters).filter(Objects::nonNull).map(filter -> filter.pieces);
     }
 
-    /** Keeps those of some entries that have a key in a range, and a row after an ordinal. Returns their new end. */
-    private int sift(final long[] entries, final int start, final int end, final long fromKey, final long endKey, final long after) {
-        int kept = start;
+    /** Moves those of some entries to an index that have a key in a range, and a row after an ordinal. Returns their new end. */
+    private int sift(
+        final long[] entries, final int start, final int end, final int target, final long fromKey, final long endKey, final long after) {
+        final long lastEra = shape.eraOf(name.last());
+        final long earlierEras = lastEra - (Math.max(after, name.after()) >> shape.eraBits());
+        int kept = target;
         for (int at = start; at < end; at++) {
             final long entry = entries[at];
-            if (entry >>> ERA_BITS >= fromKey && entry >>> ERA_BITS < endKey && endOf(entry) > after) {
+            if (entry >>> ERA_BITS >= fromKey && entry >>> ERA_BITS < endKey && ((lastEra - entry) & ERA_MASK) <= earlierEras) {
                 entries[kept++] = entry;
             }
         }
         return kept;
     }
 
-    private IOException damage() {
-        isDamaged = true;
-        return new IOException(name.text() + " is damaged");
+    private IOException unreadable() {
+        return new IOException(name.text() + (isDamaged ? " is damaged" : " cannot be read"));
     }
 
-    /** A bucket is one piece, whose value is the number of its entries. Returns its place; -1 = it or its line is damaged. */
-    private int bucketOf(final int line) {
-        final int bucket = (int) word(line);
-        return verify(line, KeyFilter.LINE - 1) && verify(bucket, (int) word(bucket)) ? bucket : -1;
+    private int bucketOf(final KeyFilter filter, final long key, final ReadBuffer buffer) throws IOException {
+        if (!filter.pieces.read(filter.lineOf(key), buffer)) {
+            throw unreadable();
+        }
+        return KeyFilter.bucketOf(buffer.words());
+    }
+
+    /** A bucket is one piece, whose value is the number of its entries. Returns that number; -1 = it is damaged, or cannot be read. */
+    private int readBucket(final int bucket, final ReadBuffer buffer) {
+        final int usual = Math.min(USUAL_BUCKET, words() - bucket);
+        if (!read(bucket, usual, buffer.words(), 0, buffer)) {
+            return -1;
+        }
+        final int count = (int) buffer.words()[0];
+        if (count < 0 || count >= Math.min(LARGEST_BUCKET, words() - bucket)) {
+            isDamaged = true;
+            return -1;
+        }
+        return (count < usual || read(bucket, 1 + count, buffer.reserve(1 + count), 0, buffer)) && (int) buffer.words()[0] == count
+            && verify(bucket, buffer.words(), 0, count) ? count : -1;
     }
 
     /** Last row of an entry's era. An era that was cut off seems to lie before the file. */

@@ -1,5 +1,6 @@
 package io.suanpan.history.index;
 
+import io.suanpan.history.filters.ReadBuffer;
 import io.suanpan.history.runs.IdRange;
 import java.io.IOException;
 import java.nio.LongBuffer;
@@ -15,7 +16,7 @@ final class KeyFileWriter {
     /** Lines whose entries fit into the processor's cache. */
     private static final int STEP_LINES = 1 << 10;
 
-    private final KeyEntries entries = new KeyEntries();
+    private final KeyEntries entries;
     private final long[] filter = new long[STEP_LINES * LINE];
     /** For each line of a step: the number of its entries; later the place of its last entry so far. */
     private final int[] ends = new int[STEP_LINES];
@@ -26,6 +27,10 @@ final class KeyFileWriter {
     /** Places in the file. */
     private int nextLine;
     private int nextBucket;
+
+    KeyFileWriter(final ReadBuffer buffer) {
+        entries = new KeyEntries(buffer);
+    }
 
     void write(final IndexOutput target, final List<? extends KeySource> sources) throws IOException {
         final int[] sizes = Section.ALL.stream().mapToLong(section -> sources.stream().mapToLong(s -> s.keys(section, target.name)).sum())

@@ -23,7 +23,7 @@ final class Layers {
     /** A hole in fewer chains than one of so many causes few reads. */
     private static final int WIDE = 64;
 
-    /** Searches are inside, so that their files stay mapped. */
+    /** Searches are inside, so that their files stay open. */
     final Gate users = new Gate(() -> {});
     /** Ordinal before the history's first row. */
     final long after;

@@ -1,58 +1,61 @@
 package io.suanpan.history.index;
 
-import java.nio.MappedByteBuffer;
-import java.util.stream.IntStream;
+import io.suanpan.history.filters.ReadBuffer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /** Copy of a {@link MarkTable} with the numbers of all rows up to one. Each slot is one piece. Any thread. */
 final class MarkFile extends IndexFile {
     /** A small table is checked once, and then read from the heap. */
     static final int SMALL_BYTES = 1 << 16;
 
+    final Pieces slots;
     /** Null = it is large, or full. */
     private final long[] copy;
 
-    MarkFile(final IndexName name, final MappedByteBuffer bytes, final long seed) {
-        super(name, bytes, seed);
+    MarkFile(final IndexName name, final Path path, final long seed) throws IOException {
+        super(name, path, seed);
         isDamaged = words() != Mark.WORDS << name.bits();
-        copy = isDamaged || isFull() || bytes.capacity() > SMALL_BYTES ? null : readAll();
+        slots = new Pieces(this, 0, words() / Mark.WORDS, Mark.WORDS);
+        copy = isDamaged || isFull() || bytes() > SMALL_BYTES ? null : readAll(new ReadBuffer());
     }
 
-    /** Returns true if it certainly lacks the number at which a series stands. Overwrites an array of {@link Mark#WORDS}. */
-    boolean lacks(final Series series, final long[] mark) {
+    /** Returns true if it certainly lacks the number at which a series stands. */
+    boolean lacks(final Series series, final ReadBuffer buffer) {
         if (copy != null) {
             return Mark.lacks(copy, MarkTable.find(copy, series.tag), series.hi, series.lo);
         }
-        int at = find(series.tag);
-        if (at >= 0 && word(at + Mark.TAG) == 0 && isFull()) {
-            at = find(MarkTable.shared(series.tag, words()));
+        slots.searches++;
+        boolean isRead = find(series.tag, buffer);
+        if (isRead && buffer.words()[Mark.TAG] == 0 && isFull()) {
+            isRead = find(MarkTable.shared(series.tag, words()), buffer);
         }
-        return at >= 0 && Mark.lacks(read(at, mark), 0, series.hi, series.lo);
+        return isRead && Mark.lacks(buffer.words(), 0, series.hi, series.lo);
     }
 
     boolean isFull() {
         return name.part() != 0;
     }
 
-    /** All slots; null = one is damaged. */
-    long[] readAll() {
-        return IntStream.range(0, words() / Mark.WORDS).allMatch(slot -> verify(slot * Mark.WORDS, Mark.WORDS - 1))
-            ? read(0, new long[words()]) : null;
+    /** All slots; null = one is damaged, or cannot be read. */
+    long[] readAll(final ReadBuffer buffer) {
+        final long[] all = new long[words()];
+        return readPieces(0, all.length, Mark.WORDS, all, buffer) ? all : null;
     }
 
-    private long[] read(final int at, final long[] target) {
-        for (int i = 0; i < target.length; i++) {
-            target[i] = word(at + i);
-        }
-        return target;
+    @Override
+    Stream<Pieces> parts() {
+        return copy == null ? Stream.of(slots) : Stream.empty();
     }
 
-    /** Slot with a tag, or else an empty one; -1 = the search has met damage. */
-    private int find(final long tag) {
-        for (int at = MarkTable.home(tag, words()); verify(at, Mark.WORDS - 1); at = (at + Mark.WORDS) & (words() - 1)) {
-            if (word(at + Mark.TAG) == tag || word(at + Mark.TAG) == 0) {
-                return at;
+    /** Reads the slot with a tag, or else an empty one. Returns false if it has met a slot that it cannot have. */
+    private boolean find(final long tag, final ReadBuffer buffer) {
+        for (int at = MarkTable.home(tag, words()); slots.read(at, buffer); at = (at + Mark.WORDS) & (words() - 1)) {
+            if (buffer.words()[Mark.TAG] == tag || buffer.words()[Mark.TAG] == 0) {
+                return true;
             }
         }
-        return -1;
+        return false;
     }
 }

@@ -1,5 +1,6 @@
 package io.suanpan.history.index;
 
+import io.suanpan.history.filters.ReadBuffer;
 import java.io.IOException;
 
 /**
@@ -49,9 +50,9 @@ final class MarkTable {
         return at;
     }
 
-    /** Fills an empty table from a file. Returns false, and stays empty, if that is damaged. */
-    boolean load(final MarkFile file) {
-        final long[] stored = file.readAll();
+    /** Fills an empty table from a file. Returns false, and stays empty, if that is damaged or cannot be read. */
+    boolean load(final MarkFile file, final ReadBuffer buffer) {
+        final long[] stored = file.readAll(buffer);
         if (stored == null) {
             return false;
         }

@@ -3,8 +3,6 @@ package io.suanpan.history.index;
 import io.suanpan.engine.file.IndexFiles;
 import io.suanpan.history.filters.SearchCounts;
 import java.io.IOException;
-import java.nio.MappedByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +18,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
-import org.agrona.IoUtil;
 
 /**
  * Directory with the index of a history's old ids. Any set of its files is valid. One thread at a time changes it; any thread searches.
@@ -55,7 +52,7 @@ public final class OldIds implements AutoCloseable {
         this.warnings = warnings;
     }
 
-    /** Maps the files that belong to the rows after an ordinal, and deletes all others. It reads only their headers. */
+    /** Opens the files that belong to the rows after an ordinal, and deletes all others. It reads only their headers. */
     public void open(final long after) throws IOException {
         final List<IndexFile> found = new ArrayList<>();
         final Map<Long, Long> read = new HashMap<>();
@@ -63,7 +60,7 @@ public final class OldIds implements AutoCloseable {
             for (final Path path : all.filter(Files::isRegularFile).toList()) {
                 final IndexName name = IndexName.parse(path.getFileName().toString());
                 if (name != null && name.witness() == read.computeIfAbsent(name.last(), witnesses::applyAsLong)) {
-                    found.add(map(name));
+                    found.add(open(name));
                 } else {
                     Files.delete(path);
                 }
@@ -102,7 +99,7 @@ public final class OldIds implements AutoCloseable {
     }
 
     public long bytes() {
-        return layers.files.stream().mapToLong(file -> file.bytes.capacity()).sum();
+        return layers.files.stream().mapToLong(IndexFile::bytes).sum();
     }
 
     /** Forgets the rows after an ordinal. A file keeps their keys, which only causes searches. */
@@ -116,7 +113,7 @@ public final class OldIds implements AutoCloseable {
             } else if (file.name.after() < last && witness != 0) {
                 final IndexName shorter = file.name.cutAfter(last, witness);
                 Files.move(directory.resolve(file.name.text()), directory.resolve(shorter.text()));
-                kept.add(map(shorter));
+                kept.add(open(shorter));
             }
         }
         replace(kept, Math.min(layers.after, ordinal));
@@ -124,7 +121,7 @@ public final class OldIds implements AutoCloseable {
 
     @Override
     public void close() {
-        switchTo(new Layers(List.of(), 0)).files.forEach(file -> IoUtil.unmap(file.bytes));
+        switchTo(new Layers(List.of(), 0)).files.forEach(IndexFile::close);
     }
 
     Layers layers() {
@@ -142,7 +139,7 @@ public final class OldIds implements AutoCloseable {
 
     /** Lets searches use a finished file. */
     IndexFile add(final IndexName name) throws IOException {
-        final IndexFile file = map(name);
+        final IndexFile file = open(name);
         replace(Stream.concat(layers.files.stream(), Stream.of(file)).toList(), layers.after);
         return file;
     }
@@ -152,7 +149,7 @@ public final class OldIds implements AutoCloseable {
         final Set<IndexFile> unused = new HashSet<>(files);
         unused.addAll(switchTo(new Layers(files.stream().filter(file -> !file.isDamaged).toList(), after)).files);
         unused.removeAll(layers.files);
-        unused.forEach(file -> IoUtil.unmap(file.bytes));
+        unused.forEach(IndexFile::close);
         for (final IndexFile file : unused) {
             final Path path = directory.resolve(file.name.text());
             if (file.isDamaged) {
@@ -160,6 +157,11 @@ public final class OldIds implements AutoCloseable {
             }
             Files.deleteIfExists(path);
         }
+    }
+
+    /** Waits until all searches have ended that have begun so far. */
+    void awaitSearches() {
+        switchTo(new Layers(layers.files, layers.after));
     }
 
     /** Returns the former layers, when their last search has ended. */
@@ -173,11 +175,9 @@ public final class OldIds implements AutoCloseable {
         return former;
     }
 
-    private IndexFile map(final IndexName name) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory.resolve(name.text()))) {
-            final MappedByteBuffer bytes = channel.map(FileChannel.MapMode.READ_ONLY, 0, Math.min(channel.size(), Integer.MAX_VALUE));
-            final long seed = name.seed(salt, shape);
-            return name.kind() == IndexName.KEYS ? new KeyFile(name, bytes, seed, shape) : new MarkFile(name, bytes, seed);
-        }
+    private IndexFile open(final IndexName name) throws IOException {
+        final Path path = directory.resolve(name.text());
+        final long seed = name.seed(salt, shape);
+        return name.kind() == IndexName.KEYS ? new KeyFile(name, path, seed, shape) : new MarkFile(name, path, seed);
     }
 }

@@ -11,7 +11,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -161,17 +160,13 @@ public record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<
     }
 
     public byte[] store(final IdHash hash, final boolean isVersioned) {
-        final int[] groupEnds = IntStream.range(0, runs.size()).filter(i -> runs.get(i).group() != null).toArray();
-        final byte[] bytes = new byte[(7 + 2 * stretches.size() + Run.WORDS * runs.size() + 3 * groupEnds.length) * Long.BYTES];
+        final byte[] bytes = new byte[(7 + 2 * stretches.size() + Run.WORDS * runs.size()) * Long.BYTES];
         final LongBuffer buffer = ByteBuffer.wrap(bytes).asLongBuffer().put(isVersioned ? BlockFiles.VERSIONED_FORMAT : FORMAT)
             .put(hash.salt());
         buffer.put(lost).put(stretches.size()).put(runs.size());
         stretches.forEach(stretch -> buffer.put(stretch.number).put(stretch.after));
         runs.forEach(run -> run.store(buffer));
         buffer.put(deleted.last).put(deleted.beforeMs);
-        for (final int end : groupEnds) {
-            buffer.put(end).put(runs.get(end).group().after()).put(runs.get(end).group().shape());
-        }
         return bytes;
     }
 
@@ -186,6 +181,7 @@ public record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<
         return new IdHash(stored.get());
     }
 
+    /** Ignores the further words of releases up to 0.6. They name filters for groups of runs, which the index makes needless. */
     public static Catalog load(final byte[] bytes) {
         final LongBuffer stored = ByteBuffer.wrap(bytes).asLongBuffer().position(2);
         final long lost = stored.get();
@@ -194,10 +190,6 @@ public record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<
         final List<Stretch> stretches = Stream.generate(() -> new Stretch(stored.get(), stored.get())).limit(stretchCount).toList();
         final Run[] runs = Stream.generate(() -> Run.load(stored)).limit(runCount).toArray(Run[]::new);
         final Deleted deleted = new Deleted(stored.get(), stored.get());
-        while (stored.hasRemaining()) {
-            final int end = (int) stored.get();
-            runs[end] = runs[end].ending(new RunGroup(stored.get(), stored.get(), null));
-        }
         return new Catalog(lost, deleted, stretches, List.of(runs));
     }
 }

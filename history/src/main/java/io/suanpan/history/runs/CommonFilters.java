@@ -2,8 +2,6 @@ package io.suanpan.history.runs;
 
 import io.suanpan.history.filters.CommonFilter;
 import io.suanpan.history.filters.IdFilter;
-import java.util.List;
-import java.util.function.LongSupplier;
 
 /** Chooses the {@link CommonFilter} of each new run. When one is full, another begins. Writer thread. */
 public final class CommonFilters {
@@ -13,18 +11,15 @@ public final class CommonFilters {
     final int scale;
 
     private final long ids;
-    private final LongSupplier indexed;
     private CommonFilter newest;
 
     /**
      * Starts without a filter.
      *
      * @param mostBytes memory of all filters of the history; each common one takes a quarter of it
-     * @param indexed   last row of the index of old ids, whose runs need no common filter
      */
-    public CommonFilters(final long mostBytes, final int scale, final LongSupplier indexed) {
+    public CommonFilters(final long mostBytes, final int scale) {
         this.scale = scale;
-        this.indexed = indexed;
         ids = mostBytes / SHARE;
     }
 
@@ -38,22 +33,16 @@ public final class CommonFilters {
         if (!range.isScattered() || segment.payments() > 2 * ids) {
             return null;
         }
-        final CommonFilter filter = segment.payments() > ids / 2 ? new CommonFilter(segment.payments(), true) : reserve(segment.payments());
+        final CommonFilter filter = segment.payments() > ids / 2 ? new CommonFilter(segment.payments()) : reserve(segment.payments());
         filter.add(segment.paymentKeys(), segment.payments());
         return filter;
     }
 
     private CommonFilter reserve(final int keys) {
         if (newest == null || !newest.reserve(keys)) {
-            newest = new CommonFilter(ids, true);
+            newest = new CommonFilter(ids);
             newest.reserve(keys);
         }
         return newest;
-    }
-
-    /** Empty filter for a merge of runs that share none; null = their ids are close together, or too many. */
-    CommonFilter ofMerge(final List<Run> runs, final long entries) {
-        return runs.get(0).last() > indexed.getAsLong() && IdRange.of(runs).isScattered() && entries <= 2 * ids
-            ? new CommonFilter(entries, false) : null;
     }
 }

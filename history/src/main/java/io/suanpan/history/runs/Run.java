@@ -3,8 +3,8 @@ package io.suanpan.history.runs;
 import io.suanpan.history.blocks.Block;
 import io.suanpan.history.blocks.BlockFiles;
 import io.suanpan.history.filters.CommonFilter;
+import io.suanpan.history.filters.FileFilter;
 import io.suanpan.history.filters.IdFilter;
-import io.suanpan.history.filters.MappedFilter;
 import io.suanpan.history.filters.RunFilter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,16 +20,10 @@ import java.util.Set;
  * @param atMs    time at which the newest row was written, or made if that is later; milliseconds since 1970
  * @param filter  filter of the ids; null = it has none, so a search reads the run
  * @param common  filter of the ids of this run and others; null = they are in none
- * @param group   group that ends with this run; null = none
  */
-public record Run(
-    long number, long after, long last, long entries, IdRange ids, long atMs, RunFilter filter, CommonFilter common, RunGroup group) {
+public record Run(long number, long after, long last, long entries, IdRange ids, long atMs, RunFilter filter, CommonFilter common) {
     /** Words of a stored run. */
     static final int WORDS = 5 + IdRange.WORDS;
-    /** Middle word in the keys of the parts of its own filter. */
-    static final int OWN_FILTER = 0;
-    /** The same for the filter of its group. */
-    static final int GROUP_FILTER = 1;
 
     public long rows() {
         return last - after;
@@ -44,18 +38,18 @@ public record Run(
     public IdFilter readFilter(final BlockFiles files) {
         final IdFilter read = new IdFilter(entries);
         for (int part = 0; part < read.parts(); part++) {
-            read.load(part, filterPart(files, OWN_FILTER, part));
+            read.load(part, filterPart(files, part));
         }
         return read;
     }
 
-    /** Copies the filter into a mapped file. */
-    public MappedFilter mapFilter(final BlockFiles files) throws IOException {
-        return MappedFilter.create(files.temporary(), entries, part -> filterPart(files, OWN_FILTER, part));
+    /** Copies the filter into a temporary file. */
+    public FileFilter copyFilter(final BlockFiles files) throws IOException {
+        return FileFilter.create(files.temporary(), entries, part -> filterPart(files, part));
     }
 
-    ByteBuffer filterPart(final BlockFiles files, final int which, final int part) {
-        final Block stored = files.ceiling(number + 1, which, part);
+    private ByteBuffer filterPart(final BlockFiles files, final int part) {
+        final Block stored = files.ceiling(number + 1, 0, part);
         if (stored == null || stored.ordinal() != part) {
             throw missing(files);
         }
@@ -76,11 +70,7 @@ public record Run(
     }
 
     public Run with(final RunFilter own, final CommonFilter shared) {
-        return new Run(number, after, last, entries, ids, atMs, own, shared, group);
-    }
-
-    public Run ending(final RunGroup value) {
-        return new Run(number, after, last, entries, ids, atMs, filter, common, value);
+        return new Run(number, after, last, entries, ids, atMs, own, shared);
     }
 
     /** Memory of the filters, without the common ones that were counted before. */
@@ -89,7 +79,7 @@ public record Run(
     }
 
     public Run cutAfter(final long ordinal) {
-        return new Run(number, after, Math.min(last, ordinal), entries, ids, atMs, filter, common, group);
+        return new Run(number, after, Math.min(last, ordinal), entries, ids, atMs, filter, common);
     }
 
     void store(final LongBuffer buffer) {
@@ -98,6 +88,6 @@ public record Run(
     }
 
     static Run load(final LongBuffer stored) {
-        return new Run(stored.get(), stored.get(), stored.get(), stored.get(), IdRange.load(stored), stored.get(), null, null, null);
+        return new Run(stored.get(), stored.get(), stored.get(), stored.get(), IdRange.load(stored), stored.get(), null, null);
     }
 }

@@ -7,7 +7,6 @@ import io.suanpan.history.filters.RunFilter;
 import io.suanpan.history.filters.SearchCounts;
 import java.util.Arrays;
 import java.util.Objects;
-import java.util.stream.IntStream;
 
 /**
  * Filters of the runs that the index of old ids lacks, arranged so that one look at a {@link CommonFilter} skips all neighbours that share
@@ -26,14 +25,8 @@ public final class RunFilters {
     private final Run[] runs;
     /** For each run, the first of the neighbours with the same common filter. */
     private final int[] firsts;
-    /** For each run, the filter of its {@link RunGroup} or null, and the first run of that group. */
-    private final RunFilter[] groups;
-    private final int[] groupFirsts;
     /** Filters that nearly every search asks. */
     private final RunFilter[] asked;
-
-    /** Receives the values of reads, so that the compiler does not remove them. */
-    long sink;
 
     /** Takes the runs that have rows after an ordinal. */
     public RunFilters(final Catalog catalog, final long indexed, final IdHash hashes, final SearchCounts counts) {
@@ -43,14 +36,11 @@ public final class RunFilters {
         this.counts = counts;
         after = first == 0 ? 0 : catalog.runs().get(first - 1).last();
         runs = catalog.runs().subList(first, catalog.runs().size()).toArray(Run[]::new);
-        groups = RunGroup.filters(Arrays.asList(runs));
-        asked = IntStream.range(0, runs.length).filter(i -> runs[i].common() == null && runs[i].ids().isScattered())
-            .mapToObj(i -> groups[i] == null ? runs[i].filter() : groups[i]).filter(Objects::nonNull).distinct().toArray(RunFilter[]::new);
-        groupFirsts = new int[runs.length];
+        asked = Arrays.stream(runs).filter(run -> run.common() == null && run.ids().isScattered()).map(Run::filter).filter(Objects::nonNull)
+            .toArray(RunFilter[]::new);
         firsts = new int[runs.length];
         for (int i = 1; i < runs.length; i++) {
             firsts[i] = runs[i].common() == runs[i - 1].common() ? firsts[i - 1] : i;
-            groupFirsts[i] = groups[i] != null && groups[i].equals(groups[i - 1]) ? groupFirsts[i - 1] : i;
         }
     }
 
@@ -108,7 +98,7 @@ public final class RunFilters {
 
     private long touch(final CommonFilter common, final long[] ids, final int count) {
         for (int at = 0; at < WORDS * count; at += WORDS) {
-            ids[at + KEY] = common.key(hashes, ids[at + 1], ids[at]);
+            ids[at + KEY] = hashes.ofPayment(ids[at + 1], ids[at]);
             ids[at + LINE] = common.line(ids[at + KEY]);
         }
         long seen = 0;
@@ -131,7 +121,7 @@ public final class RunFilters {
         for (int last = below - 1; last >= 0 && upTo > after; last = firsts[last] - 1) {
             final CommonFilter common = runs[last].common();
             counts.add(common == null ? 0 : 1, 0);
-            if (common == null || common.mayHave(common.key(hashes, hi, lo))) {
+            if (common == null || common.mayHave(hashes.ofPayment(hi, lo))) {
                 final int found = candidate(firsts[last], last, upTo, hi, lo, hash);
                 if (found >= 0) {
                     return found;
@@ -142,39 +132,15 @@ public final class RunFilters {
     }
 
     private int candidate(final int first, final int last, final long upTo, final long hi, final long lo, final long hash) {
-        boolean areTouched = false;
         int filters = 0;
-        for (int end = last; end >= first; end = groupFirsts[end] - 1) {
-            if (runs[groupFirsts[end]].after() >= upTo) {
-                continue;
-            }
-            if (groups[end] != null && !areTouched) {
-                areTouched = true;
-                touchGroups(first, end, hash);
-            }
-            filters += groups[end] == null ? 0 : 1;
-            if (groups[end] == null || groups[end].mayHave(hash)) {
-                for (int i = end; i >= Math.max(first, groupFirsts[end]); i--) {
-                    filters += runs[i].after() < upTo ? 1 : 0;
-                    if (runs[i].after() < upTo && runs[i].mayHave(hi, lo, hash)) {
-                        counts.add(filters, 0);
-                        return i;
-                    }
-                }
+        int found = -1;
+        for (int i = last; i >= first && found < 0; i--) {
+            if (runs[i].after() < upTo) {
+                filters++;
+                found = runs[i].mayHave(hi, lo, hash) ? i : -1;
             }
         }
         counts.add(filters, 0);
-        return -1;
-    }
-
-    /** Lets the processor wait for the filters of all groups at once. */
-    private void touchGroups(final int first, final int last, final long hash) {
-        long seen = 0;
-        for (int end = last; end >= first; end = groupFirsts[end] - 1) {
-            seen += groups[end] == null ? 0 : groups[end].touch(hash);
-        }
-        if (seen == 1) { // nearly never, because a write would take the cache line from other threads
-            sink++;
-        }
+        return found;
     }
 }

@@ -2,10 +2,8 @@ package io.suanpan.history.runs;
 
 import io.suanpan.history.blocks.BlockFiles;
 import io.suanpan.history.filters.CommonFilter;
-import io.suanpan.history.filters.RunFilter;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.function.IntPredicate;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -37,15 +35,14 @@ public final class RunMerge implements AutoCloseable {
         final CommonFilter first = runs.get(0).common();
         this.common = runs.stream().allMatch(run -> run.common() == first) ? first : null;
         final long rows = runs.stream().mapToLong(Run::rows).sum();
-        this.writer = new RunWriter(files, number, rows, filters != null,
-            common == null && filters != null ? filters.ofMerge(runs, rows) : null, block);
+        this.writer = new RunWriter(files, number, rows, filters != null, block);
         this.entries = new MergedEntries(runs, files);
     }
 
     /**
      * Starts a merge if neighbours together reach the next size. Full segments whose ids contain their time wait for
-     * the largest size, and are merged only once, because a lookup finds such ids in few runs anyway. The runs of a
-     * {@link RunGroup} leave out one size.
+     * the largest size, and are merged only once, because a lookup finds such ids in few runs anyway. Other ids leave out the
+     * size after that of a segment, because the index leads to them.
      *
      * @param segmentRows rows of a full segment
      * @param filters     filters that the merged run may join; null = it needs no filter at all
@@ -58,8 +55,10 @@ public final class RunMerge implements AutoCloseable {
         final long largest = largest(filters);
         for (long size = SMALLEST; size <= largest; size *= GROWTH) {
             final boolean waits = size > segmentRows && size < largest;
-            final List<Run> due = due(size > segmentRows && filters != null ? runs.subList(0, old(runs, segmentRows)) : runs, size, waits,
-                waits && size <= (long) RunGroup.SEGMENTS * segmentRows ? RunGroup.filters(runs) : new RunFilter[runs.size()]);
+            if (waits && filters != null && size <= (long) GROWTH * segmentRows) {
+                continue;
+            }
+            final List<Run> due = due(size > segmentRows && filters != null ? runs.subList(0, old(runs, segmentRows)) : runs, size, waits);
             if (!due.isEmpty()) {
                 return new RunMerge(due, files, number, filters, block);
             }
@@ -68,18 +67,16 @@ public final class RunMerge implements AutoCloseable {
     }
 
     /**
-     * The newest neighbours that together reach a size, or that never will because a group follows them.
+     * The newest neighbours that together reach a size.
      *
-     * @param waits  whether runs stay apart if their ids are in order
-     * @param groups has a filter for each run that stays apart because of its group
+     * @param waits whether runs stay apart if their ids are in order
      */
-    private static List<Run> due(final List<Run> runs, final long size, final boolean waits, final RunFilter[] groups) {
-        final IntPredicate stays = i -> i < 0 || runs.get(i).rows() >= size || groups[i] != null;
+    private static List<Run> due(final List<Run> runs, final long size, final boolean waits) {
         long rows = 0;
         boolean ordered = waits;
         for (int to = runs.size(), from = to - 1; from >= 0; from--) {
             final Run run = runs.get(from);
-            if (stays.test(from)) {
+            if (run.rows() >= size) {
                 to = from;
                 rows = 0;
                 ordered = waits;
@@ -87,7 +84,7 @@ public final class RunMerge implements AutoCloseable {
             }
             rows += run.rows();
             ordered &= from + 1 == to || Long.compareUnsigned(run.ids().middle(), runs.get(from + 1).ids().middle()) < 0;
-            if (!ordered && (rows >= size || (to < groups.length && groups[to] != null && stays.test(from - 1)))) {
+            if (!ordered && rows >= size) {
                 return runs.subList(from, to);
             }
         }

@@ -3,7 +3,6 @@ package io.suanpan.history.runs;
 import io.suanpan.history.blocks.BlockFiles;
 import io.suanpan.history.blocks.BlockWriter;
 import io.suanpan.history.blocks.Columns;
-import io.suanpan.history.filters.CommonFilter;
 import io.suanpan.history.filters.IdFilter;
 import java.nio.ByteBuffer;
 import org.rocksdb.RocksDBException;
@@ -22,7 +21,6 @@ public final class RunWriter implements AutoCloseable {
     private final long number;
     /** Null = the run has none. */
     private final IdFilter filter;
-    private final CommonFilter common;
     private final Entries open = new Entries(Entries.MOST);
     private final long[] hashes = new long[Entries.MOST];
     private final ByteBuffer block;
@@ -31,25 +29,20 @@ public final class RunWriter implements AutoCloseable {
     private long written;
     private boolean hasEnded;
     private int writtenParts;
-    private RunGroup group;
-    private IdFilter groupFilter;
 
     /**
      * Begins a run.
      *
      * @param entries number of entries, for which the filter is made; without a filter, there can be fewer
-     * @param common  filter to which the hashes are added; null = none
      * @param block   memory of {@link #BLOCK_BYTES}, used only during a call
      */
-    public RunWriter(
-        final BlockFiles files, final long number, final long entries, final boolean hasFilter, final CommonFilter common,
-        final ByteBuffer block) throws RocksDBException {
+    public RunWriter(final BlockFiles files, final long number, final long entries, final boolean hasFilter, final ByteBuffer block)
+        throws RocksDBException {
         this.block = block;
         this.columns = new Columns(block, Entries.MOST, Entries.WORDS);
         this.number = number;
         this.entries = entries;
         this.filter = hasFilter ? new IdFilter(entries) : null;
-        this.common = common;
         this.file = files.create(number);
     }
 
@@ -76,28 +69,12 @@ public final class RunWriter implements AutoCloseable {
             hashes[i] = open.hash(i);
         }
         filter.add(hashes, open.size());
-        if (groupFilter != null) {
-            groupFilter.add(hashes, open.size());
-        }
-        if (common != null) {
-            common.add(hashes, open.size());
-        }
-    }
-
-    /** Lets the run add its hashes to the filter of a group. Before the first entry. */
-    public void joinGroup(final IdFilter itsFilter) {
-        groupFilter = itsFilter;
-    }
-
-    /** Makes this run the last one of its group. */
-    public void endGroup(final RunGroup value) {
-        group = value;
     }
 
     /** Writes some parts of the filter, after the last entry. Returns whether there are more. */
     boolean writeSomeOfFilter() throws RocksDBException {
         endEntries();
-        writeFilter(filter, Run.OWN_FILTER, writtenParts, writtenParts + PARTS_A_STEP);
+        writeFilter(writtenParts, writtenParts + PARTS_A_STEP);
         writtenParts += PARTS_A_STEP;
         return filter != null && writtenParts < filter.parts();
     }
@@ -105,8 +82,7 @@ public final class RunWriter implements AutoCloseable {
     /** Finishes the file. Returns its path. */
     public String finish() throws RocksDBException {
         endEntries();
-        writeFilter(filter, Run.OWN_FILTER, writtenParts, Integer.MAX_VALUE);
-        writeFilter(group == null ? null : groupFilter, Run.GROUP_FILTER, 0, Integer.MAX_VALUE);
+        writeFilter(writtenParts, Integer.MAX_VALUE);
         return file.finish();
     }
 
@@ -120,15 +96,15 @@ public final class RunWriter implements AutoCloseable {
         }
     }
 
-    private void writeFilter(final IdFilter source, final int which, final int first, final int end) throws RocksDBException {
-        for (int part = first; source != null && part < Math.min(end, source.parts()); part++) {
-            source.store(part, block);
-            file.put(number + 1, which, part, block);
+    private void writeFilter(final int first, final int end) throws RocksDBException {
+        for (int part = first; filter != null && part < Math.min(end, filter.parts()); part++) {
+            filter.store(part, block);
+            file.put(number + 1, 0, part, block);
         }
     }
 
     public Run run(final long after, final long last, final IdRange ids, final long atMs) {
-        return new Run(number, after, last, written, ids, atMs, filter, common, group);
+        return new Run(number, after, last, written, ids, atMs, filter, null);
     }
 
     @Override

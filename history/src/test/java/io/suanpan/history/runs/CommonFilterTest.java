@@ -28,7 +28,7 @@ class CommonFilterTest {
     @Test
     void shouldHaveOneKeyForAllLegsOfAPayment() {
         final IdHash hash = new IdHash(1);
-        final CommonFilters filters = new CommonFilters(4 * 2_000, 1, () -> 0);
+        final CommonFilters filters = new CommonFilters(4 * 2_000, 1);
         final SegmentIds segment = new SegmentIds(3_000, hash, Steps.NONE);
         final Set<CommonFilter> used = new HashSet<>();
         for (int first = 0; first < 6_000; first += 3_000) {
@@ -37,17 +37,17 @@ class CommonFilterTest {
             segment.clear();
             legs.forEach(id -> segment.add(new RowView().wrap(1, new long[] {id.lo(), id.hi()}, 0, null, 0)));
             final CommonFilter filter = filters.add(segment, segment.range());
-            legs.forEach(id -> assertTrue(filter.mayHave(filter.key(hash, id.hi(), id.lo())), id::toString));
+            legs.forEach(id -> assertTrue(filter.mayHave(hash.ofPayment(id.hi(), id.lo())), id::toString));
             used.add(filter);
         }
         assertEquals(1, used.size());
     }
 
-    /** A large merged run fills a common filter alone, so both have the same ids in the same order. */
+    /** Both filters can have the same keys. */
     @Test
     void shouldPassOtherIdsByMistakeThanTheFilterOfItsRun() {
         final Random random = new Random(1);
-        final CommonFilter common = new CommonFilter(IDS, false);
+        final CommonFilter common = new CommonFilter(IDS);
         final IdFilter own = new IdFilter(IDS);
         final long[] hashes = random.longs(IDS, 0, 1L << IdHash.BITS).toArray();
         own.add(hashes, IDS);

@@ -57,7 +57,7 @@ class MergedEntriesTest {
 
     private Run write(final BlockFiles files, final List<Entry> entries, final long after) throws RocksDBException {
         number += BlockFiles.STEP;
-        try (RunWriter writer = new RunWriter(files, number, entries.size(), false, null, block)) {
+        try (RunWriter writer = new RunWriter(files, number, entries.size(), false, block)) {
             for (final Entry entry : entries) {
                 final Entries open = writer.room();
                 open.set(open.size(), entry.hash, entry.ordinal);

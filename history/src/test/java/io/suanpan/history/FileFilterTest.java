@@ -1,6 +1,6 @@
 package io.suanpan.history;
 
-import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,15 +10,17 @@ import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
+import io.suanpan.history.filters.FileFilter;
 import io.suanpan.history.filters.IdFilter;
 import io.suanpan.history.filters.IdHash;
-import io.suanpan.history.filters.MappedFilter;
+import io.suanpan.history.index.IndexShape;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Filters for which the heap has no room. */
-class MappedFilterTest {
+class FileFilterTest {
     private static final IdHash HASH = new IdHash(1);
     private static final int SEGMENT = 1 << 12;
 
@@ -37,30 +39,32 @@ class MappedFilterTest {
     void shouldAnswerAsTheFilterOnTheHeapDoes() throws IOException {
         final int ids = 600_000; // three parts
         final IdFilter filter = filter(ids);
-        final MappedFilter mapped = MappedFilter.create(directory.resolve("filter"), ids, part -> stored(filter, part));
-
-        assertTrue(LongStream.range(0, 2 * ids).map(id -> HASH.of(0, id)).allMatch(hash -> filter.mayHave(hash) == mapped.mayHave(hash)));
+        try (FileFilter copy = FileFilter.create(directory.resolve("filter"), ids, part -> stored(filter, part))) {
+            assertTrue(LongStream.range(0, 2 * ids).map(id -> HASH.of(0, id)).allMatch(hash -> filter.mayHave(hash) == copy.mayHave(hash)));
+        }
         try (Stream<Path> files = Files.list(directory)) {
             assertEquals(0, files.count());
         }
     }
 
     @Test
-    void shouldDenyNoKnownIdWhateverBitIsFlippedOrZero() throws IOException {
+    void shouldDenyNoKnownIdWhateverBitIsFlippedZeroOrUnreadable() throws IOException {
         final int ids = 64;
         final IdFilter filter = filter(ids);
-        try (FileChannel channel = FileChannel.open(directory.resolve("filter"), CREATE_NEW, WRITE)) {
-            MappedFilter.write(channel, ids, part -> stored(filter, part));
+        final Path path = directory.resolve("filter");
+        try (FileFilter copy = FileFilter.create(path, ids, part -> stored(filter, part))) {
+            final byte[] whole = Files.readAllBytes(path);
+            final List<byte[]> spoiled = new ArrayList<>(List.of(new byte[whole.length], new byte[0], Arrays.copyOf(whole, 60)));
+            for (int bit = 0; bit < whole.length * Byte.SIZE; bit++) {
+                final byte[] flipped = whole.clone();
+                flipped[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
+                spoiled.add(flipped);
+            }
+            for (final byte[] bytes : spoiled) {
+                Files.write(path, bytes, bytes.length < whole.length ? TRUNCATE_EXISTING : WRITE);
+                assertTrue(LongStream.range(0, ids).allMatch(id -> copy.mayHave(HASH.of(0, id))), () -> Arrays.toString(bytes));
+            }
         }
-        final byte[] bytes = Files.readAllBytes(directory.resolve("filter"));
-        final MappedFilter mapped = new MappedFilter(ByteBuffer.wrap(bytes), ids);
-        for (int bit = 0; bit < bytes.length * Byte.SIZE; bit++) {
-            bytes[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
-            assertTrue(LongStream.range(0, ids).allMatch(id -> mapped.mayHave(HASH.of(0, id))), "bit " + bit);
-            bytes[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
-        }
-        Arrays.fill(bytes, (byte) 0);
-        assertTrue(LongStream.range(0, ids).allMatch(id -> mapped.mayHave(HASH.of(0, id))));
     }
 
     @Test
@@ -87,11 +91,11 @@ class MappedFilterTest {
         }
     }
 
-    /** A start maps only so many filters itself. */
+    /** A start copies only so many filters itself. */
     @Test
     @Tag(Campaign.LONG)
-    void shouldMapFurtherFiltersInTheBackground() {
-        final HistoryContext context = new HistoryContext().directory(directory).filterBytes(0);
+    void shouldCopyFurtherFiltersInTheBackground() {
+        final HistoryContext context = new HistoryContext().directory(directory).filterBytes(0).indexShape(new IndexShape(30, 30));
         final int rows = 20 << 18;
         try (DiskHistory history = new DiskHistory(context)) {
             for (long first = 1; first <= rows; first += SEGMENT) {
