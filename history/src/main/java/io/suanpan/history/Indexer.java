@@ -22,6 +22,8 @@ final class Indexer {
     private static final long RETRY_NS = TimeUnit.MINUTES.toNanos(1);
     /** A table of marks takes at most one part in so many of the heap for filters. The filters of old runs have left it. */
     private static final int MARK_SHARE = 4;
+    /** The thread starts after one part in so many of an era, while these rows are still in memory. */
+    private static final int FIRST_SHARE = 8;
 
     private final RowStore rows;
     private final DiskReferences references;
@@ -82,7 +84,7 @@ final class Indexer {
 
     private boolean isNeeded() {
         final Catalog now = rows.catalog();
-        return now.last() - now.after() >= shape.eraRows() || !rows.index().isEmpty();
+        return now.last() - now.after() >= shape.eraRows() / FIRST_SHARE || !rows.index().isEmpty();
     }
 
     private void run() {
@@ -105,7 +107,7 @@ final class Indexer {
         while (!isStopping) {
             final long seen = wakes.get();
             final Catalog now = rows.catalog();
-            if (shape.wholeUpTo(now.last()) > ready) {
+            if (now.last() > ready) {
                 ready = Math.min(now.last(), references.packWaiting());
             }
             final boolean hasWorked = writer.work(now.after(), ready);

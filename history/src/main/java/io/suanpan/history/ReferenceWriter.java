@@ -219,7 +219,7 @@ final class ReferenceWriter implements AutoCloseable {
             }
             hashes.write(run, after);
             files.add(List.of(blocks.finish(), run.finish()));
-            return now.files().with(run.run(after, ordinal, NO_IDS, 0), stretch);
+            return now.files().with(run.run(after, ordinal, false, NO_IDS, 0), stretch);
         }
     }
 

@@ -1,12 +1,9 @@
 package io.suanpan.history;
 
 import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ids.ReferenceHasher;
-import io.suanpan.engine.ledger.books.OrderMarks;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
-import io.suanpan.engine.wire.OrderFrames;
 import io.suanpan.engine.wire.ReferenceFrames;
 import io.suanpan.history.blocks.Block;
 import io.suanpan.history.blocks.BlockFiles;
@@ -18,23 +15,25 @@ import io.suanpan.history.index.Section;
 import io.suanpan.history.pace.Steps;
 import io.suanpan.history.references.ReferenceBlock;
 import io.suanpan.history.runs.Catalog;
+import io.suanpan.history.segments.FreshRows;
+import io.suanpan.history.segments.RowFacts;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.rocksdb.RocksIterator;
 
 /**
  * Reads rows and their order numbers forwards, and decides the {@link Section} of each row. A row counts as marked only if its id is
- * known to follow from its number. The indexer's thread.
+ * known to follow from its number. New rows and numbers are still in the memory of their writers; all others come from the disk. The
+ * indexer's thread.
  */
 final class RowScan implements IndexWriter.Rows {
     private static final int ROW = RecordHistory.ROW;
     /** Words of a row that decide: its id, its scope, its flags, its kind and its time. */
     private static final int WORDS = 1 << RecordTable.ID_LO | 1 << RecordTable.ID_HI
         | ((1 << (RecordTable.TIMESTAMP + 1)) - (1 << RecordTable.REFERENCE_HI));
-    private static final int SCOPE_AT = ReferenceFrames.MAX_BYTES + Long.BYTES;
     private static final long NEAR_MS = TimeUnit.DAYS.toMillis(1);
     private static final int BLOCKS_A_STEP = 8;
 
@@ -44,8 +43,9 @@ final class RowScan implements IndexWriter.Rows {
     /** Its words have the rows of a block. */
     private final RecordTable records = new RecordTable(RowBlock.MOST_ROWS * ROW / RecordTable.ROW, 0);
     private final long[] words = records.words;
-    /** A number, and a scope behind it. */
-    private final UnsafeBuffer text = new UnsafeBuffer(new byte[SCOPE_AT + OrderFrames.SCOPE_BYTES]);
+    private final RowFacts facts = new RowFacts();
+    private final Consumer<RowFacts> taker = this::take;
+    private final UnsafeBuffer text = new UnsafeBuffer(new byte[ReferenceFrames.MAX_BYTES + Long.BYTES]);
     private final ReferenceHasher hasher = new ReferenceHasher();
     /** One for new rows, and one for those that were written again. Both usually come in the order of their times. */
     private final ReferenceBlock[] cursors = new ReferenceBlock[2];
@@ -63,6 +63,7 @@ final class RowScan implements IndexWriter.Rows {
     @Override
     public boolean scan(final long after, final long last, final IndexWriter writer) {
         final Catalog catalog = references.rows().catalog();
+        final FreshRows fresh = references.rows().fresh();
         target = writer;
         hashedNs = -1;
         Arrays.fill(cursors, null);
@@ -70,8 +71,10 @@ final class RowScan implements IndexWriter.Rows {
             long done = after;
             while (done < last && done >= catalog.after()) {
                 final long before = done;
-                done = scanStretch(catalog.stretchOf(done + 1), done,
-                    catalog.stretches().stream().mapToLong(Catalog.Stretch::after).filter(end -> end > before).reduce(last, Math::min));
+                final long missing = fresh.missingUpTo(done, last);
+                done = missing == done ? fresh.read(done, last, facts, taker) : scanStretch(catalog.stretchOf(done + 1), done,
+                    catalog.stretches().stream().mapToLong(Catalog.Stretch::after).filter(end -> end > before).reduce(missing, Math::min));
+                steps.between();
             }
             return done == last;
         } catch (final DamagedHistoryException e) {
@@ -117,86 +120,78 @@ final class RowScan implements IndexWriter.Rows {
         RowBlock.readFirstLegs(block, WORDS, words);
         boolean needsLegs = from > 0 || shape.eraOf(first) != shape.eraOf(first + to - 1);
         for (int place = from; place < to && !needsLegs; place++) {
-            needsLegs = RowBlock.leg(block, place) == 1 && !isOfOrder(place * ROW);
+            needsLegs = RowBlock.leg(block, place) == 1 && !RowFacts.isOfOrder(records, place * ROW);
         }
         if (needsLegs) {
             RowBlock.readLaterLegs(block, WORDS, words);
         }
         for (int place = from; place < to; place++) {
             if (needsLegs || RowBlock.leg(block, place) <= 1) {
-                final int at = place * ROW;
-                target.onRow(sectionOf(at, first + place), words[at + RecordTable.ID_HI], words[at + RecordTable.ID_LO], first + place);
+                take(facts.take(records, place * ROW, first + place));
             }
         }
     }
 
-    private Section sectionOf(final int at, final long ordinal) {
-        final long hi = words[at + RecordTable.ID_HI];
-        if (isOfOrder(at)) { // only the ids of attempts follow from a number, and only attempts have the scope
-            return !OrderMarks.hasScope(records, at) || markAttempt(at, ordinal) ? Section.ORDERS : Section.UNMARKED_ORDERS;
-        }
-        if (Section.TIMED.takes(hi)
-            && Math.abs((hi >>> Short.SIZE) - TimeUnit.NANOSECONDS.toMillis(words[at + RecordTable.TIMESTAMP])) < NEAR_MS) {
-            return Section.TIMED;
-        }
-        return Section.MARKED.takes(hi) ? markCommand(at, ordinal) : Section.ofUnknown(hi);
+    private void take(final RowFacts row) {
+        target.onRow(sectionOf(row), row.idHi, row.idLo(), row.ordinal);
     }
 
-    private boolean isOfOrder(final int at) {
-        return Section.ORDERS.takes(words[at + RecordTable.ID_HI])
-            && (OrderMarks.step(records, at) != 0 || records.kind(at) == RecordTable.NOTE);
+    private Section sectionOf(final RowFacts row) {
+        final long hi = row.idHi;
+        if (row.isOfOrder()) {
+            return !row.isAttempt() || markAttempt(row) ? Section.ORDERS : Section.UNMARKED_ORDERS;
+        }
+        if (Section.TIMED.takes(hi) && Math.abs((hi >>> Short.SIZE) - TimeUnit.NANOSECONDS.toMillis(row.timestamp)) < NEAR_MS) {
+            return Section.TIMED;
+        }
+        return Section.MARKED.takes(hi) ? markCommand(row) : Section.ofUnknown(hi);
     }
 
     /** The ledger itself has derived the id from this number and scope, so it is not hashed again. */
-    private boolean markAttempt(final int at, final long ordinal) {
-        if (RecordTable.isAgain(words, at) && target.hasAllAttempts()) {
+    private boolean markAttempt(final RowFacts row) {
+        if (row.isAgain() && target.hasAllAttempts()) {
             return true;
         }
-        final ReferenceBlock number = referenceOf(at);
+        final ReferenceBlock number = referenceOf(row);
         if (number == null) {
             return false;
         }
-        final boolean isOwn = number.operation() == ReferenceHasher.NOT_DERIVED
-            ? IdHash.areOfOnePayment(number.storedHi(), words[at + RecordTable.ID_HI])
-            : number.operation() == Operation.PAY.number() && OrderMarks.scope(records, at, 0) == 0;
+        final boolean isOwn = number.operation() == ReferenceHasher.NOT_DERIVED ? IdHash.areOfOnePayment(number.storedHi(), row.idHi)
+            : number.operation() == Operation.PAY.number() && row.scope() == 0;
         number.copyText(text.byteArray());
-        for (int word = 0; word < OrderMarks.SCOPE_WORDS; word++) {
-            text.putLong(SCOPE_AT + word * Long.BYTES, OrderMarks.scope(records, at, word), ByteOrder.LITTLE_ENDIAN);
-        }
-        return isOwn && target.onNumber(text, 0, SCOPE_AT, ordinal);
+        return isOwn && target.onNumber(text, row.scope(), row.ordinal);
     }
 
     /** A caller can send any id with any reference, so the hash decides. */
-    private Section markCommand(final int at, final long ordinal) {
-        final ReferenceBlock reference = referenceOf(at);
+    private Section markCommand(final RowFacts row) {
+        final ReferenceBlock reference = referenceOf(row);
         if (reference == null || reference.operation() == ReferenceHasher.NOT_DERIVED) {
             return Section.MAYBE_UNSCOPED;
         }
-        final int leg = reference.legAt(words[at + RecordTable.TIMESTAMP]);
+        final int leg = reference.legAt(row.timestamp);
         if (leg == 1 || hashedNs != reference.firstNs()) {
             hashedNs = reference.firstNs();
             reference.copyText(text.byteArray());
             hasher.deriveFirst(text, 0, reference.operation());
         }
-        if (!hasher.hasLeg(leg, words[at + RecordTable.ID_LO], words[at + RecordTable.ID_HI])) {
+        if (!hasher.hasLeg(leg, row.idLo(), row.idHi)) {
             return Section.MAYBE_UNSCOPED;
         }
         if (leg > 1) {
             return Section.MARKED_LEGS;
         }
-        return target.onNumber(text, 0, -1, ordinal) ? Section.MARKED : Section.MAYBE_UNSCOPED;
+        return target.onNumber(text, 0, row.ordinal) ? Section.MARKED : Section.MAYBE_UNSCOPED;
     }
 
     /** Block that stands at the reference of a row; null = it has none, or that is lost. */
-    private ReferenceBlock referenceOf(final int at) {
-        if ((records.flags(at) & TransferFlags.HAS_REFERENCE) == 0) {
+    private ReferenceBlock referenceOf(final RowFacts row) {
+        if (!row.hasReference()) {
             return null;
         }
-        final long timestamp = words[at + RecordTable.TIMESTAMP];
-        final int which = RecordTable.isAgain(words, at) ? 1 : 0;
-        if (cursors[which] == null || !cursors[which].moveOnTo(timestamp)) {
+        final int which = row.isAgain() ? 1 : 0;
+        if (cursors[which] == null || !cursors[which].moveOnTo(row.timestamp)) {
             try {
-                cursors[which] = references.at(timestamp);
+                cursors[which] = references.at(row.timestamp);
             } catch (final DamagedHistoryException e) {
                 cursors[which] = null; // a search by number reports it
             }

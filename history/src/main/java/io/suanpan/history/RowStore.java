@@ -24,8 +24,10 @@ import io.suanpan.history.runs.IdRange;
 import io.suanpan.history.runs.Run;
 import io.suanpan.history.runs.RunFilters;
 import io.suanpan.history.runs.RunMerge;
+import io.suanpan.history.runs.RunSearch;
 import io.suanpan.history.runs.RunWriter;
 import io.suanpan.history.runs.SegmentIds;
+import io.suanpan.history.segments.FreshRows;
 import io.suanpan.history.segments.Portion;
 import io.suanpan.history.segments.SegmentWriter;
 import java.io.IOException;
@@ -57,6 +59,8 @@ final class RowStore implements AutoCloseable {
     private static final int MERGED_AT_LEAST = 1 << 12;
     /** Merged runs that are deleted after each segment. New rows must not wait for all 256 of a large merge. */
     private static final int DELETED_AT_ONCE = 32;
+    /** Rows that wait for the indexer take at most one part in so many of the heap for filters. */
+    private static final int FRESH_SHARE = 8;
 
     private final int segmentRows;
     private final Consumer<String> damageListener;
@@ -73,6 +77,8 @@ final class RowStore implements AutoCloseable {
     private final List<Long> replaced = new ArrayList<>();
     private final IdHash hash;
     private final SegmentIds ids;
+    private final FreshRows fresh;
+    private final RunSearch runSearch;
     private final Notes notes = new Notes();
     private final ByteBuffer block = ByteBuffer.allocateDirect(Math.max(RowBlock.mostBytes(), RunWriter.BLOCK_BYTES))
         .order(ByteOrder.LITTLE_ENDIAN);
@@ -84,6 +90,7 @@ final class RowStore implements AutoCloseable {
     private final AtomicLong keptAfter = new AtomicLong(Long.MAX_VALUE);
     private volatile boolean isVersioned;
     private volatile boolean packsLegs;
+    private volatile boolean hasFamilies;
     private volatile NumberedBlock lastRead;
     /** Last used number; 0 = none. */
     private long numbers;
@@ -103,6 +110,7 @@ final class RowStore implements AutoCloseable {
         damageListener = context.damageListener();
         keepForMs = context.keepForMs();
         clockMs = context.clockMs();
+        fresh = new FreshRows(context.filterBytes() * context.scale() / FRESH_SHARE, context.indexShape().eraRows());
         RocksLibrary.load();
         files = new BlockFiles(context.directory(), context.cacheBytes(), steps, HistoryException::of);
         joins = context.scale() == 1 ? files.joins(damageListener) : stretches -> {}; // in a model, a segment stands for a joined file
@@ -110,6 +118,7 @@ final class RowStore implements AutoCloseable {
             final byte[] stored = files.catalog();
             hash = stored == null ? new IdHash(context.salts().getAsLong()) : Catalog.hashOf(stored, files);
             ids = new SegmentIds(segmentRows, hash, steps);
+            runSearch = new RunSearch(files, hash, counts);
             index = new OldIds(context.directory(), context.indexShape(), hash.salt(), counts, this::witness, context.indexListener());
             oldSieve = new OldSieve(index);
             commonFilters = new CommonFilters(context.filterBytes(), context.scale());
@@ -155,6 +164,10 @@ final class RowStore implements AutoCloseable {
         return index;
     }
 
+    FreshRows fresh() {
+        return fresh;
+    }
+
     SearchCounts counts() {
         return counts;
     }
@@ -190,6 +203,7 @@ final class RowStore implements AutoCloseable {
     void rules(final RulesVersion rules) {
         isVersioned = rules.has(RuleChange.VERSION_IN_STATE);
         packsLegs = rules.has(RuleChange.PACKED_LEGS);
+        hasFamilies = rules.has(RuleChange.ONE_KEY_FOR_FEES);
         notes.promiseDisputes(rules.has(RuleChange.NOTED_DISPUTES));
     }
 
@@ -236,7 +250,7 @@ final class RowStore implements AutoCloseable {
         final Catalog now = runs.catalog;
         for (Run run = candidate(runs, hi, lo, floor, upTo); run != null; run = candidate(runs, hi, lo, floor, run.after())) {
             try {
-                final long ordinal = find(now, run.cutAfter(upTo), hi, lo, row);
+                final long ordinal = runSearch.find(run.cutAfter(upTo), hi, lo, (place, target) -> read(now, place, target), row);
                 if (ordinal > 0) {
                     return ordinal;
                 }
@@ -254,8 +268,7 @@ final class RowStore implements AutoCloseable {
 
     /** Newest run that may have an id in a row up to an ordinal; null = none. */
     private Run candidate(final RunFilters young, final long hi, final long lo, final long floor, final long upTo) {
-        final long hashed = hash.of(hi, lo);
-        final int found = young.candidate(young.size(), upTo, hi, lo, hashed);
+        final int found = young.candidate(upTo, hi, lo);
         if (found >= 0) {
             return young.run(found);
         }
@@ -263,7 +276,7 @@ final class RowStore implements AutoCloseable {
         while (last > young.catalog.after()) {
             final Run run = young.catalog.runs().get(young.catalog.runOf(last));
             counts.add(run.filter() == null ? 0 : 1, 0);
-            if (run.mayHave(hi, lo, hashed)) {
+            if (run.mayHave(hi, lo, hash)) {
                 return run;
             }
             last = newestOld(young, hi, lo, floor, run.after(), IndexSearch.Effort.EXACT);
@@ -284,24 +297,8 @@ final class RowStore implements AutoCloseable {
     /** Whether a search for an id up to an ordinal may read the disk. */
     boolean mayHave(final long hi, final long lo, final long floor, final long upTo) {
         final RunFilters runs = filters();
-        return runs.catalog.lost() > 0 || runs.candidate(runs.size(), upTo, hi, lo, hash.of(hi, lo)) >= 0
+        return runs.catalog.lost() > 0 || runs.candidate(upTo, hi, lo) >= 0
             || newestOld(runs, hi, lo, floor, upTo, IndexSearch.Effort.CACHED) > 0;
-    }
-
-    private long find(final Catalog now, final Run run, final long hi, final long lo, final long[] row) {
-        final long hashed = hash.of(hi, lo);
-        counts.add(0, 1);
-        for (long ordinal = run.newest(files, hashed, run.last()); ordinal > 0; ordinal = run.newest(files, hashed, ordinal - 1)) {
-            counts.add(0, 1);
-            read(now, ordinal, row);
-            if (row[RecordHistory.ID_HI] == hi && row[RecordHistory.ID_LO] == lo) {
-                return ordinal;
-            }
-            if (hash.of(row[RecordHistory.ID_HI], row[RecordHistory.ID_LO]) != hashed) {
-                throw files.unreadable("record " + ordinal + " has another id than its index", null);
-            }
-        }
-        return 0;
     }
 
     /** Reads the row of an ordinal. Returns false if it is lost, damaged or deleted. */
@@ -403,6 +400,7 @@ final class RowStore implements AutoCloseable {
         } catch (final IOException e) {
             throw unusableIndex(e);
         }
+        fresh.clear();
         use(next);
     }
 
@@ -415,8 +413,8 @@ final class RowStore implements AutoCloseable {
             segment = begin(portion.after);
         }
         if (segment != null) {
-            segment.add(portion, packer, packsLegs);
-            if (portion.isAwaited || ids.size() + portion.rows > segmentRows) {
+            segment.add(portion, packer, packsLegs, hasFamilies);
+            if (portion.isAwaited || ids.rows() + portion.rows > segmentRows) {
                 finishSegment();
             }
         }
@@ -428,7 +426,7 @@ final class RowStore implements AutoCloseable {
             sweep();
             stretch = new Catalog.Stretch(nextNumber(), after);
         }
-        return new SegmentWriter(files.create(stretch.number()), stretch.number(), after, ids, notes);
+        return new SegmentWriter(files.create(stretch.number()), stretch.number(), after, ids, notes, fresh);
     }
 
     private void finishSegment() throws RocksDBException {
@@ -440,12 +438,14 @@ final class RowStore implements AutoCloseable {
             ids.write(run, after);
             files.add(List.of(rows.finish(), run.finish()));
             notes.write(files);
-            final Run written = run.run(after, after + ids.size(), range, Math.max(clockMs.getAsLong(), rows.newestMs()));
+            final Run written = run.run(after, after + ids.rows(), ids.hasFamilies(), range,
+                Math.max(clockMs.getAsLong(), rows.newestMs()));
+            fresh.publish();
             replace(catalog.with(written.with(written.filter(), common), stretch));
         }
         forgetOld();
         try {
-            merge(ids.size());
+            merge(ids.rows());
         } catch (final DamagedHistoryException e) {
             damageListener.accept(e.getMessage());
             mergesNoMore = true;

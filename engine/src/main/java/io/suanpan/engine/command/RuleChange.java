@@ -102,7 +102,9 @@ public enum RuleChange {
     /** A hold with a number keeps the book date of its expiry. */
     DATED_EXPIRY(6, "an expiry has no book date"),
     /** An order whose payment is forgotten, but not its refunds or disputes, belongs to commands with ids. */
-    FORGOTTEN_SALE(6, "a won dispute or a failed refund of a forgotten payment can answer ok, and move nothing");
+    FORGOTTEN_SALE(6, "a won dispute or a failed refund of a forgotten payment can answer ok, and move nothing"),
+    /** The history finds the fees of an order by the key of its payment. */
+    ONE_KEY_FOR_FEES(7, null);
 
     private final int since;
     private final String fault;

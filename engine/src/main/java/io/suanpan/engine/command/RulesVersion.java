@@ -23,7 +23,9 @@ public enum RulesVersion {
     /** Rules of the release 4f2ba305. */
     V5(5),
     /** Rules of the release e46d3ddf. */
-    V6(6);
+    V6(6),
+    /** Rules that no release has yet. */
+    V7(7);
 
     /** Oldest version that this build supports. */
     public static final RulesVersion OLDEST = values()[0];

@@ -145,8 +145,8 @@ public final class BlockFiles implements AutoCloseable {
 
     /** Replaces the catalog. Forces it to disk, with all notes that were written before. */
     public synchronized void writeCatalog(final byte[] catalog) throws RocksDBException {
-        database.put(settings.forced, CATALOG,
-            needsVersions ? ByteBuffer.wrap(catalog.clone()).putLong(VERSIONED_FORMAT).array() : catalog);
+        final boolean isTooOld = needsVersions && ByteBuffer.wrap(catalog).getLong() < VERSIONED_FORMAT;
+        database.put(settings.forced, CATALOG, isTooOld ? ByteBuffer.wrap(catalog.clone()).putLong(VERSIONED_FORMAT).array() : catalog);
     }
 
     /** Lets builds without versions refuse this history from now on. They would delete the files of packed references. */

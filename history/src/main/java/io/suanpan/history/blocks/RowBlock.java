@@ -33,8 +33,10 @@ public final class RowBlock {
     /** Rows of a full block. */
     public static final int MOST_ROWS = 256;
 
+    /** Legs of a payment that are stored as such. */
+    public static final int MOST_LEGS = 5;
     private static final int TABLE_BITS = 4;
-    private static final int TABLES = 6;
+    private static final int TABLES = MOST_LEGS + 1;
     private static final int ROWS_A_BYTE = Byte.SIZE / TABLE_BITS;
     private static final int MAP = Integer.BYTES * (1 + TABLES);
     private static final int WIDTH = ROW + BALANCES;

@@ -66,7 +66,7 @@ public final class RowView {
     }
 
     /** Copies a row, and behind it its balances. */
-    void copy(final int row, final long[] target, final int targetAt) {
+    public void copy(final int row, final long[] target, final int targetAt) {
         System.arraycopy(words, at + row * ROW, target, targetAt, ROW);
         System.arraycopy(balances, balancesAt + row * BALANCES, target, targetAt + ROW, BALANCES);
         target[targetAt + KIND] = saved[savedAt + row * SAVED];

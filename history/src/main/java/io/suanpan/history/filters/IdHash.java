@@ -22,7 +22,7 @@ public record IdHash(long salt) {
         return Mixing.mix(lo + Mixing.mix(hi + salt)) >>> (Long.SIZE - BITS);
     }
 
-    /** As {@link #of(long, long)}, but equal for {@linkplain #areOfOnePayment all legs of a payment}. No file contains it. */
+    /** As {@link #of(long, long)}, but equal for {@linkplain #areOfOnePayment all legs of a payment}. */
     public long ofPayment(final long hi, final long lo) {
         return isDerived(hi) ? Mixing.mix((hi >>> Short.SIZE) + salt) >>> (Long.SIZE - BITS) : of(hi, lo);
     }
@@ -33,9 +33,14 @@ public record IdHash(long salt) {
     }
 
     /** The key of an order with a scope has version 5, and all other derived ids have version 8. */
-    private static boolean isDerived(final long hi) {
+    public static boolean isDerived(final long hi) {
         final long version = (hi >>> VERSION_SHIFT) & 0xF;
         return version == 8 || version == 5;
+    }
+
+    /** Hash of a scope after some bytes of a further little-endian word. It begins as 0, and is never 0 after a byte. It has no salt. */
+    public static long ofScope(final long before, final long word, final int bytes) {
+        return bytes == 0 ? before : Mixing.mix(before + (word << (Long.SIZE - Byte.SIZE * bytes))) | 1;
     }
 
     /** Hash of a text: FNV-1a from the salt, mixed. It has fewer bits, because searches for texts are rare. */

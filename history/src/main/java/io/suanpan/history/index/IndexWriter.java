@@ -1,7 +1,7 @@
 package io.suanpan.history.index;
 
 import io.suanpan.engine.file.DurableFiles;
-import io.suanpan.engine.log.RecordHistory;
+import io.suanpan.history.filters.IdHash;
 import io.suanpan.history.filters.ReadBuffer;
 import io.suanpan.history.pace.Steps;
 import java.io.IOException;
@@ -47,6 +47,10 @@ public final class IndexWriter implements AutoCloseable {
 
     // The current scan.
     private long after;
+    /** Last row that it has passed; -1 = none is under way. A scan of new rows waits for the rest of its era. */
+    private long scanned = -1;
+    /** Tables that have all numbers before it, and so get all of its own. */
+    private List<MarkTable> growing = List.of();
     private boolean hasOlderKeys;
     private boolean contradictsKeys;
     private boolean hasAllAttempts;
@@ -89,18 +93,19 @@ public final class IndexWriter implements AutoCloseable {
             index.replace(index.layers().files, firstAfter);
         }
         final boolean hasRepeated = scanAgain();
-        final boolean hasScanned = scan(readableFrom(index.layers().last), shape.wholeUpTo(last));
+        final boolean hasScanned = scan(readableFrom(index.layers().last), hasRepeated ? shape.wholeUpTo(last) : last);
         return merge() || hasRepeated || hasScanned;
     }
 
     /**
-     * Takes the number from which the id of a row follows, as {@link RecordHistory#floor} does.
+     * Takes the number from which the id of a row follows, from the start of a buffer.
      *
+     * @param scope {@linkplain IdHash#ofScope hash} of its scope
      * @return false = it cannot count as marked
      */
-    public boolean onNumber(final UnsafeBuffer text, final int numberAt, final int scopeAt, final long ordinal) {
+    public boolean onNumber(final UnsafeBuffer text, final long scope, final long ordinal) {
         boolean isMarked = true;
-        series.take(text, numberAt, scopeAt);
+        series.takeInScope(text, 0, scope);
         for (int kind = 0; kind < tables.length; kind++) {
             if (tables[kind].last >= after && series.turnTo(kind)) {
                 tables[kind].add(series);
@@ -166,29 +171,34 @@ public final class IndexWriter implements AutoCloseable {
     }
 
     private boolean scan(final long from, final long most) throws IOException {
-        final long last = Math.min(Math.min(most, shape.wholeUpTo(from + shape.scanRows())),
-            Objects.requireNonNullElse(unreadable.higherKey(from), most));
-        if (last <= from) {
+        final long limit = Math.min(shape.wholeUpTo(from + shape.scanRows()),
+            Objects.requireNonNullElse(unreadable.higherKey(from), Long.MAX_VALUE));
+        final long reached = Math.min(most, limit);
+        final boolean isNew = from >= index.layers().last;
+        final boolean ends = !isNew || reached == limit || shape.wholeUpTo(reached) > from;
+        final long last = isNew && ends && reached < limit ? shape.wholeUpTo(reached) : reached;
+        final boolean continues = isNew && from == after && scanned >= from;
+        if (last <= (continues ? scanned : from)) {
             return false;
         }
-        final List<MarkTable> growing = Arrays.stream(tables).filter(table -> table.last >= from && table.last < last).toList();
-        after = from;
-        hasOlderKeys = from < index.layers().last && !growing.isEmpty();
-        contradictsKeys = false;
-        hasAllAttempts = index.layers().after == 0 && unreadable.isEmpty()
-            && !List.of(index.layers().sections).contains(Section.UNMARKED_ORDERS); // with a hole, it has all sections
-        keys.clear();
-        final boolean isRead = rows.scan(from, last, this);
+        if (!continues) {
+            begin(from, isNew ? Long.MAX_VALUE : last);
+        }
+        final boolean isRead = rows.scan(scanned, last, this);
+        scanned = ends || !isRead ? -1 : last;
         if (contradictsKeys || (hasOlderKeys && !isRead)) {
             index.replace(index.layers().files.stream()
                 .filter(file -> file instanceof MarkFile || file.name.last() <= from || file.name.after() >= last).toList(),
                 index.layers().after);
         }
         if (!isRead) {
-            unreadable.put(from, last);
+            unreadable.put(from, ends ? last : Math.min(limit, shape.wholeUpTo(last) + shape.eraRows()));
             return true;
         }
-        growing.forEach(table -> table.last = last);
+        if (!ends) {
+            return true;
+        }
+        growing.forEach(table -> table.last = Math.max(table.last, last));
         for (int kind = 0; kind < tables.length; kind++) {
             writeMarks(kind, last);
         }
@@ -198,6 +208,17 @@ public final class IndexWriter implements AutoCloseable {
             layers.keyFiles().filter(before -> before.name.last() == from).forEach(before -> FilterCache.inherit(before, file));
         }
         return true;
+    }
+
+    private void begin(final long from, final long most) {
+        after = from;
+        scanned = from;
+        growing = Arrays.stream(tables).filter(table -> table.last >= from && table.last < most).toList();
+        hasOlderKeys = from < index.layers().last && !growing.isEmpty();
+        contradictsKeys = false;
+        hasAllAttempts = index.layers().after == 0 && unreadable.isEmpty()
+            && !List.of(index.layers().sections).contains(Section.UNMARKED_ORDERS); // with a hole, it has all sections
+        keys.clear();
     }
 
     private void writeMarks(final int kind, final long last) throws IOException {

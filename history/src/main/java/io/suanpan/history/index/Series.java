@@ -46,6 +46,19 @@ final class Series {
 
     /** Takes a number, as {@link RecordHistory#floor} does. */
     void take(final UnsafeBuffer buffer, final int numberAt, final int scopeAt) {
+        long hashed = 0;
+        int bytes = scopeAt < 0 ? 0 : Long.BYTES;
+        for (int at = 0; bytes == Long.BYTES && at < OrderFrames.SCOPE_BYTES; at += Long.BYTES) {
+            final long word = buffer.getLong(scopeAt + at, ByteOrder.LITTLE_ENDIAN);
+            bytes = ReferenceFrames.length(word);
+            hashed = IdHash.ofScope(hashed, word, bytes);
+        }
+        takeInScope(buffer, numberAt, hashed);
+    }
+
+    /** Takes a number with the {@linkplain IdHash#ofScope hash of its scope}. */
+    void takeInScope(final UnsafeBuffer buffer, final int numberAt, final long hashedScope) {
+        scope = hashedScope;
         length = 0;
         for (int bytes = Long.BYTES; bytes == Long.BYTES && length < ReferenceFrames.MAX_BYTES; length += bytes) {
             final long word = buffer.getLong(numberAt + length, ByteOrder.LITTLE_ENDIAN);
@@ -53,15 +66,6 @@ final class Series {
             bytes = Math.min(ReferenceFrames.length(word), ReferenceFrames.MAX_BYTES - length);
         }
         text[length] = 0;
-        scope = 0;
-        int bytes = scopeAt < 0 ? 0 : Long.BYTES;
-        for (int at = 0; bytes == Long.BYTES && at < OrderFrames.SCOPE_BYTES; at += Long.BYTES) {
-            final long word = buffer.getLong(scopeAt + at, ByteOrder.LITTLE_ENDIAN);
-            bytes = ReferenceFrames.length(word);
-            if (bytes > 0) {
-                scope = Mixing.mix(scope + (word << (Long.SIZE - Byte.SIZE * bytes))) | 1;
-            }
-        }
         final int prefix = prefix();
         form = IdHash.continued(Mixing.mix(length), text, 0, prefix);
         calculate(prefix);

@@ -27,6 +27,8 @@ public record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<
 
     /** First word of a stored catalog; the salt follows. The first format began with an ordinal, which is never negative. */
     private static final long FORMAT = Long.MIN_VALUE | 3;
+    /** A build that knows no families would miss their ids. */
+    private static final long FORMAT_WITH_FAMILIES = Long.MIN_VALUE | 5;
 
     /**
      * Rows that the history wrote between one opening and the next, beginning after {@code after}. If an opening starts
@@ -161,7 +163,9 @@ public record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<
 
     public byte[] store(final IdHash hash, final boolean isVersioned) {
         final byte[] bytes = new byte[(7 + 2 * stretches.size() + Run.WORDS * runs.size()) * Long.BYTES];
-        final LongBuffer buffer = ByteBuffer.wrap(bytes).asLongBuffer().put(isVersioned ? BlockFiles.VERSIONED_FORMAT : FORMAT)
+        final long format = isVersioned ? BlockFiles.VERSIONED_FORMAT : FORMAT;
+        final LongBuffer buffer = ByteBuffer.wrap(bytes).asLongBuffer()
+            .put(runs.stream().anyMatch(Run::hasFamilies) ? FORMAT_WITH_FAMILIES : format)
             .put(hash.salt());
         buffer.put(lost).put(stretches.size()).put(runs.size());
         stretches.forEach(stretch -> buffer.put(stretch.number).put(stretch.after));
@@ -174,7 +178,7 @@ public record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<
     public static IdHash hashOf(final byte[] bytes, final BlockFiles files) {
         final LongBuffer stored = ByteBuffer.wrap(bytes).asLongBuffer();
         final long format = stored.get();
-        if (format != FORMAT && format != BlockFiles.VERSIONED_FORMAT) {
+        if (format != FORMAT && format != BlockFiles.VERSIONED_FORMAT && format != FORMAT_WITH_FAMILIES) {
             throw files.unusable("has the format of another build. Use that build, or move this"
                 + " directory away and run `suanpan history rebuild`", null);
         }

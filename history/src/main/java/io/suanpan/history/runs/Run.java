@@ -5,23 +5,29 @@ import io.suanpan.history.blocks.BlockFiles;
 import io.suanpan.history.filters.CommonFilter;
 import io.suanpan.history.filters.FileFilter;
 import io.suanpan.history.filters.IdFilter;
+import io.suanpan.history.filters.IdHash;
 import io.suanpan.history.filters.RunFilter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.LongBuffer;
 import java.util.Set;
+import java.util.function.LongPredicate;
 
 /**
  * Index of the rows with ordinals above {@code after}, up to {@code last}. Its {@link Entries} are sorted by their hash; of those
  * with the same hash, the newest comes first. Entries above {@code last} belong to rows that no longer count. {@code number} names
  * the blocks.
  *
- * @param entries number of entries in the blocks, including those that no longer count
+ * <p>The entry of a <em>family</em> stands for the payment of an order and the fees that follow it. It has the hash that all these ids
+ * share, and the payment's ordinal. Every other row has an entry with the hash of its own id.
+ *
+ * @param entries number of entries in the blocks, including those that no longer count. A run with families can have fewer
  * @param atMs    time at which the newest row was written, or made if that is later; milliseconds since 1970
  * @param filter  filter of the ids; null = it has none, so a search reads the run
  * @param common  filter of the ids of this run and others; null = they are in none
  */
-public record Run(long number, long after, long last, long entries, IdRange ids, long atMs, RunFilter filter, CommonFilter common) {
+public record Run(
+    long number, long after, long last, long entries, boolean hasFamilies, IdRange ids, long atMs, RunFilter filter, CommonFilter common) {
     /** Words of a stored run. */
     static final int WORDS = 5 + IdRange.WORDS;
 
@@ -30,8 +36,18 @@ public record Run(long number, long after, long last, long entries, IdRange ids,
     }
 
     /** False if the run certainly does not have an id. Reads only its filter. */
-    public boolean mayHave(final long hi, final long lo, final long hash) {
-        return ids.has(hi, lo) && (filter == null || filter.mayHave(hash));
+    public boolean mayHave(final long hi, final long lo, final IdHash hash) {
+        return ids.has(hi, lo) && (passes(hash.of(hi, lo)) || (mayHaveFamily(hi) && passes(hash.ofPayment(hi, lo))));
+    }
+
+    /** Returns true if an id can be that of a family here, by its high half. */
+    public boolean mayHaveFamily(final long hi) {
+        return hasFamilies && IdHash.isDerived(hi);
+    }
+
+    /** False if the run certainly has no entry with a hash. Reads only its filter. */
+    public boolean passes(final long hash) {
+        return filter == null || filter.mayHave(hash);
     }
 
     /** Reads the filter. */
@@ -56,13 +72,25 @@ public record Run(long number, long after, long last, long entries, IdRange ids,
         return stored.bytes();
     }
 
-    /** Largest ordinal of a hash, up to a limit; 0 = none. Reads the disk. */
-    public long newest(final BlockFiles files, final long hash, final long most) {
-        final Block found = files.ceiling(number, hash, ~most);
-        if (found == null) {
-            throw missing(files);
+    /** Passes on the ordinals of a hash, the newest first, until the visitor returns true. Returns that one; 0 = none. Reads the disk. */
+    public long find(final BlockFiles files, final long hash, final LongPredicate visitor) {
+        Block block = null;
+        for (long most = last;;) {
+            if (block == null) {
+                block = files.ceiling(number, hash, ~most);
+            }
+            if (block == null) {
+                throw missing(files);
+            }
+            final long ordinal = Entries.newest(block.bytes(), hash, most);
+            if (ordinal == 0 || visitor.test(ordinal)) {
+                return ordinal;
+            }
+            if (block.ordinal() == ~ordinal) { // a block has the key of its last entry
+                block = null;
+            }
+            most = ordinal - 1;
         }
-        return Entries.newest(found.bytes(), hash, most);
     }
 
     private RuntimeException missing(final BlockFiles files) {
@@ -70,7 +98,7 @@ public record Run(long number, long after, long last, long entries, IdRange ids,
     }
 
     public Run with(final RunFilter own, final CommonFilter shared) {
-        return new Run(number, after, last, entries, ids, atMs, own, shared);
+        return new Run(number, after, last, entries, hasFamilies, ids, atMs, own, shared);
     }
 
     /** Memory of the filters, without the common ones that were counted before. */
@@ -79,15 +107,19 @@ public record Run(long number, long after, long last, long entries, IdRange ids,
     }
 
     public Run cutAfter(final long ordinal) {
-        return new Run(number, after, Math.min(last, ordinal), entries, ids, atMs, filter, common);
+        return new Run(number, after, Math.min(last, ordinal), entries, hasFamilies, ids, atMs, filter, common);
     }
 
     void store(final LongBuffer buffer) {
-        ids.store(buffer.put(number).put(after).put(last).put(entries));
+        ids.store(buffer.put(number).put(after).put(last).put(hasFamilies ? ~entries : entries));
         buffer.put(atMs);
     }
 
     static Run load(final LongBuffer stored) {
-        return new Run(stored.get(), stored.get(), stored.get(), stored.get(), IdRange.load(stored), stored.get(), null, null);
+        final long number = stored.get();
+        final long after = stored.get();
+        final long last = stored.get();
+        final long entries = stored.get();
+        return new Run(number, after, last, Math.max(entries, ~entries), entries < 0, IdRange.load(stored), stored.get(), null, null);
     }
 }

@@ -48,10 +48,6 @@ public final class RunFilters {
         return runs[index];
     }
 
-    public int size() {
-        return runs.length;
-    }
-
     /** Bits of the ids that may have a {@link #candidate}, as in {@link RecordHistory#sift}. Short loops let many reads overlap. */
     public long sift(final long[] ids, final int count, final long upTo) {
         if (upTo <= after) {
@@ -75,7 +71,7 @@ public final class RunFilters {
         passed |= unfiltered;
         for (long rest = doubtful; rest != 0; rest &= rest - 1) {
             final int at = WORDS * Long.numberOfTrailingZeros(rest);
-            if (candidate(runs.length, upTo, ids[at + 1], ids[at], hashes.of(ids[at + 1], ids[at])) < 0) {
+            if (candidate(upTo, ids[at + 1], ids[at]) < 0) {
                 passed ^= Long.lowestOneBit(rest);
             }
         }
@@ -116,13 +112,13 @@ public final class RunFilters {
         return passed;
     }
 
-    /** Index of the newest run below another one that may have an id in a row up to an ordinal; -1 = there is none. */
-    public int candidate(final int below, final long upTo, final long hi, final long lo, final long hash) {
-        for (int last = below - 1; last >= 0 && upTo > after; last = firsts[last] - 1) {
+    /** Index of the newest run that may have an id in a row up to an ordinal; -1 = there is none. */
+    public int candidate(final long upTo, final long hi, final long lo) {
+        for (int last = runs.length - 1; last >= 0 && upTo > after; last = firsts[last] - 1) {
             final CommonFilter common = runs[last].common();
             counts.add(common == null ? 0 : 1, 0);
             if (common == null || common.mayHave(hashes.ofPayment(hi, lo))) {
-                final int found = candidate(firsts[last], last, upTo, hi, lo, hash);
+                final int found = candidate(firsts[last], last, upTo, hi, lo);
                 if (found >= 0) {
                     return found;
                 }
@@ -131,13 +127,13 @@ public final class RunFilters {
         return -1;
     }
 
-    private int candidate(final int first, final int last, final long upTo, final long hi, final long lo, final long hash) {
+    private int candidate(final int first, final int last, final long upTo, final long hi, final long lo) {
         int filters = 0;
         int found = -1;
         for (int i = last; i >= first && found < 0; i--) {
             if (runs[i].after() < upTo) {
                 filters++;
-                found = runs[i].mayHave(hi, lo, hash) ? i : -1;
+                found = runs[i].mayHave(hi, lo, hashes) ? i : -1;
             }
         }
         counts.add(filters, 0);

@@ -23,6 +23,7 @@ public final class RunMerge implements AutoCloseable {
     private static final int RUNS_A_STEP = 32;
 
     private final List<Run> runs;
+    private final BlockFiles files;
     private final MergedEntries entries;
     /** Filter that has the ids of all these runs; null = none. */
     private final CommonFilter common;
@@ -32,10 +33,11 @@ public final class RunMerge implements AutoCloseable {
         final List<Run> runs, final BlockFiles files, final long number, final CommonFilters filters, final ByteBuffer block)
         throws RocksDBException {
         this.runs = runs;
+        this.files = files;
         final CommonFilter first = runs.get(0).common();
         this.common = runs.stream().allMatch(run -> run.common() == first) ? first : null;
-        final long rows = runs.stream().mapToLong(Run::rows).sum();
-        this.writer = new RunWriter(files, number, rows, filters != null, block);
+        final long most = runs.stream().mapToLong(run -> Math.min(run.rows(), run.entries())).sum();
+        this.writer = new RunWriter(files, number, most, filters != null, block);
         this.entries = new MergedEntries(runs, files);
     }
 
@@ -121,12 +123,17 @@ public final class RunMerge implements AutoCloseable {
 
     /** Finishes the file. Returns its path. */
     public String finish() throws RocksDBException {
+        if (entries.ending() != runs.stream().filter(run -> run.entries() > 0).count()) {
+            throw files.unreadable("the end of a file of ids is missing, among those of " + (runs.get(0).after() + 1) + " to "
+                + runs.get(runs.size() - 1).last(), null);
+        }
         return writer.finish();
     }
 
     public Run merged() {
         final Run youngest = runs.get(runs.size() - 1);
-        final Run merged = writer.run(runs.get(0).after(), youngest.last(), IdRange.of(runs), youngest.atMs());
+        final Run merged = writer.run(runs.get(0).after(), youngest.last(), runs.stream().anyMatch(Run::hasFamilies), IdRange.of(runs),
+            youngest.atMs());
         return common == null ? merged : merged.with(merged.filter(), common);
     }
 

@@ -33,7 +33,7 @@ public final class RunWriter implements AutoCloseable {
     /**
      * Begins a run.
      *
-     * @param entries number of entries, for which the filter is made; without a filter, there can be fewer
+     * @param entries number of entries, for which the filter is made; there can be fewer
      * @param block   memory of {@link #BLOCK_BYTES}, used only during a call
      */
     public RunWriter(final BlockFiles files, final long number, final long entries, final boolean hasFilter, final ByteBuffer block)
@@ -91,7 +91,7 @@ public final class RunWriter implements AutoCloseable {
             hasEnded = true;
             writeBlock(-1, ~LAST_BLOCK); // the largest key, so that a search always finds a block of this run
         }
-        if (filter == null ? written > entries : written != entries) {
+        if (written > entries) {
             throw new IllegalStateException(written + " ids came instead of " + entries);
         }
     }
@@ -103,8 +103,12 @@ public final class RunWriter implements AutoCloseable {
         }
     }
 
-    public Run run(final long after, final long last, final IdRange ids, final long atMs) {
-        return new Run(number, after, last, written, ids, atMs, filter, null);
+    /** Describes the finished run. One with a filter must have an entry for each row, unless it has families. */
+    public Run run(final long after, final long last, final boolean hasFamilies, final IdRange ids, final long atMs) {
+        if (filter != null && !hasFamilies && written != last - after) {
+            throw new IllegalStateException(written + " ids came for " + (last - after) + " rows");
+        }
+        return new Run(number, after, last, filter == null ? written : entries, hasFamilies, ids, atMs, filter, null);
     }
 
     @Override

@@ -36,6 +36,8 @@ public final class SegmentIds {
     private final int[] second = new int[1 << DIGIT_BITS];
     private final long[] sample;
     private int rows;
+    private int size;
+    private boolean hasFamilies;
     private int payments;
     private long lastHi;
     private long minHi;
@@ -53,6 +55,8 @@ public final class SegmentIds {
 
     public void clear() {
         rows = 0;
+        size = 0;
+        hasFamilies = false;
         payments = 0;
         Arrays.fill(highest, 0);
         Arrays.fill(second, 0);
@@ -62,8 +66,8 @@ public final class SegmentIds {
         maxLo = 0;
     }
 
-    /** Adds the ids of the next rows. */
-    public void add(final RowView next) {
+    /** Takes the range and the payments of the next rows. Returns the first one's number. Their entries must follow in order. */
+    public int add(final RowView next) {
         final int before = rows;
         final int count = next.count();
         addPayments(next);
@@ -72,13 +76,22 @@ public final class SegmentIds {
                 widen(next.word(row, ID_HI), next.word(row, ID_LO));
             }
         }
-        for (int row = 0; row < count; row++) {
-            put(before + row, hash.of(next.word(row, ID_HI), next.word(row, ID_LO)), before + row);
-        }
         for (int row = count - 1; row >= 0; row -= (before + row) % SAMPLED + 1) {
             sample[(before + row) / SAMPLED] = signed(next.word(row, ID_HI)); // the last id of each group
         }
         rows += count;
+        return before;
+    }
+
+    /** Adds the entry of a row, which has a number in the segment. */
+    public void addEntry(final RowView next, final int row, final int number) {
+        addHash(hash.of(next.word(row, ID_HI), next.word(row, ID_LO)), number);
+    }
+
+    /** Adds one entry for a first leg and all its later ones. */
+    public void addFamily(final RowView next, final int row, final int number) {
+        hasFamilies = true;
+        addHash(hash.ofPayment(next.word(row, ID_HI), next.word(row, ID_LO)), number);
     }
 
     private void addPayments(final RowView next) {
@@ -122,20 +135,25 @@ public final class SegmentIds {
         }
     }
 
-    /** Adds only the hash of a row, by its rising number from 0. Rows can be left out. {@link #range} then has no meaning. */
+    /** Adds only the hash of a row, by its rising number from 0. Rows can be left out. */
     public void addHash(final long hashed, final int row) {
-        put(rows++, hashed, row);
-    }
-
-    private void put(final int number, final long hashed, final int row) {
         final long key = hashed << ROW_BITS | (~row & (MOST_ROWS - 1));
-        keys[keys.length - 1 - number] = key;
+        keys[keys.length - 1 - size++] = key;
         highest[digit(key, HIGHEST_DIGIT)]++;
         second[digit(key, SECOND_DIGIT)]++;
     }
 
-    public int size() {
+    public int rows() {
         return rows;
+    }
+
+    /** Number of entries. */
+    public int size() {
+        return size;
+    }
+
+    public boolean hasFamilies() {
+        return hasFamilies;
     }
 
     int payments() {
@@ -156,8 +174,8 @@ public final class SegmentIds {
     /** Writes the index of the rows, which follow an ordinal, into an empty run. */
     public void write(final RunWriter run, final long after) throws RocksDBException {
         sort();
-        for (int from = 0; from < rows; from += Entries.MOST) {
-            fill(run.room(), from, Math.min(rows - from, Entries.MOST), after);
+        for (int from = 0; from < size; from += Entries.MOST) {
+            fill(run.room(), from, Math.min(size - from, Entries.MOST), after);
         }
     }
 
@@ -173,10 +191,10 @@ public final class SegmentIds {
      * digits leaves little for an insertion sort.
      */
     void sort() {
-        distribute(keys, keys.length - rows, halfSorted, SECOND_DIGIT, second);
+        distribute(keys, keys.length - size, halfSorted, SECOND_DIGIT, second);
         distribute(halfSorted, 0, keys, HIGHEST_DIGIT, highest);
-        for (int from = 0; from < rows; from += STEP) {
-            insert(from, Math.min(rows, from + STEP));
+        for (int from = 0; from < size; from += STEP) {
+            insert(from, Math.min(size, from + STEP));
             steps.between();
         }
     }
@@ -188,8 +206,8 @@ public final class SegmentIds {
             counts[digit] = place;
             place += count;
         }
-        for (int from = first; from < first + rows; from += STEP) {
-            scatter(source, from, Math.min(first + rows, from + STEP), target, shift, counts);
+        for (int from = first; from < first + size; from += STEP) {
+            scatter(source, from, Math.min(first + size, from + STEP), target, shift, counts);
             steps.between();
         }
     }

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.rocksdb.RocksDBException;
 
 /**
- * Writes the rows of a segment while they arrive. Takes their ids and notes at the same time, because the rows are then
+ * Writes the rows of a segment while they arrive. Takes their keys and notes at the same time, because the rows are then
  * in the processor's cache. Writer thread.
  */
 public final class SegmentWriter implements AutoCloseable {
@@ -29,6 +29,10 @@ public final class SegmentWriter implements AutoCloseable {
     private final long[] words = new long[BLOCK * ROW];
     private final long[] balances = new long[BLOCK * BALANCES];
 
+    private final FreshRows fresh;
+    private final RowFacts facts = new RowFacts();
+    /** Has one row. */
+    private final RecordTable record = new RecordTable(2, 0);
     private long newestNs;
 
     /**
@@ -38,8 +42,11 @@ public final class SegmentWriter implements AutoCloseable {
      * @param after   ordinal before its first row
      * @param ids     receives the ids
      * @param notes   receives the notes
+     * @param fresh   receives the facts for the index
      */
-    public SegmentWriter(final BlockWriter file, final long stretch, final long after, final SegmentIds ids, final Notes notes) {
+    public SegmentWriter(
+        final BlockWriter file, final long stretch, final long after, final SegmentIds ids, final Notes notes, final FreshRows fresh) {
+        this.fresh = fresh;
         this.file = file;
         this.stretch = stretch;
         this.after = after;
@@ -48,14 +55,19 @@ public final class SegmentWriter implements AutoCloseable {
         ids.clear();
     }
 
-    /** Packs and writes rows. */
-    public void add(final Portion portion, final RowBlock block, final boolean withLegs) throws RocksDBException {
+    /**
+     * Packs and writes rows.
+     *
+     * @param withFamilies whether the payment of an order and its fees may have one entry in the run
+     */
+    public void add(final Portion portion, final RowBlock block, final boolean withLegs, final boolean withFamilies)
+        throws RocksDBException {
         for (int i = 0; i < portion.rows; i += BLOCK) {
             final int count = Math.min(BLOCK, portion.rows - i);
             portion.show(i, count, rows, words, balances);
             final ByteBuffer packed = block.pack(rows, withLegs); // first: it hides the wait for the memory best
             newestNs = rows.word(count - 1, rows.isAgain(count - 1) ? RecordTable.LINKS : RecordTable.TIMESTAMP);
-            ids.add(rows);
+            takeKeys(packed, portion.after + i, withFamilies);
             notes.add(rows, portion.after + 1 + i);
             file.put(stretch, 0, portion.after + i + count, packed);
         }
@@ -79,5 +91,29 @@ public final class SegmentWriter implements AutoCloseable {
     @Override
     public void close() {
         file.close();
+    }
+
+    private void takeKeys(final ByteBuffer packed, final long before, final boolean withFamilies) {
+        final int first = ids.add(rows);
+        boolean isOfOrder = false;
+        boolean isFamily = false;
+        fresh.beginBlock(before, before + rows.count());
+        for (int row = 0; row < rows.count(); row++) {
+            final int leg = RowBlock.leg(packed, row);
+            final long ordinal = before + 1 + row;
+            if (leg <= 1 || !isOfOrder || fresh.beginsEra(ordinal)) {
+                rows.copy(row, record.words, 0);
+                fresh.add(facts.take(record, 0, ordinal));
+            }
+            if (leg <= 1) {
+                isOfOrder = facts.isOfOrder();
+                isFamily = withFamilies && leg == 1 && facts.isAttempt() && !facts.isAgain();
+            }
+            if (!isFamily) {
+                ids.addEntry(rows, row, first + row);
+            } else if (leg == 1) {
+                ids.addFamily(rows, row, first + row);
+            }
+        }
     }
 }

@@ -64,7 +64,7 @@ class MergedEntriesTest {
                 open.size(open.size() + 1);
             }
             files.add(List.of(writer.finish()));
-            return writer.run(after, after + entries.size(), null, 0);
+            return writer.run(after, after + entries.size(), false, null, 0);
         }
     }
 

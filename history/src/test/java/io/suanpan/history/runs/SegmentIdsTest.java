@@ -53,9 +53,11 @@ class SegmentIdsTest {
             words[row * RecordTable.ROW + RecordTable.ID_LO] = lo[row];
         }
         ids.clear();
-        while (ids.size() < hi.length) {
-            final int count = Math.min(hi.length - ids.size(), 1 + random.nextInt(256));
-            ids.add(new RowView().wrap(count, words, ids.size() * RecordTable.ROW, null, 0));
+        while (ids.rows() < hi.length) {
+            final int count = Math.min(hi.length - ids.rows(), 1 + random.nextInt(256));
+            final RowView rows = new RowView().wrap(count, words, ids.rows() * RecordTable.ROW, null, 0);
+            final int first = ids.add(rows);
+            IntStream.range(0, count).forEach(row -> ids.addEntry(rows, row, first + row));
         }
     }
 }
