@@ -1,5 +1,6 @@
 package io.suanpan.history;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -24,11 +25,13 @@ import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.state.ImageMemory;
 import io.suanpan.engine.state.StateCapture;
 import io.suanpan.engine.stream.OrderStream;
+import io.suanpan.history.index.IndexSearch;
 import io.suanpan.history.index.IndexShape;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,6 +118,30 @@ final class OldBooks implements AutoCloseable {
         history.force();
         history.indexer().wake();
         Await.until("the indexer rests", history.indexer()::isIdle);
+    }
+
+    /** Checks that the layers lead to each row. Returns what they say if a floor lets them skip it, which shows its section. */
+    List<Long> erasOfAllIds() {
+        final List<Long> eras = new ArrayList<>();
+        try (IndexSearch search = ((DiskReferences) history.references()).store().rows().index().search()) {
+            rows.forEach((id, ordinals) -> ordinals.forEach(ordinal -> {
+                final long found = search.newest(id.hi(), id.lo(), 0, ordinal, IndexSearch.Effort.EXACT);
+                assertEquals(ordinal, found, id::toString);
+                eras.add(search.newest(id.hi(), id.lo(), ordinal, ordinal, IndexSearch.Effort.EXACT));
+            }));
+        }
+        return eras;
+    }
+
+    /** Searches each id of the plain map up to each of its rows, and up to the row before. */
+    void searchAllIds() {
+        written = history.written();
+        final long[] row = new long[RecordHistory.ROW];
+        rows.forEach((id, ordinals) -> ordinals.forEach(ordinal -> {
+            for (final long upTo : new long[] {ordinal, ordinal - 1}) {
+                assertEquals(newest(id, upTo), history.find(id.lo(), id.hi(), upTo, row), id::toString);
+            }
+        }));
     }
 
     List<Path> indexFiles() throws IOException {

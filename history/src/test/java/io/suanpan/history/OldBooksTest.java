@@ -91,9 +91,26 @@ class OldBooksTest {
         fill(600);
         sent.forEach(books::search);
         books.settle();
+        books.searchAllIds();
         assertEquals(0, books.history.indexStatus().behindRecords());
         assertTrue(books.foundWithFloor > 0);
         assertEquals(List.of(), books.warnings.stream().filter(warning -> !warning.contains("is damaged. No record is lost")).toList());
+    }
+
+    /** The scan of the disk is the oracle. Eras begin among the fees of an order. */
+    @Test
+    void shouldMakeTheSameLayersFromMemoryAsFromTheDisk() throws IOException {
+        final OrderStream stream = new OrderStream(random.nextLong()).withCalls().wild();
+        for (int batch = 0; batch < 30; batch++) {
+            stream.onResults(send(stream.batch(books.ledger.rules())));
+            send(Stream.generate(this::rising).limit(30).toList());
+        }
+        books.settle();
+        final List<Long> fromMemory = books.erasOfAllIds();
+        books.close();
+        remake("");
+        books.open();
+        assertEquals(fromMemory, books.erasOfAllIds());
     }
 
     /** The number is above all marks, so only its id shows that it was used. */
