@@ -120,9 +120,9 @@ final class NodeMeters {
             history -> history.indexStatus().behindRecords());
         history("suanpan_history_index_needed_bytes", "Size of the filters of old ids that new ids ask.", source,
             history -> history.indexStatus().neededBytes());
-        history("suanpan_history_index_missing_bytes", "Size of those among these filters that are not wholly in the page cache.", source,
+        history("suanpan_history_index_missing_bytes", "Size of those among these filters that are not wholly in memory.", source,
             history -> history.indexStatus().missingBytes());
-        history("suanpan_history_index_room_bytes", "Memory that the node leaves to the page cache.", source,
+        history("suanpan_history_index_room_bytes", "Memory that the node leaves to these filters and the page cache.", source,
             history -> history.indexStatus().roomBytes());
         history("suanpan_history_filters_asked_total", "Filters that searches for ids have asked.", source,
             history -> history.indexStatus().filtersAsked());
