@@ -46,6 +46,8 @@ final class BenchOptions {
     private static final List<String> NOT_FOR_ORDERS = List.of("--hot-share", "--threading", "--idle", "--ring", "--entry", "--force-delay",
         "--cluster", "--together", "--ipc", "--cluster-snapshot", "--snapshot", "--past", "--statements",
         "--night", "--reconcile", "--settle", "--import", "--crossing", "--sql", "--micro");
+    private static final List<String> NOT_WITH_COUNT = List.of("--rate", "--payments", "--engine", "--preload", "--echo", "--rates",
+        "--tail", "--feed", "--turns", "--age", "--embedded", "--suite", "--rivals", "--latency");
     private static final List<String> FOR_ORDER_DRILL = List.of("--scenario", "--failover-drill", "--silent-leader", "--planned-stop",
         "--timeouts", "--rate", "--accounts", "--retained", "--seed", "--data", "--keep", "--report", "--name", "--repeat", "--format");
     private static final int ORDER_DRILL_ACCOUNTS = 10_000;
@@ -224,6 +226,9 @@ final class BenchOptions {
         } else if (hasOrders()) {
             NOT_FOR_ORDERS.forEach(option -> require(!line.hasMatchedOption(option), option,
                 "is not possible with --scenario orders; put settings of its nodes into --config"));
+            NOT_WITH_COUNT.forEach(option -> require(count() == 0 || !line.hasMatchedOption(option), option,
+                "is not possible with --orders, which measures the highest rate of nodes from their first order; remove it"));
+            require(count() == 0 || search == null, "--orders", "is not possible with search");
         } else {
             orders.checkUnused(line.hasMatchedOption("--night"));
         }
@@ -303,6 +308,11 @@ final class BenchOptions {
     /** Orders of the old books that are compared with new ones; 0 = none are. */
     long age() {
         return orders.age;
+    }
+
+    /** Orders after which the load ends; 0 = it ends after a time. */
+    long count() {
+        return orders.count();
     }
 
     /** Whether order numbers and UUIDv7 ids take turns. */

@@ -229,7 +229,7 @@ public final class BenchVerb extends Verb {
 
     private int runOnce() throws IOException, InterruptedException {
         final ProgressLine progress = new ProgressLine(err(), Terminal.of(spec).errInteractive());
-        if (options.hasTail() || options.age() > 0 || parts.closed != null || !options.beside().isEmpty()) {
+        if (options.hasTail() || options.age() > 0 || options.count() > 0 || parts.closed != null || !options.beside().isEmpty()) {
             report.onceByDefault();
         }
         final Report result = report.repeat() == 1 && !needsJvmOfLoad() ? run(progress).put("version", BuildInfo.load().version())

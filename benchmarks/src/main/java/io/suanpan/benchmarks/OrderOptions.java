@@ -18,6 +18,7 @@ import picocli.CommandLine.Option;
 final class OrderOptions {
     private static final int TAIL_RATE = 20_000;
     private static final long MOST_AGE = 1_000_000_000_000L;
+    private static final long MOST_COUNT = 1_000_000_000;
 
     @Option(names = "--fees", paramLabel = "rule|legs", hidden = true,
         description = "Who calculates the fees. With rule (default), the ledger does. With legs, the client does, and sends each leg. "
@@ -28,6 +29,11 @@ final class OrderOptions {
         description = "Command that pays: pay_order with a scope (default), or pay, which older builds have too. Runs with ids, "
             + "--fees legs or --program take pay by default.")
     private String call;
+
+    @Option(names = "--orders", paramLabel = "N", hidden = true,
+        description = "Pays N new orders without a break, in place of --warmup and --seconds, and reports the rate over time. With "
+            + "--against: the nodes of each build pay N orders in the usual mix, and the second half is compared.")
+    private Long count;
 
     @Option(names = "--preload", paramLabel = "N", defaultValue = "0", hidden = true,
         description = "Pays N orders before the warm-up (default: as many as fill the memory).")
@@ -96,7 +102,13 @@ final class OrderOptions {
         return program == null ? null : ReportOptions.launcher("--program", program);
     }
 
+    /** Orders after which the load ends; 0 = it ends after a time. */
+    long count() {
+        return Objects.requireNonNullElse(count, 0L);
+    }
+
     void checkUnused(final boolean takesProgram) {
+        require(count == null, "--orders", "needs --scenario orders");
         require(age == 0 && numbers == null, "--age and --numbers", "need --scenario orders");
         require(!feed && kafka == null, "--feed and --kafka", "need --scenario orders");
         require(!turns && beside.isEmpty(), turns ? "--turns" : "--beside", "needs --scenario orders");
@@ -114,7 +126,9 @@ final class OrderOptions {
         final boolean canOrder = byRule && ids == IdKind.NUMBERS;
         require(call == null || call.equals("pay") || (call.equals("pay_order") && canOrder), "--call",
             "must be pay or pay_order; pay_order needs order numbers and --fees rule");
-        final boolean isOrderCall = call == null ? canOrder && (program == null || !lanes.isEmpty()) : call.equals("pay_order");
+        final boolean isOrderCall = call == null ? canOrder && (program == null || !lanes.isEmpty() || count != null)
+            : call.equals("pay_order");
+        require(count == null || (count >= 1 && count <= MOST_COUNT), "--orders", "must be 1 to " + MOST_COUNT);
         require(preload >= 0, "--preload", "must be 0 or more");
         require(durability == null || durability.matches("cluster(\\+disk)?"), "--cluster-durability", "must be cluster or cluster+disk");
         require(members > 0 || (durability == null && (!echo || !rates.isEmpty())), "--cluster-durability and --echo",
@@ -133,7 +147,7 @@ final class OrderOptions {
         return new OrderSettings(legs, byRule, isOrderCall, preload, durability == null ? "cluster+disk" : durability, echo,
             rates.isEmpty() && !lanes.isEmpty() ? List.of(TAIL_RATE) : rates.stream().sorted().distinct().toList(),
             program(), config, feed, kafka, List.copyOf(lanes),
-            numbers(isOrderCall));
+            numbers(isOrderCall), count());
     }
 
     private NumberKind numbers(final boolean isOrderCall) {

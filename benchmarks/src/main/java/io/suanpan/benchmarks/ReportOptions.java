@@ -107,8 +107,8 @@ final class ReportOptions {
             final Path folder = new ReportFolder(report, LocalDate.now(ZoneId.systemDefault()), name == null ? defaultName : name,
                 command, Environment.of(Path.of(""))).write(reports);
             announce(spec, folder);
-            reports.stream().filter(Report::isCold).forEach(run -> spec.commandLine().getErr()
-                .println("bench: " + run.name() + " is not steady. Do not publish this report; repeat it with a longer --warmup."));
+            reports.stream().filter(Report::isCold).forEach(run -> spec.commandLine().getErr().println(
+                "bench: " + run.name() + " is not steady. Do not publish this report; repeat it with " + run.longerWarmUp() + '.'));
         }
     }
 

@@ -86,6 +86,10 @@ class BenchVerbTest {
         "bench --arrival poisson                           | --arrival: needs --rate",
         "bench --force-delay 1ms --via tcp                 | --force-delay: needs",
         "bench --ids numbers                               | --ids: numbers needs --scenario orders",
+        "bench --orders 5                                  | --orders: needs --scenario orders",
+        "bench --scenario orders --orders 0                | --orders: must be 1 to",
+        "bench --scenario orders --orders 5 --rate 5       | --rate: is not possible with --orders",
+        "bench search --p99 1s --scenario orders --orders 5 | --orders: is not possible with search",
         "bench --preload 5                                 | need --scenario orders",
         "bench --scenario orders --ring 65536              | --ring: is not possible with --scenario orders",
         "bench --scenario orders --feed --members 3        | --feed: measures a standalone node",
@@ -295,6 +299,22 @@ class BenchVerbTest {
                 assertEquals(Set.of("ok", "exists", "exceeds_credits"), run.numbers("answers").keySet());
             }
         }
+    }
+
+    @Test
+    void shouldPayANumberOfNewOrdersOnceAndPlotTheirRate() throws IOException {
+        assertEquals(0, run(SHORT + "--scenario orders --orders 10001 --drivers 3 --sessions 3 --report " + directory + " --data "
+            + directory.resolve("data")), () -> out + "\n" + err);
+
+        try (Stream<Path> folders = Files.list(directory)) {
+            final Path folder = folders.filter(Files::isDirectory).findFirst().orElseThrow();
+            final Report report = Results.read(folder).runs().get(0);
+            assertEquals(Map.of("ok", 10_001.0), report.numbers("answers"));
+            assertTrue(report.numbers("late_stage_ns_per_order").keySet().containsAll(Set.of("ledger", "history", "port", "client")));
+            assertTrue(Files.readString(folder.resolve("report.html")).contains("Orders a second over time"));
+        }
+        assertTrue(words().startsWith("10,001 orders at") && words().contains("ok after kill -9"), out::toString);
+        assertFalse(words().contains("Medians"), out::toString);
     }
 
     @Test

@@ -36,6 +36,8 @@ public final class OrderFlow implements Workload {
     private final int mostSamples;
     private final List<Order> samples = new ArrayList<>();
     private final AtomicLong orders = new AtomicLong();
+    private boolean isMixed = true;
+    private long mostOrders;
     private int remembered;
     private long refunds;
     private long declines;
@@ -50,6 +52,13 @@ public final class OrderFlow implements Workload {
         this.legs = legs;
         this.answered = new long[REMEMBERED / drivers * WORDS];
         this.mostSamples = Math.max(1, SAMPLES / drivers);
+    }
+
+    /** Makes the flow send only new orders, and end after a number of them. */
+    public OrderFlow onlyNew(final long count) {
+        isMixed = false;
+        mostOrders = count;
+        return this;
     }
 
     /** Share of an account in a fingerprint of the books. The sum over all accounts changes if money is on a wrong account or side. */
@@ -73,13 +82,17 @@ public final class OrderFlow implements Workload {
             remember(flight);
         }
         ids.startBatch();
-        for (int i = 0; i < count; i++) {
-            final int kind = random.below(COMMANDS) / EACH;
-            flight.expect(i, kind == 0 ? decline(batch) : kind > 2 || remembered == 0 ? order(batch, flight)
-                : kind == 1 ? repeat(batch) : refund(batch));
+        final int filled = isMixed ? count : (int) Math.min(count, mostOrders - orders.getPlain());
+        for (int i = 0; i < filled; i++) {
+            flight.expect(i, isMixed ? any(batch, flight) : order(batch, flight));
         }
         flight.orders(flight.held() / 2);
-        return count;
+        return filled;
+    }
+
+    private ResultCode any(final CommandBatch batch, final Flight flight) {
+        final int kind = random.below(COMMANDS) / EACH;
+        return kind == 0 ? decline(batch) : kind > 2 || remembered == 0 ? order(batch, flight) : kind == 1 ? repeat(batch) : refund(batch);
     }
 
     /** Takes an order from a flight that has come back. When the memory is full, it replaces a random one. */

@@ -72,13 +72,14 @@ public final class LatencyLog {
         interval = recorder.getIntervalHistogram(interval);
     }
 
-    /** Ends an interval: adds its values to the log and the total. */
-    public void endInterval() {
+    /** Ends an interval: adds its values to the log and the total. Returns the highest of them. */
+    public long endInterval() {
         interval = recorder.getIntervalHistogram(interval);
         total.add(interval);
         final int bytes = interval.encodeIntoByteBuffer(encoded.clear());
         unwritten.add(new Interval(interval.getStartTimeStamp(), interval.getEndTimeStamp(),
             ByteBuffer.wrap(Arrays.copyOf(encoded.array(), bytes))));
+        return interval.getMaxValue();
     }
 
     /** Total of all that is in the log; do not change it. */

@@ -33,6 +33,29 @@ public final class ThreadTimes {
 
     private record Reading(String name, long ns) {}
 
+    /**
+     * CPU time of each stage of a process, added up from reading to reading. So a thread that has ended, such as one that joined files of
+     * the history, still counts up to its last reading. One thread.
+     */
+    public static final class Sum {
+        private final ProcessHandle process;
+        private final Map<String, Long> stages = new TreeMap<>();
+        private Map<Path, Reading> last = Map.of();
+
+        /** Prepares the readings of a process. */
+        public Sum(final ProcessHandle process) {
+            this.process = process;
+        }
+
+        /** Reads the threads, and returns a copy of the nanoseconds of each stage so far. */
+        public Map<String, Long> read() {
+            final ThreadTimes now = new ThreadTimes(process);
+            now.since(last).forEach((stage, ns) -> stages.merge(stage, ns, Long::sum));
+            last = now.threads;
+            return new TreeMap<>(stages);
+        }
+    }
+
     /** Reads the threads of a process. One that has ended has none. */
     public ThreadTimes(final ProcessHandle process) {
         try (Stream<Path> tasks = Files.list(Path.of("/proc", Long.toString(process.pid()), "task"))) {

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
-/** Chart as SVG: lines with a logarithmic vertical axis, or bars. It needs no script or style, and fits a phone. For one use. */
+/** Chart as SVG: lines, by default on a logarithmic axis, or bars. It needs no script or style, and fits a phone. For one use. */
 final class Chart {
     /** Colours that people with colour blindness can tell apart (Okabe and Ito). Dashes do the same on paper. */
     private static final List<String> COLOURS = List.of("#0072b2", "#d55e00", "#009e73", "#cc79a7", "#e69f00", "#555555", "#56b4e9");
@@ -31,7 +31,9 @@ final class Chart {
     private final StringBuilder svg = new StringBuilder();
     private String markName;
     private Point mark;
+    private boolean isLinear;
     private double mostX;
+    private double mostY;
     private double lowPower;
     private double highPower;
 
@@ -40,6 +42,12 @@ final class Chart {
 
     Chart(final String title) {
         this.title = title;
+    }
+
+    /** Makes the vertical axis linear, from 0. */
+    Chart linear() {
+        isLinear = true;
+        return this;
     }
 
     /** Adds a line, without the points that a logarithmic axis cannot show. */
@@ -64,6 +72,7 @@ final class Chart {
         }
         final DoubleSummaryStatistics ys = series.values().stream().flatMap(List::stream).mapToDouble(Point::y).summaryStatistics();
         mostX = Math.max(1, series.values().stream().flatMap(List::stream).mapToDouble(Point::x).max().orElseThrow());
+        mostY = step(ys.getMax()) * Math.ceil(ys.getMax() / step(ys.getMax()));
         lowPower = Math.floor(Math.log10(ys.getMin()));
         highPower = Math.max(lowPower + 1, Math.ceil(Math.log10(ys.getMax())));
         drawAxes(xText, yText);
@@ -102,19 +111,30 @@ final class Chart {
     }
 
     private void drawAxes(final DoubleFunction<String> xText, final DoubleFunction<String> yText) {
-        for (int power = (int) lowPower; power <= highPower; power++) {
+        for (int tick = 0; isLinear && tick * step(mostY) <= mostY; tick++) {
+            drawLevel(tick * step(mostY), yText);
+        }
+        for (int power = (int) lowPower; !isLinear && power <= highPower; power++) {
             for (final int digit : highPower - lowPower <= 2 && power < highPower ? List.of(1, 2, 5) : List.of(1)) {
-                final double value = digit * Math.pow(10, power);
-                path("M" + LEFT + "," + y(value) + "H" + RIGHT, "#dde1e6", "none", 1);
-                text(LEFT - 6, y(value) + 4, "end", yText.apply(value));
+                drawLevel(digit * Math.pow(10, power), yText);
             }
         }
-        final double decade = Math.max(1, Math.pow(10, Math.floor(Math.log10(mostX / TICKS))));
-        final double step = decade * DoubleStream.of(1, 2, 5).filter(digit -> mostX < digit * decade * (TICKS + 1)).findFirst().orElse(10);
+        final double step = step(mostX);
         for (int tick = 0; tick * step <= mostX; tick++) {
             path("M" + x(tick * step) + "," + BOTTOM + "v4", "#888", "none", 1);
             text(x(tick * step), BOTTOM + ROW, "middle", xText.apply(tick * step));
         }
+    }
+
+    private void drawLevel(final double value, final DoubleFunction<String> yText) {
+        path("M" + LEFT + "," + y(value) + "H" + RIGHT, "#dde1e6", "none", 1);
+        text(LEFT - 6, y(value) + 4, "end", yText.apply(value));
+    }
+
+    /** Distance of the ticks on a linear axis. */
+    private static double step(final double most) {
+        final double decade = Math.max(1, Math.pow(10, Math.floor(Math.log10(most / TICKS))));
+        return decade * DoubleStream.of(1, 2, 5).filter(digit -> most < digit * decade * (TICKS + 1)).findFirst().orElse(10);
     }
 
     private void drawLine(final int index, final String name, final List<Point> points) {
@@ -138,7 +158,8 @@ final class Chart {
     }
 
     private double y(final double value) {
-        return Math.rint(10 * (BOTTOM - (BOTTOM - TOP) * (Math.log10(value) - lowPower) / (highPower - lowPower))) / 10;
+        final double height = isLinear ? value / mostY : (Math.log10(value) - lowPower) / (highPower - lowPower);
+        return Math.rint(10 * (BOTTOM - (BOTTOM - TOP) * height)) / 10;
     }
 
     private void path(final String way, final String colour, final String dashes, final int width) {

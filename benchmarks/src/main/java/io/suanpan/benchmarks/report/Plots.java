@@ -45,6 +45,7 @@ final class Plots {
         final Map<String, String> plots = new LinkedHashMap<>();
         if (run.isValid()) {
             plots.put("load", run.isSearch() ? load(run) : "");
+            plots.put("rate", RateLog.plot(run));
             plots.put("percentiles", percentiles(run));
             plots.put("time", overTime(intervals(run, "latency")));
             plots.put("memory", new Chart("Memory of the server").add("heap and native memory", run.parts(Report.MEMORY_LOG).stream()

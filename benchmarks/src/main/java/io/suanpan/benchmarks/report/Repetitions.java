@@ -33,7 +33,7 @@ public final class Repetitions {
         all.hlogs().putAll(middle.hlogs());
         final Map<String, List<Double>> values = new LinkedHashMap<>();
         middle.members().forEach((figure, value) -> {
-            final boolean isMeasured = figure.equals(SHARE) || Unit.of(figure).direction() != 0;
+            final boolean isMeasured = figure.equals(SHARE) || figure.equals(RateLog.SHARE) || Unit.of(figure).direction() != 0;
             if (value instanceof Number && isMeasured && !Report.CONDITIONS.contains(figure)) {
                 final List<Double> sorted = runs.stream().filter(run -> run.members().containsKey(figure))
                     .map(run -> run.number(figure)).sorted().toList();

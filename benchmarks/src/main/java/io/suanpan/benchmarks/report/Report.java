@@ -24,6 +24,8 @@ public final class Report {
     public static final String MEMORY_LOG = "memory_log";
     /** Member with the CPU time of each stage of a node, for one new order. */
     public static final String STAGES = "stage_ns_per_order";
+    /** Member with the value of {@code --orders}. */
+    public static final String COUNT = "order_count";
     /** Member with the compiler's share of the measured processes' time. */
     public static final String COMPILER_SHARE = "compiler_share";
     /** Largest such share of a run that is steady. */
@@ -33,7 +35,8 @@ public final class Report {
     static final Set<String> CONDITIONS = Set.of("engine", "scenario", "durability", "members", "threading", "idle", "accounts",
         "hot_share", "legs", "arrival", "force_delay_us", "entry_interval_us", "limit_us", "times", "history",
         "ids", "batch", "sessions", "in_flight", "drivers", "retained", "offered", "rate", "timeouts", "compression", "rows",
-        "short_postings", "seed", "via", "version", "fees", "call", "files", "preload", "merchants", "against", "numbers", "age", "scale");
+        "short_postings", "seed", "via", "version", "fees", "call", "files", "preload", "merchants", "against", "numbers", "age", "scale",
+        COUNT);
 
     /** End of a headline with figures that must not be published. */
     static final String NOT_STEADY = " (NOT STEADY)";
@@ -251,6 +254,11 @@ public final class Report {
         return number(COMPILER_SHARE) > STEADY_SHARE;
     }
 
+    /** Names what gives the compiler more time. */
+    public String longerWarmUp() {
+        return members.containsKey(COUNT) ? "more --orders" : "a longer --warmup";
+    }
+
     /** Answers a second. Older reports have only those that were ok. */
     private double reached() {
         return Math.max(number("tps"), number("commands_per_s"));
@@ -306,7 +314,8 @@ public final class Report {
             case "tail" -> members.keySet().stream().filter(figure -> figure.matches("[a-z]+_at_\\d+_p99_us"))
                 .map(figure -> figure.replace("_p99_us", "").replace('_', ' ') + ' ' + Unit.MICROSECONDS.text(number(figure)))
                 .collect(Collectors.joining(", ", "p99: ", ""));
-            case "orders" -> throughput(number("orders_per_s")) + ", p99 " + Unit.MICROSECONDS.text(number("p99_us"));
+            case "orders" -> members.containsKey(RateLog.LOG) ? RateLog.headline(this)
+                : throughput(number("orders_per_s")) + ", p99 " + Unit.MICROSECONDS.text(number("p99_us"));
             default -> throughput(number("tps")) + ", p99 " + Unit.MICROSECONDS.text(number("p99_us"));
         };
     }
@@ -329,7 +338,7 @@ public final class Report {
         }
         if (isValid() && isCold()) {
             remarks.add("The compiler took " + Math.round(100 * number(COMPILER_SHARE))
-                + " % of the time, so these figures are not those of a warm program. Use a longer --warmup.");
+                + " % of the time, so these figures are not those of a warm program. Use " + longerWarmUp() + ".");
         }
         if (isValid() && isSearch()) {
             remarks.add("A rate had to hold for " + (long) number("times") + " × " + Unit.SECONDS.text(number("seconds"))

@@ -18,6 +18,7 @@ final class ReportPage {
         final Map<String, String> columns = new LinkedHashMap<>();
         columns.put(Gains.GAIN, "times as fast");
         columns.put("orders_per_s", "new orders");
+        columns.put(RateLog.LONGEST, "longest wait after the warm-up");
         columns.put("tps", "ok a second");
         columns.put("postings_per_s", "postings");
         columns.put("p50_us", "p50");

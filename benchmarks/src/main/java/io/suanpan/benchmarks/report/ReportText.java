@@ -44,9 +44,9 @@ public final class ReportText {
                 String.format(Locale.ROOT, "  %12s for %7s   p50 %7s   p99 %7s   %s%n", step.cells(report.number("limit_us")).toArray())));
             page.text.append('\n');
         }
-        page.text.append(Gains.table(report));
+        page.text.append(Gains.table(report)).append(RateLog.text(report));
         report.members().forEach((name, value) -> {
-            if (value != null && !ELSEWHERE.contains(name)) {
+            if (value != null && !ELSEWHERE.contains(name) && !RateLog.shows(name)) {
                 page.add(Report.CONDITIONS.contains(name) ? "conditions" : group(name), name, value, Unit.NONE);
             }
         });

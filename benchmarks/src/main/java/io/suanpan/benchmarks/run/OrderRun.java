@@ -4,6 +4,7 @@ import io.suanpan.benchmarks.load.LoadShape;
 import io.suanpan.benchmarks.load.Order;
 import io.suanpan.benchmarks.load.OrderFlow;
 import io.suanpan.benchmarks.measure.MemoryLog;
+import io.suanpan.benchmarks.report.RateLog;
 import io.suanpan.benchmarks.report.Report;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +33,11 @@ public final class OrderRun extends LoadRun {
         try (target) {
             report.put("files", Files.getFileStore(settings.directory()).type());
             final Phases phases = open(target);
-            measure(phases, target);
+            if (settings.orders().count() > 0) {
+                measureWithoutBreak(phases, target);
+            } else {
+                measure(phases, target);
+            }
             if (settings.orders().feed() && !settings.isRival()) {
                 new FeedRun(settings, target, report, progress).run(sum(OrderFlow::orders),
                     (rate, seconds) -> phases.measure("paying beside the feed", settings.shape().paced(rate), seconds).figures());
@@ -95,6 +100,22 @@ public final class OrderRun extends LoadRun {
                 report.put("server_full_bytes", fullBytes).put("server_end_bytes", memory.read())
                     .put("server_most_bytes", memory.mostBytes()).put(Report.MEMORY_LOG, memory.points());
             }
+        }
+    }
+
+    /** One load pays all orders, from the first on. It ends when the flows have no more. */
+    private void measureWithoutBreak(final Phases phases, final OrderTarget target) throws IOException, InterruptedException {
+        final RateLog rates = new RateLog(settings.orders().count());
+        try (MemoryLog memory = new MemoryLog(target.servers(), () -> sum(OrderFlow::orders))) {
+            report.putAll(
+                phases.measure("paying orders", settings.shape(), Double.POSITIVE_INFINITY, new Timeline(target, rates)).figures());
+            report.members().keySet().removeAll(List.of(Report.STAGES, "driver_cores")); // these lack the threads that have ended
+            report.put("orders", sum(OrderFlow::orders)).put("server_end_bytes", memory.read())
+                .put("server_most_bytes", memory.mostBytes()).put(Report.MEMORY_LOG, memory.points());
+        }
+        rates.addTo(report);
+        if (target.isRunning()) { // a history that puts off its work makes the rate look better
+            report.put("index_behind_records", target.historyMetrics().get("index_behind_records"));
         }
     }
 

@@ -20,10 +20,11 @@ import java.util.List;
  * @param lanes ways to servers that take turns at the rates; empty = none
  * @param kafka             address of a broker for that feed; null = none
  * @param numbers           kind of the order numbers
+ * @param count             orders after which the load ends; 0 = it ends after a time
  */
 public record OrderSettings(
     int legs, boolean byRule, boolean isOrderCall, long preload, String clusterDurability, boolean echo, List<Integer> rates,
-    Path program, Path config, boolean feed, String kafka, List<String> lanes, NumberKind numbers) {
+    Path program, Path config, boolean feed, String kafka, List<String> lanes, NumberKind numbers, long count) {
     /** Whether latency is measured against the rate. */
     public boolean hasCurve() {
         return !rates.isEmpty() && lanes.isEmpty();

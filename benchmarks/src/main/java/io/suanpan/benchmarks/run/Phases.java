@@ -135,10 +135,8 @@ final class Phases {
             final long before = tally.answered();
             final CompilerShare compiler = new CompilerShare(measured);
             final Stopwatch step = new Stopwatch();
-            await(load, step, Math.min(STEP_SECONDS, settings.warmupSeconds()), () -> {
-                final double done = whole.seconds() / settings.warmupSeconds();
-                progress.onProgress("warming up", done, rate(tally.answered() - before, step.seconds()));
-            });
+            await(load, step, Math.min(STEP_SECONDS, settings.warmupSeconds()));
+            progress.onProgress("warming up", whole.seconds() / settings.warmupSeconds(), rate(tally.answered() - before, step.seconds()));
             tally.log().endInterval();
             state.add(compiler.read());
         }
@@ -160,6 +158,11 @@ final class Phases {
     }
 
     Period measure(final String phase, final LoadShape shape, final double duration) throws InterruptedException {
+        return measure(phase, shape, duration, null);
+    }
+
+    /** Measures until the time or the workloads end. A timeline gets a reading at the start, and one each second; null = none. */
+    Period measure(final String phase, final LoadShape shape, final double duration, final Timeline timeline) throws InterruptedException {
         final Tally tally = new Tally(settings.scenario() + ", " + settings.promise());
         final Load load = new Load(shape, target.clients(shape), workloads::get, tally);
         final EffortMeter meter = new EffortMeter();
@@ -168,15 +171,14 @@ final class Phases {
         final Supplier<Map<String, Long>> threads = meterThreads();
         final long serverNs = serverCpuNs();
         final CompilerShare compiler = new CompilerShare(measuredProcesses());
+        if (timeline != null) {
+            timeline.read(0, 0);
+        }
         load.start();
         final Stopwatch watch = new Stopwatch();
         final Supplier<Map<String, Double>> processes = target.meterProcesses();
         meter.start();
-        for (int second = 1; isGoing(load) && watch.seconds() < duration; second++) {
-            await(load, watch, Math.min(second, duration),
-                () -> progress.onProgress(phase, watch.seconds() / duration, rate(tally.answered(), watch.seconds())));
-            tally.log().endInterval();
-        }
+        follow(phase, load, tally, watch, duration, timeline);
         while (shape.isClosed() && isEmpty(tally) && isGoing(load) && watch.seconds() < shape.patience()) {
             Thread.sleep(TICK_MS); // a pause can fill a short period; a throughput needs at least one answer
         }
@@ -214,6 +216,20 @@ final class Phases {
             period.put(Report.STAGES, stageNs);
         }
         return new Period(period, latencies);
+    }
+
+    /** Waits for the end of a period, and ends an interval of the latencies each second. */
+    private void follow(
+        final String phase, final Load load, final Tally tally, final Stopwatch watch, final double duration, final Timeline timeline)
+        throws InterruptedException {
+        boolean goesOn = true;
+        for (int second = 1; goesOn; second++) {
+            await(load, watch, Math.min(second, duration));
+            goesOn = isGoing(load) && watch.seconds() < duration; // before the reading, so that the last one has all answers
+            final long longestNs = tally.log().endInterval();
+            final double done = timeline == null ? watch.seconds() / duration : timeline.read(tally.counts().orders(), longestNs);
+            progress.onProgress(phase, done, rate(tally.answered(), watch.seconds()));
+        }
     }
 
     /** Only new orders count for a rate of orders, and a first answer can be a decline or a refund. */
@@ -283,13 +299,11 @@ final class Phases {
         return load.isWorking() && target.isRunning();
     }
 
-    private void await(final Load load, final Stopwatch watch, final double until, final Runnable tick)
-        throws InterruptedException {
+    private void await(final Load load, final Stopwatch watch, final double until) throws InterruptedException {
         while (isGoing(load) && watch.seconds() < until) {
             final double leftMs = (until - watch.seconds()) * TimeUnit.SECONDS.toMillis(1);
             Thread.sleep(Math.max(0, Math.min(TICK_MS, (long) leftMs)));
         }
-        tick.run();
     }
 
     private static String rate(final long commands, final double seconds) {

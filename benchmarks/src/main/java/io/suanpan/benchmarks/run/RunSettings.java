@@ -85,7 +85,7 @@ public record RunSettings(
 
     /** Starts a report with these conditions. */
     public Report report(final String name) {
-        return new Report(name).put("engine", engine).put("durability", promise()).put("members", members)
+        final Report report = new Report(name).put("engine", engine).put("durability", promise()).put("members", members)
             .put("threading", threading.name().toLowerCase(Locale.ROOT)).put("idle", idle.toString())
             .put("accounts", population.accounts()).put("hot_share", population.hotShare()).put("ids", ids.text())
             .put("batch", shape.batch()).put("sessions", shape.sessions()).put("in_flight", shape.inFlight())
@@ -93,6 +93,7 @@ public record RunSettings(
             .put("seed", seed).put("history", history).put("via", via == null ? null : via.toString())
             .put("legs", shape.traffic().legs()).put("arrival", shape.traffic().arrival().toString())
             .put("force_delay_us", forceDelayNs / 1e3).put("entry_interval_us", intervalNs / 1e3);
+        return orders == null || orders.count() == 0 ? report : report.put(Report.COUNT, orders.count());
     }
 
     /** Capacity of the ledger. */

@@ -43,7 +43,8 @@ public enum Scenario {
         @Override
         Workload workload(final RunSettings settings, final long seed, final int driver) {
             final int drivers = driver < settings.shape().drivers() ? settings.shape().drivers() : LatencyCurve.CALLERS;
-            return new OrderFlow(settings.population(), settings.ids(), seed, driver, drivers, settings.orders().legs());
+            final OrderFlow flow = new OrderFlow(settings.population(), settings.ids(), seed, driver, drivers, settings.orders().legs());
+            return settings.orders().count() == 0 ? flow : flow.onlyNew((settings.orders().count() + driver) / drivers);
         }
 
         @Override

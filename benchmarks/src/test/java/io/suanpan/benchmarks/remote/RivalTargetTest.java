@@ -58,7 +58,7 @@ class RivalTargetTest {
             new LoadShape(3, 3, 1, batch, 0, () -> YieldingIdleStrategy.INSTANCE, 60), Durability.DISK, directory, ThreadingMode.SHARED,
             IdleStrategyName.DOORBELL, 16_384, 1_024, 1, 1, 0, 0.3, 1, false, 0, false, null, 0, 0, null,
             new OrderSettings(3, true, true, 0, "", false, batch == 1 ? List.of() : List.of(200), null, null, false, null, List.of(),
-                NumberKind.RISING));
+                NumberKind.RISING, 0));
         final Report report = new OrderRun(settings, (phase, done, detail) -> {})
             .run(name.equals("redis") ? new Redis(directory, 500) : new Postgres(directory), null);
         assertTrue(report.isValid() && report.number("orders_per_s") > 0, report::headline);

@@ -32,7 +32,7 @@ class OrderSideTest {
         final RunSettings settings = new RunSettings("suanpan", Scenario.ORDERS, new Population(500, 0, 1L << 40), IdKind.NUMBERS,
             new LoadShape(1, 1, 4, 16, 0, () -> YieldingIdleStrategy.INSTANCE, 60), Durability.DISK, directory, ThreadingMode.SHARED,
             IdleStrategyName.DOORBELL, 16_384, 1_024, 2_000, 1, 0, 0.4, 1, false, 0, true, null, 0, 0, null,
-            new OrderSettings(3, true, true, 0, "", false, List.of(), null, null, false, null, List.of(), NumberKind.RISING));
+            new OrderSettings(3, true, true, 0, "", false, List.of(), null, null, false, null, List.of(), NumberKind.RISING, 0));
         final OrderTarget nodes = OrderNodes.start(settings, TimeoutsName.PATIENT);
         final StringWriter out = new StringWriter();
 

@@ -42,7 +42,7 @@ class LedgerTurnsTest {
             null, null, null, null, 0, 0, RETAINED, 1, 0, 0.01, 1, false, 0, false, null, 0, 0, null,
             hasOrders
                 ? new OrderSettings(3, true, call.equals("pay_order"), 0, "", false, List.of(), null, null, false, null, List.of(),
-                    NumberKind.RISING)
+                    NumberKind.RISING, 0)
                 : null));
     }
 
