@@ -38,10 +38,17 @@ final class Against {
     /** More of them, with the scenario {@code orders}. */
     private static final Set<String> OF_NODES = Set.of("--members", "--via", "--ids", "--legs", "--fees", "--call", "--sessions",
         "--in-flight", "--drivers", "--driver-idle", "--durability", "--cluster-durability", "--entry-interval", "--preload", "--config",
-        "--program", "--timeouts");
+        "--program", "--timeouts", "--orders");
     /** Options that fit all systems of {@code --beside}. */
     private static final Set<String> OF_SYSTEMS = Set.of("--beside", "--scenario", "--accounts", "--retained", "--warmup", "--seconds",
         "--seed", "--data", "--keep", "--report", "--repeat", "--name", "--raw", "--format", "--config");
+    /** Options that choose the duration, or can slow the load. With these or those of nodes, the part {@code node} ends after a time. */
+    private static final Set<String> TIMED = Set.of("--warmup", "--seconds", "--batch");
+    /**
+     * Orders of the part {@code node} otherwise. The history's largest merge recurs every 2^26 records, or 22.4 million orders, and by then
+     * a node that keeps an index has one. So the first half passes that point, and the measured half has one whole cycle.
+     */
+    private static final String NODE_ORDERS = "45000000";
     private static final String LEDGER = "ledger";
     /** Chooses G1 also on one core. Other collectors put a table anywhere in a cache line, which changes its speed by chance. */
     private static final String ALIGNED_TABLES = "-XX:+AlwaysActAsServerClassMachine";
@@ -135,7 +142,8 @@ final class Against {
         }
         final Build other = Build.of(report.against);
         final List<String> base = side(0, settings, other.hasOrders() ? other.client() : List.of()); // the load needs all of today's API
-        base.addAll(List.of("--program", report.against.toString(), "--call", settings.orders().isOrderCall() ? "pay_order" : "pay"));
+        base.addAll(List.of("--program", report.against.toString()));
+        List.of(base, own).forEach(side -> side.addAll(List.of("--call", settings.orders().isOrderCall() ? "pay_order" : "pay")));
         return new NodeTurns(settings, progress).compareBuilds(List.of(base, own));
     }
 
@@ -156,9 +164,13 @@ final class Against {
     }
 
     /** Arguments of the parts that {@code --only} names, or else that the other options imply. */
-    private Map<String, List<String>> parts() {
+    Map<String, List<String>> parts() {
         final Map<String, List<String>> parts = Suite.AGAINST.runs(options.accounts,
             ReportOptions.argumentsWithout(spec, "--only", "--scenario"));
+        if (line.matchedOptions().stream().map(OptionSpec::longestName)
+            .noneMatch(name -> TIMED.contains(name) || OF_NODES.contains(name))) {
+            parts.get("node").addAll(List.of("--orders", NODE_ORDERS));
+        }
         final String ofOrders = line.hasMatchedOption("--members") ? "member" : options.hasHttp() ? "http" : "node";
         final List<String> names = !report.only.isEmpty() ? report.only : options.hasOrders() ? List.of(ofOrders)
             : line.hasMatchedOption("--scenario") ? List.of("ledger-transfers") : List.of(LEDGER, "node", "http", "member");
@@ -168,9 +180,10 @@ final class Against {
         return parts;
     }
 
+    /** A side gets no count, so that it sends the usual mix for as long as it is asked to. */
     private List<String> side(final int number, final RunSettings settings, final List<Path> client) {
         final List<String> command = JavaCommand.withFirst(client, "bench");
-        command.addAll(ReportOptions.argumentsWithout(spec, "--turns", "--beside"));
+        command.addAll(ReportOptions.argumentsWithout(spec, "--turns", "--beside", "--orders"));
         command.addAll(List.of("--side", Integer.toString(number), "--data", settings.directory().resolve("side-" + number).toString()));
         return command;
     }

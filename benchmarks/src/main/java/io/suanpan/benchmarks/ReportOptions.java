@@ -41,7 +41,8 @@ final class ReportOptions {
 
     @Option(names = "--against", paramLabel = "LAUNCHER", hidden = true,
         description = "Compares this build with another, such as ../old/suanpan. Both run at once, and get the same load in short "
-            + "interleaved periods, for --seconds each. Prints the rate and each stage's CPU time as ratios. Exit code 1 means a "
+            + "interleaved periods, for --seconds each. Without it and other options of the load, the part node has --orders 45000000. "
+            + "Prints the rate and each stage's CPU time as ratios. Exit code 1 means a "
             + "regression of 10 %% or more. Loads that cannot be interleaved, such as --rate, are compared in five whole runs "
             + "of each build.")
     Path against;

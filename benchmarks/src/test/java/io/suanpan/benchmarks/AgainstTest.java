@@ -67,6 +67,16 @@ class AgainstTest {
     }
 
     @Test
+    void shouldCompareTheSecondHalfOfANumberOfOrders() throws Exception {
+        final Report report = compare("4f2ba305", "--scenario orders --orders 400000 --data " + directory.resolve("data")).get(0);
+
+        assertTrue(report.number("warmup_orders") >= 200_000 && report.number("orders") >= 400_000, report.members()::toString);
+        for (final Report check : report.parts("checks")) {
+            assertTrue(!check.text("name").endsWith("as expected") || check.text("detail").contains("exists="), "the load is mixed");
+        }
+    }
+
+    @Test
     void shouldCompareWholeRunsOfALoadThatCannotTakeTurns() throws Exception {
         assertEquals(List.of("before", "after"),
             compare("4f2ba305", "--scenario hold-capture --durability memory").stream().map(Report::name).toList());

@@ -23,6 +23,8 @@ public final class OrderSide {
     public static final String READ = "read";
     /** Question for the metrics of the history, and the member of the answer that has them. */
     public static final String HISTORY = "history";
+    /** Question for the new orders of all turns so far, and the member of the answer that has them. */
+    public static final String PAID = "paid";
     /** Last question. Its answer is a report with the checks of the books. */
     public static final String CHECK = "check";
     /** Name of the postings in the totals. */
@@ -34,6 +36,7 @@ public final class OrderSide {
     private final OrderTarget target;
     private final int legs;
     private final Tally tally = new Tally("turns");
+    private final ThreadTimes.Sum stages;
     private Phases phases;
     private Standstill standstill;
     private CompilerShare compiler;
@@ -44,6 +47,7 @@ public final class OrderSide {
         this.run = new OrderRun(settings, (phase, done, detail) -> {});
         this.target = target;
         this.legs = settings.orders().legs();
+        this.stages = new ThreadTimes.Sum(target.servers().get(0));
     }
 
     /** Fills the nodes' memory, and says so with a first line. Then answers until the check or the end of the input, and closes them. */
@@ -59,6 +63,7 @@ public final class OrderSide {
                     out.println(Json.write(switch (line) {
                         case READ -> Map.of(READ, read());
                         case HISTORY -> Map.of(HISTORY, history());
+                        case PAID -> Map.of(PAID, tally.counts().orders());
                         default -> Map.of(RUNS, turn(Double.parseDouble(line)));
                     }));
                 }
@@ -81,6 +86,7 @@ public final class OrderSide {
         standstill.close();
         elapsedNs += phases.turn(seconds, tally);
         standstill = suspend();
+        stages.read(); // some threads of the history end soon after their work
         return target.isRunning() && tally.unknownCause() == null;
     }
 
@@ -102,8 +108,8 @@ public final class OrderSide {
             compiler = new CompilerShare(target.servers());
         }
         final List<ProcessHandle> servers = target.servers();
-        final Map<String, Long> totals = new ThreadTimes(servers.get(0)).total();
-        totals.keySet().removeAll(List.of("snapshot", "other")); // their threads end, and take their times with them
+        final Map<String, Long> totals = stages.read();
+        totals.keySet().removeAll(List.of("snapshot", "other")); // their threads end with their work, and take its last part with them
         if (servers.size() > 1) {
             totals.put("follower", new ThreadTimes(servers.get(1)).total().getOrDefault("ledger", 0L));
         }

@@ -11,6 +11,7 @@ import io.suanpan.benchmarks.run.Standstill;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -130,17 +131,7 @@ public final class NodeTurns {
                     embedded.put(side, new Standstill(List.of(side.toHandle())));
                 }
             }
-            for (double done = 0; done < settings.warmupSeconds(); done += TURN_SECONDS) {
-                progress.onProgress("warming up", done / settings.warmupSeconds(), "");
-                run(TURN_SECONDS);
-            }
-            final List<List<Map<String, Double>>> readings = new ArrayList<>(List.of(read()));
-            for (int part = 0; part < Gains.PARTS; part++) {
-                progress.onProgress("taking turns", (double) part / Gains.PARTS, "");
-                run(settings.seconds() / Gains.PARTS);
-                readings.add(read());
-            }
-            report.put("warmup_seconds", settings.warmupSeconds()).put("seconds", settings.seconds());
+            final List<List<Map<String, Double>>> readings = settings.orders().count() > 0 ? measureOrders(report) : measureTime(report);
             progress.onProgress("checking the books", 0, "");
             for (int side = 0; side < sides.size(); side++) {
                 final Report checked = ask(sides.get(side), OrderSide.CHECK);
@@ -154,6 +145,54 @@ public final class NodeTurns {
             CloseHelper.quietCloseAll(embedded.values());
             sides.forEach(side -> CloseHelper.quietClose(side.getOutputStream()));
             sides.forEach(side -> side.onExit().join());
+        }
+    }
+
+    private List<List<Map<String, Double>>> measureTime(final Report report) throws IOException {
+        for (double done = 0; done < settings.warmupSeconds(); done += TURN_SECONDS) {
+            progress.onProgress("warming up", done / settings.warmupSeconds(), "");
+            run(TURN_SECONDS);
+        }
+        final List<List<Map<String, Double>>> readings = new ArrayList<>(List.of(read()));
+        for (int part = 0; part < Gains.PARTS; part++) {
+            progress.onProgress("taking turns", (double) part / Gains.PARTS, "");
+            run(settings.seconds() / Gains.PARTS);
+            readings.add(read());
+        }
+        report.put("warmup_seconds", settings.warmupSeconds()).put("seconds", settings.seconds());
+        return readings;
+    }
+
+    /** Measures the second half of the orders. So the books have the same age on a fast and on a slow machine. */
+    private List<List<Map<String, Double>>> measureOrders(final Report report) throws IOException {
+        final long count = settings.orders().count();
+        payUpTo(count / 2);
+        final List<List<Map<String, Double>>> readings = new ArrayList<>(List.of(read()));
+        for (int part = 1; part <= Gains.PARTS; part++) {
+            payUpTo(count * (Gains.PARTS + part) / (2 * Gains.PARTS));
+            readings.add(read());
+        }
+        final Map<String, Double> first = readings.get(0).get(1);
+        final Map<String, Double> last = readings.get(Gains.PARTS).get(1);
+        report.put("warmup_seconds", first.get(Gains.RATE) / 1e9).put("seconds", (last.get(Gains.RATE) - first.get(Gains.RATE)) / 1e9)
+            .put("warmup_orders", first.get(Gains.COUNT)).put("orders", last.get(Gains.COUNT));
+        return readings;
+    }
+
+    /** Gives each side a turn, and then always the one that is behind. So all books grow together, whichever side is faster. */
+    private void payUpTo(final long orders) throws IOException {
+        run(TURN_SECONDS);
+        while (!hasFailed) {
+            final List<Double> paid = new ArrayList<>();
+            for (final Process side : sides) {
+                paid.add(ask(side, OrderSide.PAID).number(OrderSide.PAID));
+            }
+            final double least = Collections.min(paid);
+            if (least >= orders) {
+                return;
+            }
+            progress.onProgress("taking turns", least / settings.orders().count(), "");
+            hasFailed = !ask(sides.get(paid.indexOf(least)), Double.toString(TURN_SECONDS)).isTrue(OrderSide.RUNS);
         }
     }
 
