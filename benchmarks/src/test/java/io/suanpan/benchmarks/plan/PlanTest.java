@@ -135,7 +135,7 @@ class PlanTest {
         final Report plan = new Plan(new Wish(10_000, 3, 10_000, 1_000_000, 1e6, 100, 10, 3, 0, 0.1, false),
             of(engine, ids, node, faster, cluster))
             .report();
-        assertEquals(2.5, plan.number("head_room"), 1e-9); // 100,000 orders × 0.5 for replication × 0.5, for 10,000
+        assertEquals(2.25, plan.number("head_room"), 1e-9); // 100,000 orders × 0.5 for replication × 0.5 × 0.9 for the index, for 10,000
         assertTrue(ReportText.of(plan).contains("3,000,000 transfers × 50 bytes"), () -> ReportText.of(plan));
 
         final Report single = orders("single").put("batch", 1).put("tps", 1).put("found_per_s", 12_000).put("ceiling_per_s", 20_000)
@@ -158,7 +158,7 @@ class PlanTest {
             final String first = plan.list("remarks").get(0).toString();
             assertEquals(machines, plan.number("machines"));
             assertTrue(first.startsWith(reason) && first.contains("slowest stage is the ledger"), first);
-            assertEquals(accounts == 1_000_000, first.contains("50,000 payments/s (calculated)"), first); // half of 1 / 10 µs
+            assertEquals(accounts == 1_000_000, first.contains("45,000 payments/s (calculated)"), first); // 0.5 × 0.9 / 10 µs
         }
     }
 
