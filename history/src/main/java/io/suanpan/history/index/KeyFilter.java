@@ -12,7 +12,6 @@ final class KeyFilter {
     static final int LINE = 8;
     static final int KEYS_A_LINE = 24;
 
-
     final long keys;
     final IdRange ids;
     final Pieces pieces;
