@@ -7,11 +7,8 @@ package io.suanpan.engine.state;
  * <p>Serves one capture at a time. The next capture may begin after the ledger has ended the previous one.
  */
 public final class ImageMemory {
-    /** Words of an image: table in bits 32 to 63 and block in 0 to 31, then the block as it was. */
-    static final int IMAGE = 1 + StateTable.BLOCK;
-
-    private final long[] ring;
-    private final long[] waiting;
+    private final Images ring;
+    private final Images waiting;
 
     /**
      * Allocates the memory, 72 bytes per image.
@@ -20,15 +17,15 @@ public final class ImageMemory {
      * @param waitingImages most images that wait at the reader for their pages
      */
     public ImageMemory(final int ringImages, final int waitingImages) {
-        ring = new long[Math.multiplyExact(ringImages, IMAGE)];
-        waiting = new long[Math.multiplyExact(waitingImages, IMAGE)];
+        ring = new Images(ringImages);
+        waiting = new Images(waitingImages);
     }
 
-    long[] ring() {
+    Images ring() {
         return ring;
     }
 
-    long[] waiting() {
+    Images waiting() {
         return waiting;
     }
 }

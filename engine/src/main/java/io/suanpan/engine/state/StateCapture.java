@@ -31,7 +31,6 @@ public final class StateCapture {
     private static final VarHandle PUT;
     private static final VarHandle TAKEN;
     private static final VarHandle STATE;
-    private static final int IMAGE = ImageMemory.IMAGE;
     private static final int NEW = 0;
     private static final int RUNNING = 1;
     private static final int FINISHED = 2;
@@ -53,7 +52,8 @@ public final class StateCapture {
     private final AtomicIntegerArray blocksRead;
     private final long[][] kept;
     private final ImageMemory memory;
-    private final long[] images;
+    /** Each has its table in bits 32 to 63 of its first word, and its block in 0 to 31. */
+    private final Images images;
     private final int capacity;
     private final Runnable pause;
     /** Number of images that the reader has used or dropped. */
@@ -91,7 +91,7 @@ public final class StateCapture {
         this.tables = tables.list();
         this.memory = memory;
         this.images = memory.ring();
-        this.capacity = images.length / IMAGE;
+        this.capacity = images.count;
         this.blocksRead = new AtomicIntegerArray(this.tables.size());
         this.kept = new long[this.tables.size()][];
         for (int i = 0; i < kept.length; i++) {
@@ -149,16 +149,18 @@ public final class StateCapture {
             STATE.compareAndSet(this, RUNNING, OVERFLOWED);
             return;
         }
-        final int at = (int) (next % capacity) * IMAGE;
-        images[at] = (long) table.number() << 32 | block;
-        table.readBlock(block, images, at + 1);
+        final int image = (int) (next % capacity);
+        final long[] words = images.arrayOf(image);
+        final int at = Images.at(image);
+        words[at] = (long) table.number() << 32 | block;
+        table.readBlock(block, words, at + 1);
         PUT.setRelease(this, next + 1);
         VarHandle.storeStoreFence(); // a thread that sees the change also sees the image
     }
 
     /** Waits until the ring and the reader have room for one more image. Returns false if the reading has ended. */
     private boolean awaitRoom(final long next) {
-        while (next - (long) TAKEN.getAcquire(this) == capacity || (next - released) * IMAGE >= memory.waiting().length) {
+        while (next - (long) TAKEN.getAcquire(this) == capacity || next - released >= memory.waiting().count) {
             if ((int) STATE.getAcquire(this) != RUNNING) {
                 return false;
             }
@@ -219,8 +221,10 @@ public final class StateCapture {
         final long first = (long) TAKEN.get(this);
         final int count = (int) Math.min(limit, (long) PUT.getAcquire(this) - first);
         for (int i = 0; i < count; i++) {
-            final int at = (int) ((first + i) % capacity) * IMAGE;
-            handler.onBlock((int) (images[at] >>> 32), (int) images[at], images, at + 1);
+            final int image = (int) ((first + i) % capacity);
+            final long[] words = images.arrayOf(image);
+            final int at = Images.at(image);
+            handler.onBlock((int) (words[at] >>> 32), (int) words[at], words, at + 1);
         }
         TAKEN.setRelease(this, first + count);
         return count;

@@ -18,7 +18,6 @@ import java.util.Arrays;
  * must call {@link #drain} meanwhile.
  */
 public final class StatePages {
-    private static final int IMAGE = ImageMemory.IMAGE;
     private static final int NONE = -1;
     private static final int DRAINED_AT_ONCE = 1 << 12;
 
@@ -30,7 +29,7 @@ public final class StatePages {
     /**
      * Waiting images. Each has the number of the next one in bits 32 to 63 and its block in 0 to 31, then its words.
      */
-    private final long[] waiting;
+    private final Images waiting;
     /** By table and page: the number of the last image that came. */
     private final int[][] newest;
     private int unused;
@@ -57,7 +56,7 @@ public final class StatePages {
         this.pageWords = pageWords;
         this.words = new long[pageWords];
         this.waiting = capture.memory().waiting();
-        this.mostWaiting = waiting.length / IMAGE;
+        this.mostWaiting = waiting.count;
         this.newest = new int[capture.tables().size()][];
         for (int i = 0; i < newest.length; i++) { // by place: the tables of a capture that was lost can have new numbers
             newest[i] = new int[(capture.tables().get(i).words() + pageWords - 1) / pageWords];
@@ -129,8 +128,9 @@ public final class StatePages {
         }
         held++;
         final int page = first / pageWords;
-        waiting[image * IMAGE] = (long) newest[ofTable][page] << Integer.SIZE | block;
-        System.arraycopy(source, at, waiting, image * IMAGE + 1, StateTable.BLOCK);
+        final long[] target = waiting.arrayOf(image);
+        target[Images.at(image)] = (long) newest[ofTable][page] << Integer.SIZE | block;
+        System.arraycopy(source, at, target, Images.at(image) + 1, StateTable.BLOCK);
         newest[ofTable][page] = image;
     }
 
@@ -144,7 +144,7 @@ public final class StatePages {
     }
 
     private int next(final int image) {
-        return (int) (waiting[image * IMAGE] >> Integer.SIZE);
+        return (int) (waiting.arrayOf(image)[Images.at(image)] >> Integer.SIZE);
     }
 
     private void layOver() {
@@ -152,9 +152,11 @@ public final class StatePages {
         int image = newest[table][page];
         while (image != NONE) {
             final int after = next(image);
-            final int at = ((int) waiting[image * IMAGE] << StateTable.SHIFT) - from;
-            System.arraycopy(waiting, image * IMAGE + 1, words, at, Math.min(StateTable.BLOCK, count - at));
-            waiting[image * IMAGE] = (long) freed << Integer.SIZE;
+            final long[] source = waiting.arrayOf(image);
+            final int start = Images.at(image);
+            final int at = ((int) source[start] << StateTable.SHIFT) - from;
+            System.arraycopy(source, start + 1, words, at, Math.min(StateTable.BLOCK, count - at));
+            source[start] = (long) freed << Integer.SIZE;
             freed = image;
             held--;
             image = after;
