@@ -89,7 +89,7 @@ final class Indexer {
 
     private void run() {
         while (!isStopping) {
-            final RowScan scan = new RowScan(references.store(), shape, this::giveWay);
+            final RowScan scan = new RowScan(references, shape, this::giveWay);
             try (IndexWriter writer = new IndexWriter(rows.index(), scan, this::giveWay, markBytes)) {
                 work(writer);
             } catch (final CancellationException e) {
@@ -102,15 +102,11 @@ final class Indexer {
     }
 
     private void work(final IndexWriter writer) throws IOException {
-        long ready = 0;
         long lookedNs = System.nanoTime() - LOOK_NS;
         while (!isStopping) {
             final long seen = wakes.get();
             final Catalog now = rows.catalog();
-            if (now.last() > ready) {
-                ready = Math.min(now.last(), references.packWaiting());
-            }
-            final boolean hasWorked = writer.work(now.after(), ready);
+            final boolean hasWorked = writer.work(now.after());
             if (hasWorked) {
                 rows.placeFilters();
             }

@@ -38,6 +38,7 @@ final class RowScan implements IndexWriter.Rows {
     private static final int BLOCKS_A_STEP = 8;
 
     private final ReferenceStore references;
+    private final DiskReferences numbers;
     private final IndexShape shape;
     private final Steps steps;
     /** Its words have the rows of a block. */
@@ -51,13 +52,25 @@ final class RowScan implements IndexWriter.Rows {
     private final ReferenceBlock[] cursors = new ReferenceBlock[2];
 
     private IndexWriter target;
+    /** Last row that is written and does not wait for its number. */
+    private long ready;
     /** Time of the reference whose id the hasher has. */
     private long hashedNs;
 
-    RowScan(final ReferenceStore references, final IndexShape shape, final Steps steps) {
-        this.references = references;
+    RowScan(final DiskReferences numbers, final IndexShape shape, final Steps steps) {
+        this.numbers = numbers;
+        this.references = numbers.store();
         this.shape = shape;
         this.steps = steps;
+    }
+
+    @Override
+    public long last() {
+        final long written = references.rows().last();
+        if (written > ready) {
+            ready = Math.max(ready, Math.min(written, numbers.packWaiting()));
+        }
+        return ready;
     }
 
     @Override

@@ -47,8 +47,10 @@ public final class IndexWriter implements AutoCloseable {
 
     // The current scan.
     private long after;
-    /** Last row that it has passed; -1 = none is under way. A scan of new rows waits for the rest of its era. */
+    /** Last row that it has passed; -1 = none is under way. */
     private long scanned = -1;
+    /** False if it has met rows that cannot be read. */
+    private boolean isRead;
     /** Tables that have all numbers before it, and so get all of its own. */
     private List<MarkTable> growing = List.of();
     private boolean hasOlderKeys;
@@ -56,8 +58,10 @@ public final class IndexWriter implements AutoCloseable {
     private boolean hasAllAttempts;
 
     /** Source of rows. */
-    @FunctionalInterface
     public interface Rows {
+        /** Last row that can be scanned now. */
+        long last();
+
         /** Passes the rows above one ordinal up to another to {@link #onNumber} and {@link #onRow}. False = some cannot be read. */
         boolean scan(long after, long last, IndexWriter target);
     }
@@ -85,16 +89,18 @@ public final class IndexWriter implements AutoCloseable {
         }
     }
 
-    /** Does some work for a history with the rows above one ordinal up to another. Returns false if there was none. */
-    public boolean work(final long firstAfter, final long last) throws IOException {
+    /** Does some work for a history with the rows above an ordinal. Returns false if there was none. */
+    public boolean work(final long firstAfter) throws IOException {
         final long nowNs = System.nanoTime();
         index.layers().files.forEach(file -> file.repeatFailedRead(nowNs));
         if (firstAfter != index.layers().after || hasDamage()) {
             index.replace(index.layers().files, firstAfter);
         }
         final boolean hasRepeated = scanAgain();
-        final boolean hasScanned = scan(readableFrom(index.layers().last), hasRepeated ? shape.wholeUpTo(last) : last);
-        return merge() || hasRepeated || hasScanned;
+        final boolean hasScanned = scan(readableFrom(index.layers().last), shape.wholeUpTo(rows.last()));
+        final Steps between = hasRepeated ? steps : this::scanAhead; // the next repair would discard that scan
+        between.between();
+        return merge(between) || hasRepeated || hasScanned;
     }
 
     /**
@@ -171,31 +177,20 @@ public final class IndexWriter implements AutoCloseable {
     }
 
     private boolean scan(final long from, final long most) throws IOException {
-        final long limit = Math.min(shape.wholeUpTo(from + shape.scanRows()),
-            Objects.requireNonNullElse(unreadable.higherKey(from), Long.MAX_VALUE));
-        final long reached = Math.min(most, limit);
-        final boolean isNew = from >= index.layers().last;
-        final boolean ends = !isNew || reached == limit || shape.wholeUpTo(reached) > from;
-        final long last = isNew && ends && reached < limit ? shape.wholeUpTo(reached) : reached;
-        final boolean continues = isNew && from == after && scanned >= from;
-        if (last <= (continues ? scanned : from)) {
+        final long last = Math.min(Math.min(most, shape.wholeUpTo(from + shape.scanRows())),
+            Objects.requireNonNullElse(unreadable.higherKey(from), most));
+        if (last <= from) {
             return false;
         }
-        if (!continues) {
-            begin(from, isNew ? Long.MAX_VALUE : last);
-        }
-        final boolean isRead = rows.scan(scanned, last, this);
-        scanned = ends || !isRead ? -1 : last;
+        advance(from, last);
+        scanned = -1;
         if (contradictsKeys || (hasOlderKeys && !isRead)) {
             index.replace(index.layers().files.stream()
                 .filter(file -> file instanceof MarkFile || file.name.last() <= from || file.name.after() >= last).toList(),
                 index.layers().after);
         }
         if (!isRead) {
-            unreadable.put(from, ends ? last : Math.min(limit, shape.wholeUpTo(last) + shape.eraRows()));
-            return true;
-        }
-        if (!ends) {
+            unreadable.put(from, last);
             return true;
         }
         growing.forEach(table -> table.last = Math.max(table.last, last));
@@ -204,17 +199,37 @@ public final class IndexWriter implements AutoCloseable {
         }
         final Layers layers = index.layers();
         if (last > layers.last || layers.holes.keySet().stream().anyMatch(hole -> hole.after() < last && hole.last() > from)) {
-            final KeyFile file = writeKeys(index.name(IndexName.KEYS, from, last, 0, 0), List.of(keys));
+            final KeyFile file = writeKeys(index.name(IndexName.KEYS, from, last, 0, 0), List.of(keys), steps);
             layers.keyFiles().filter(before -> before.name.last() == from).forEach(before -> FilterCache.inherit(before, file));
         }
         return true;
     }
 
-    private void begin(final long from, final long most) {
+    /** Scans the new rows of an unfinished era, while they and their numbers are in memory. It is a step of each merge too. */
+    private void scanAhead() {
+        steps.between();
+        final long from = readableFrom(index.layers().last);
+        final long last = Math.min(rows.last(), shape.wholeUpTo(from) + shape.eraRows());
+        if (last > from) {
+            advance(from, last);
+        }
+    }
+
+    /** Passes on the rows above one ordinal up to another. It continues the current scan if that has begun there. */
+    private void advance(final long from, final long last) {
+        if (scanned < 0 || from != after || scanned > last) {
+            begin(from, last);
+        }
+        isRead = isRead && (scanned == last || rows.scan(scanned, last, this));
+        scanned = last;
+    }
+
+    private void begin(final long from, final long last) {
         after = from;
         scanned = from;
-        growing = Arrays.stream(tables).filter(table -> table.last >= from && table.last < most).toList();
-        hasOlderKeys = from < index.layers().last && !growing.isEmpty();
+        isRead = true;
+        growing = Arrays.stream(tables).filter(table -> table.last >= from).toList();
+        hasOlderKeys = from < index.layers().last && growing.stream().anyMatch(table -> table.last < last);
         contradictsKeys = false;
         hasAllAttempts = index.layers().after == 0 && unreadable.isEmpty()
             && !List.of(index.layers().sections).contains(Section.UNMARKED_ORDERS); // with a hole, it has all sections
@@ -228,7 +243,8 @@ public final class IndexWriter implements AutoCloseable {
         table.flush();
         final long dueRows = table.isEmpty() ? shape.scanRows() : Math.max(1, (table.bytes() - MarkFile.SMALL_BYTES) / MARK_BYTES_A_ROW);
         if (table.last == last && unstored >= dueRows) {
-            try (IndexOutput output = create(index.name(kind, index.layers().after, last, table.bits(), table.isFull() ? 1 : 0))) {
+            final IndexName name = index.name(kind, index.layers().after, last, table.bits(), table.isFull() ? 1 : 0);
+            try (IndexOutput output = create(name, steps)) {
                 table.write(output);
                 output.finish();
                 ((MarkFile) index.add(output.name)).slots.isNeeded = stored.length > 0 && stored[stored.length - 1].slots.isNeeded;
@@ -236,7 +252,7 @@ public final class IndexWriter implements AutoCloseable {
         }
     }
 
-    private boolean merge() throws IOException {
+    private boolean merge(final Steps between) throws IOException {
         long merged = 0;
         while (merged < (long) MERGED_A_ROW * shape.scanRows()) {
             final KeyMerge merge = KeyMerge.next(index.layers(), shape);
@@ -250,7 +266,7 @@ public final class IndexWriter implements AutoCloseable {
             try {
                 final int part = (int) (merge.key() >>> (Section.KEY_BITS - bits));
                 FilterCache.inherit(merge.inputs().get(0),
-                    writeKeys(index.name(IndexName.KEYS, merge.after(), merge.last(), bits, part), merge.inputs()));
+                    writeKeys(index.name(IndexName.KEYS, merge.after(), merge.last(), bits, part), merge.inputs(), between));
             } catch (final IOException e) {
                 if (hasDamage()) {
                     return true;
@@ -258,19 +274,22 @@ public final class IndexWriter implements AutoCloseable {
                 throw e;
             }
             merged += 1 + (merge.rows() >> bits);
+            if (shape.wholeUpTo(rows.last()) == index.layers().last + shape.eraRows()) {
+                break; // the rows behind that era are still in memory
+            }
         }
         return merged > 0;
     }
 
-    private KeyFile writeKeys(final IndexName name, final List<? extends KeySource> sources) throws IOException {
-        try (IndexOutput output = create(name)) {
+    private KeyFile writeKeys(final IndexName name, final List<? extends KeySource> sources, final Steps between) throws IOException {
+        try (IndexOutput output = create(name, between)) {
             files.write(output, sources);
             output.finish();
         }
         return (KeyFile) index.add(name);
     }
 
-    private IndexOutput create(final IndexName name) throws IOException {
-        return new IndexOutput(index.directory, name, name.seed(index.salt, shape), buffer, steps);
+    private IndexOutput create(final IndexName name, final Steps between) throws IOException {
+        return new IndexOutput(index.directory, name, name.seed(index.salt, shape), buffer, between);
     }
 }
