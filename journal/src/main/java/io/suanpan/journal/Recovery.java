@@ -15,6 +15,7 @@ import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
 import io.suanpan.journal.file.StoreHeader;
+import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.journal.file.UnwrittenPages;
 import io.suanpan.journal.file.WalkAhead;
 import io.suanpan.journal.queue.EntryAppender;
@@ -100,9 +101,8 @@ final class Recovery {
             requireOneBeginning(walk);
             requireArchived(walk);
             requireEnd(walk);
-            final TailRepair repair = new TailRepair(
-                context.isMigrating() ? settings.withFullFiles() : settings, files.stream().map(JournalFile::path).toList(), ring,
-                lastRun);
+            final TailRepair repair = new TailRepair(beginsAFile(walk) ? settings.withFullFiles() : settings,
+                files.stream().map(JournalFile::path).toList(), ring, lastRun);
             repair.repair(walk);
             repair.secureFrom(forcedSequence());
             if (walk.parameters() != null) {
@@ -113,6 +113,11 @@ final class Recovery {
             lock.opened(context.boot(), context.durability() == Durability.DISK, order.nextSequence() - 1);
             return store;
         }
+    }
+
+    /** A backup's newest file gets no more commands, because the archive may have it already: its node can have closed it there. */
+    private boolean beginsAFile(final JournalWalk walk) {
+        return context.isMigrating() || (walk.documentsInFile() > 1 && RestoreMark.exists(context.directory()));
     }
 
     /** Sequence up to which the files were certainly forced. */

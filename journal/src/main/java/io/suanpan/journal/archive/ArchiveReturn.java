@@ -9,6 +9,7 @@ import io.suanpan.journal.entry.EntryView;
 import io.suanpan.journal.entry.JournalPlace;
 import io.suanpan.journal.entry.JournalPoint;
 import io.suanpan.journal.file.CycleFiles;
+import io.suanpan.journal.file.EndMark;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import java.util.List;
 public final class ArchiveReturn {
     private final Path archive;
     private final List<ArchivedFile> files;
+    private final JournalPoint begin;
 
     /**
      * Finds the archived files from the one with a command on, and checks them.
@@ -47,6 +49,7 @@ public final class ArchiveReturn {
             throw fault(sequence, "its command " + sequence + " is not that of these books, so they went different ways before it."
                 + " Restore the backup again, or name the archive of its time");
         }
+        begin = JournalArchiver.begin(needed.get(0).path());
     }
 
     /** Reads all entries, which checks them and their chain. */
@@ -79,30 +82,53 @@ public final class ArchiveReturn {
     /** Puts the files into the directory of a journal. Its own files stay only as far as these continue them. */
     public void replaceEnd(final Path queue) throws IOException {
         DurableFiles.createDirectories(queue);
-        final boolean keepsEarlier = continues(queue);
+        final List<Path> kept = continues(queue) ? earlier(queue) : List.of();
         for (final ArchivedFile file : files) {
             try (InputStream raw = new ZstdInputStreamNoFinalizer(Files.newInputStream(file.archive()))) {
                 Files.copy(raw, part(queue, file), StandardCopyOption.REPLACE_EXISTING);
             }
             DurableFiles.force(part(queue, file));
         }
-        final String first = files.get(0).name();
         final List<Path> own = CycleFiles.list(queue);
-        for (int i = own.size() - 1; i >= 0; i--) {
-            if (!keepsEarlier || own.get(i).getFileName().toString().compareTo(first) > 0) {
+        for (int i = own.size() - 1; i >= kept.size(); i--) {
+            if (i > kept.size() || !own.get(i).endsWith(files.get(0).name())) { // that one is replaced in one step
                 DurableFiles.delete(own.get(i));
             }
+        }
+        if (!kept.isEmpty()) {
+            EndMark.write(kept.get(kept.size() - 1)); // the newest file of a backup has none
         }
         for (final ArchivedFile file : files) {
             DurableFiles.rename(part(queue, file), queue.resolve(file.name()));
         }
     }
 
-    /** Whether a journal has a file that begins where these begin. The journals of members begin their files at different commands. */
+    /**
+     * Whether the earlier files of a journal end exactly where these begin, or it has none. The journals of members begin their files at
+     * different commands.
+     */
     public boolean continues(final Path queue) {
-        final long begin = new JournalFile(files.get(0).archive()).firstSequence();
-        return JournalFile.list(queue).stream().filter(file -> file.path().getFileName().toString().compareTo(files.get(0).name()) >= 0)
-            .findFirst().filter(file -> file.firstSequence() == begin).isPresent();
+        final List<Path> earlier = earlier(queue);
+        if (earlier.isEmpty()) {
+            return true;
+        }
+        final Path last = earlier.get(earlier.size() - 1);
+        final RollSummary own = RollCheck.of(new JournalFile(last), bytes -> {});
+        return own.fault() == null && begin.equals(own.end()) && last.getFileName().toString().compareTo(files.get(0).name()) < 0;
+    }
+
+    /** Files of a journal, up to the last one that begins before these. */
+    private List<Path> earlier(final Path queue) {
+        final List<Path> own = CycleFiles.list(queue);
+        int count = own.size();
+        while (count > 0 && !beginsEarlier(new JournalFile(own.get(count - 1)))) {
+            count--;
+        }
+        return own.subList(0, count);
+    }
+
+    private boolean beginsEarlier(final JournalFile file) {
+        return file.firstSequence() != JournalFile.UNKNOWN && file.firstSequence() < begin.nextSequence();
     }
 
     private static Path part(final Path queue, final ArchivedFile file) {

@@ -3,6 +3,7 @@ package io.suanpan.journal.recovery;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.JournalPlace;
 import io.suanpan.journal.file.CycleFiles;
+import io.suanpan.journal.file.EndMark;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
 import io.suanpan.journal.file.StoreHeader;

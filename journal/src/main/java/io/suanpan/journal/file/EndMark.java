@@ -1,7 +1,5 @@
-package io.suanpan.journal.recovery;
+package io.suanpan.journal.file;
 
-import io.suanpan.journal.file.JournalFile;
-import io.suanpan.journal.file.JournalWalk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -15,13 +13,13 @@ import java.util.List;
  * Mark behind the last document of a closed file. Chronicle writes it when it rolls, but not always when a start begins a new file.
  * A file without it is never archived, and neither are the later ones.
  */
-final class EndMark {
+public final class EndMark {
     private static final int WORD = 0xC000_0000;
 
     private EndMark() {}
 
     /** Closes a complete file, unless it is closed already. */
-    static void write(final Path file) {
+    public static void write(final Path file) {
         try (JournalWalk walk = new JournalWalk(List.of(new JournalFile(file)))) {
             while (walk.next()) {
                 // to its end
