@@ -206,7 +206,7 @@ final class ReferenceWriter implements AutoCloseable {
         final long after = now.files().last();
         collectHashes(now.open().subList(0, count));
         try (BlockWriter blocks = files.create(stretch.number());
-            RunWriter run = new RunWriter(files, nextNumber(), hashes.size(), false, buffer)) {
+            RunWriter run = new RunWriter(files, nextNumber(), hashes.size(), null, buffer)) {
             long ordinal = after;
             long lastNs = now.lastNs();
             for (final ReferenceCatalog.OpenBlock block : now.open().subList(0, count)) {
@@ -219,7 +219,7 @@ final class ReferenceWriter implements AutoCloseable {
             }
             hashes.write(run, after);
             files.add(List.of(blocks.finish(), run.finish()));
-            return now.files().with(run.run(after, ordinal, false, NO_IDS, 0), stretch);
+            return now.files().with(run.run(after, ordinal, NO_IDS, 0), stretch);
         }
     }
 

@@ -23,6 +23,7 @@ import io.suanpan.history.runs.CommonFilters;
 import io.suanpan.history.runs.IdRange;
 import io.suanpan.history.runs.Run;
 import io.suanpan.history.runs.RunFilters;
+import io.suanpan.history.runs.RunKeys;
 import io.suanpan.history.runs.RunMerge;
 import io.suanpan.history.runs.RunSearch;
 import io.suanpan.history.runs.RunWriter;
@@ -90,7 +91,7 @@ final class RowStore implements AutoCloseable {
     private final AtomicLong keptAfter = new AtomicLong(Long.MAX_VALUE);
     private volatile boolean isVersioned;
     private volatile boolean packsLegs;
-    private volatile boolean hasFamilies;
+    private volatile RunKeys keys = RunKeys.OWN;
     private volatile NumberedBlock lastRead;
     /** Last used number; 0 = none. */
     private long numbers;
@@ -203,7 +204,7 @@ final class RowStore implements AutoCloseable {
     void rules(final RulesVersion rules) {
         isVersioned = rules.has(RuleChange.VERSION_IN_STATE);
         packsLegs = rules.has(RuleChange.PACKED_LEGS);
-        hasFamilies = rules.has(RuleChange.ONE_KEY_FOR_FEES);
+        keys = rules.has(RuleChange.ONE_KEY_FOR_FEES) ? RunKeys.FAMILIES : RunKeys.OWN;
         notes.promiseDisputes(rules.has(RuleChange.NOTED_DISPUTES));
     }
 
@@ -250,7 +251,7 @@ final class RowStore implements AutoCloseable {
         final Catalog now = runs.catalog;
         for (Run run = candidate(runs, hi, lo, floor, upTo); run != null; run = candidate(runs, hi, lo, floor, run.after())) {
             try {
-                final long ordinal = runSearch.find(run.cutAfter(upTo), hi, lo, (place, target) -> read(now, place, target), row);
+                final long ordinal = find(now, run.cutAfter(upTo), hi, lo, floor, row);
                 if (ordinal > 0) {
                     return ordinal;
                 }
@@ -299,6 +300,14 @@ final class RowStore implements AutoCloseable {
         final RunFilters runs = filters();
         return runs.catalog.lost() > 0 || runs.candidate(upTo, hi, lo) >= 0
             || newestOld(runs, hi, lo, floor, upTo, IndexSearch.Effort.CACHED) > 0;
+    }
+
+    private long find(final Catalog now, final Run run, final long hi, final long lo, final long floor, final long[] row) {
+        return runSearch.find(run, hi, lo, ofOrder -> {
+            try (IndexSearch search = index.search()) {
+                return search.mayHave(ofOrder, hi, lo, floor, run.after(), run.last());
+            }
+        }, (ordinal, target) -> read(now, ordinal, target), row);
     }
 
     /** Reads the row of an ordinal. Returns false if it is lost, damaged or deleted. */
@@ -413,7 +422,7 @@ final class RowStore implements AutoCloseable {
             segment = begin(portion.after);
         }
         if (segment != null) {
-            segment.add(portion, packer, packsLegs, hasFamilies);
+            segment.add(portion, packer, packsLegs);
             if (portion.isAwaited || ids.rows() + portion.rows > segmentRows) {
                 finishSegment();
             }
@@ -426,20 +435,19 @@ final class RowStore implements AutoCloseable {
             sweep();
             stretch = new Catalog.Stretch(nextNumber(), after);
         }
-        return new SegmentWriter(files.create(stretch.number()), stretch.number(), after, ids, notes, fresh);
+        return new SegmentWriter(files.create(stretch.number()), stretch.number(), after, ids, notes, fresh, keys);
     }
 
     private void finishSegment() throws RocksDBException {
         final long after = segment.after();
         final IdRange range = ids.range();
         final CommonFilter common = commonFilters.add(ids, range);
-        try (SegmentWriter rows = segment; RunWriter run = new RunWriter(files, nextNumber(), ids.size(), true, block)) {
+        try (SegmentWriter rows = segment; RunWriter run = new RunWriter(files, nextNumber(), ids.size(), rows.keys(), block)) {
             segment = null;
             ids.write(run, after);
             files.add(List.of(rows.finish(), run.finish()));
             notes.write(files);
-            final Run written = run.run(after, after + ids.rows(), ids.hasFamilies(), range,
-                Math.max(clockMs.getAsLong(), rows.newestMs()));
+            final Run written = run.run(after, after + ids.rows(), range, Math.max(clockMs.getAsLong(), rows.newestMs()));
             fresh.publish();
             replace(catalog.with(written.with(written.filter(), common), stretch));
         }

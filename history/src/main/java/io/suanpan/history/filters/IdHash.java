@@ -17,6 +17,7 @@ public record IdHash(long salt) {
     public static final long FNV_PRIME = 0x100_0000_01B3L;
 
     private static final int VERSION_SHIFT = 12;
+    private static final long MEMBER_MASK = 0xFF;
 
     public long of(final long hi, final long lo) {
         return Mixing.mix(lo + Mixing.mix(hi + salt)) >>> (Long.SIZE - BITS);
@@ -25,6 +26,16 @@ public record IdHash(long salt) {
     /** As {@link #of(long, long)}, but equal for {@linkplain #areOfOnePayment all legs of a payment}. */
     public long ofPayment(final long hi, final long lo) {
         return isDerived(hi) ? Mixing.mix((hi >>> Short.SIZE) + salt) >>> (Long.SIZE - BITS) : of(hi, lo);
+    }
+
+    /** Hash that begins as {@link #ofPayment} does, and ends as {@link #of(long, long)} does. */
+    public long inFamily(final long hi, final long lo) {
+        return familyOf(ofPayment(hi, lo)) | (of(hi, lo) & MEMBER_MASK);
+    }
+
+    /** That beginning of a hash. */
+    public static long familyOf(final long hash) {
+        return hash & ~MEMBER_MASK;
     }
 
     /** Whether two ids have the form and the top 48 bits that the legs of a payment with a derived id share. By their high halves. */

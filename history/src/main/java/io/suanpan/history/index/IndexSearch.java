@@ -73,6 +73,18 @@ public final class IndexSearch implements AutoCloseable {
         return newest;
     }
 
+    /** Returns false if certainly no row above one ordinal up to another has an id: of the rows of orders, or else of all others. */
+    public boolean mayHave(final boolean ofOrders, final long hi, final long lo, final long floor, final long after, final long upTo) {
+        boolean mayHave = upTo > layers.last;
+        isOtherFamily = false;
+        for (int i = 0; i < layers.sections.length && !mayHave; i++) {
+            final Section section = layers.sections[i];
+            mayHave = section.isOfOrders() == ofOrders && section.takes(hi)
+                && newest(section, hi, lo, Math.max(after, section.skipped(floor)), upTo, Effort.EXACT) > after;
+        }
+        return mayHave;
+    }
+
     @Override
     public void close() {
         index.counts.add(filters, blocks);

@@ -38,7 +38,7 @@ final class NewKeys implements KeySource, AutoCloseable {
         Arrays.fill(ends, 0);
         Arrays.fill(counts, 0);
         Arrays.fill(recent, -1);
-        Arrays.setAll(ranges, section -> section <= Section.UNMARKED_ORDERS.ordinal() ? new long[] {0, 0, -1, -1} // not all rows come
+        Arrays.setAll(ranges, section -> Section.ALL.get(section).isOfOrders() ? new long[] {0, 0, -1, -1} // not all rows come
             : new long[] {-1, -1, 0, 0});
         chunks = 0;
     }

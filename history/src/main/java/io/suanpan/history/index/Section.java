@@ -56,6 +56,11 @@ public enum Section {
         return (versions >>> (hi >>> VERSION_SHIFT & 0xF) & 1) != 0;
     }
 
+    /** Returns true if it has the rows that calls on orders have made. */
+    boolean isOfOrders() {
+        return this == ORDERS || this == UNMARKED_ORDERS;
+    }
+
     long key(final long salt, final long hi, final long lo) {
         return Mixing.mix(isOfFamilies ? (hi >>> Short.SIZE) + salt : lo + Mixing.mix(hi + salt)) >>> (Long.SIZE - KEY_BITS);
     }

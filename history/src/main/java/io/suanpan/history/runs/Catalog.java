@@ -165,7 +165,7 @@ public record Catalog(long lost, Deleted deleted, List<Stretch> stretches, List<
         final byte[] bytes = new byte[(7 + 2 * stretches.size() + Run.WORDS * runs.size()) * Long.BYTES];
         final long format = isVersioned ? BlockFiles.VERSIONED_FORMAT : FORMAT;
         final LongBuffer buffer = ByteBuffer.wrap(bytes).asLongBuffer()
-            .put(runs.stream().anyMatch(Run::hasFamilies) ? FORMAT_WITH_FAMILIES : format)
+            .put(runs.stream().anyMatch(run -> run.keys() != RunKeys.OWN) ? FORMAT_WITH_FAMILIES : format)
             .put(hash.salt());
         buffer.put(lost).put(stretches.size()).put(runs.size());
         stretches.forEach(stretch -> buffer.put(stretch.number).put(stretch.after));

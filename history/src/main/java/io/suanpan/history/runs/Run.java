@@ -18,18 +18,17 @@ import java.util.function.LongPredicate;
  * with the same hash, the newest comes first. Entries above {@code last} belong to rows that no longer count. {@code number} names
  * the blocks.
  *
- * <p>The entry of a <em>family</em> stands for the payment of an order and the fees that follow it. It has the hash that all these ids
- * share, and the payment's ordinal. Every other row has an entry with the hash of its own id.
- *
  * @param entries number of entries in the blocks, including those that no longer count. A run with families can have fewer
  * @param atMs    time at which the newest row was written, or made if that is later; milliseconds since 1970
  * @param filter  filter of the ids; null = it has none, so a search reads the run
  * @param common  filter of the ids of this run and others; null = they are in none
  */
 public record Run(
-    long number, long after, long last, long entries, boolean hasFamilies, IdRange ids, long atMs, RunFilter filter, CommonFilter common) {
+    long number, long after, long last, long entries, RunKeys keys, IdRange ids, long atMs, RunFilter filter, CommonFilter common) {
     /** Words of a stored run. */
     static final int WORDS = 5 + IdRange.WORDS;
+    /** The stored number of entries has the kind of keys above it. */
+    private static final int KEYS_SHIFT = 60;
 
     public long rows() {
         return last - after;
@@ -42,12 +41,12 @@ public record Run(
 
     /** Returns true if an id can be that of a family here, by its high half. */
     public boolean mayHaveFamily(final long hi) {
-        return hasFamilies && IdHash.isDerived(hi);
+        return keys != RunKeys.OWN && IdHash.isDerived(hi);
     }
 
     /** False if the run certainly has no entry with a hash. Reads only its filter. */
     public boolean passes(final long hash) {
-        return filter == null || filter.mayHave(hash);
+        return filter == null || filter.mayHave(keys.filtered(hash));
     }
 
     /** Reads the filter. */
@@ -98,7 +97,7 @@ public record Run(
     }
 
     public Run with(final RunFilter own, final CommonFilter shared) {
-        return new Run(number, after, last, entries, hasFamilies, ids, atMs, own, shared);
+        return new Run(number, after, last, entries, keys, ids, atMs, own, shared);
     }
 
     /** Memory of the filters, without the common ones that were counted before. */
@@ -107,11 +106,11 @@ public record Run(
     }
 
     public Run cutAfter(final long ordinal) {
-        return new Run(number, after, Math.min(last, ordinal), entries, hasFamilies, ids, atMs, filter, common);
+        return new Run(number, after, Math.min(last, ordinal), entries, keys, ids, atMs, filter, common);
     }
 
     void store(final LongBuffer buffer) {
-        ids.store(buffer.put(number).put(after).put(last).put(hasFamilies ? ~entries : entries));
+        ids.store(buffer.put(number).put(after).put(last).put((long) keys.ordinal() << KEYS_SHIFT | entries));
         buffer.put(atMs);
     }
 
@@ -120,6 +119,7 @@ public record Run(
         final long after = stored.get();
         final long last = stored.get();
         final long entries = stored.get();
-        return new Run(number, after, last, Math.max(entries, ~entries), entries < 0, IdRange.load(stored), stored.get(), null, null);
+        return new Run(number, after, last, entries & ((1L << KEYS_SHIFT) - 1), RunKeys.values()[(int) (entries >>> KEYS_SHIFT)],
+            IdRange.load(stored), stored.get(), null, null);
     }
 }

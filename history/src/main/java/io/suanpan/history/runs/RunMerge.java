@@ -37,7 +37,8 @@ public final class RunMerge implements AutoCloseable {
         final CommonFilter first = runs.get(0).common();
         this.common = runs.stream().allMatch(run -> run.common() == first) ? first : null;
         final long most = runs.stream().mapToLong(run -> Math.min(run.rows(), run.entries())).sum();
-        this.writer = new RunWriter(files, number, most, filters != null, block);
+        this.writer = new RunWriter(files, number, most,
+            filters == null ? null : runs.stream().map(Run::keys).reduce(RunKeys::and).orElseThrow(), block);
         this.entries = new MergedEntries(runs, files);
     }
 
@@ -132,8 +133,7 @@ public final class RunMerge implements AutoCloseable {
 
     public Run merged() {
         final Run youngest = runs.get(runs.size() - 1);
-        final Run merged = writer.run(runs.get(0).after(), youngest.last(), runs.stream().anyMatch(Run::hasFamilies), IdRange.of(runs),
-            youngest.atMs());
+        final Run merged = writer.run(runs.get(0).after(), youngest.last(), IdRange.of(runs), youngest.atMs());
         return common == null ? merged : merged.with(merged.filter(), common);
     }
 

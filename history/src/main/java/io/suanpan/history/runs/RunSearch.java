@@ -27,6 +27,13 @@ public final class RunSearch {
         void read(long ordinal, long[] row);
     }
 
+    /** Knowledge of the layers about one id and one run. */
+    @FunctionalInterface
+    public interface Kinds {
+        /** Returns false if the run certainly does not have the id in a row of an order, or else in another row. */
+        boolean mayHave(boolean ofOrder);
+    }
+
     private record Payment(long ordinal, long hi, long lo) {}
 
     /** Payments of a hash in a run up to a row, the newest first. */
@@ -39,23 +46,35 @@ public final class RunSearch {
     }
 
     /** Reads the newest row of an id. Returns its ordinal; 0 = there is none. */
-    public long find(final Run run, final long hi, final long lo, final Rows rows, final long[] row) {
-        final long own = visit(run, hash.of(hi, lo), rows, row, ordinal -> has(row, hi, lo));
+    public long find(final Run run, final long hi, final long lo, final Kinds kinds, final Rows rows, final long[] row) {
         if (!run.mayHaveFamily(hi)) {
-            return own;
+            return findBy(run, hash.of(hi, lo), hi, lo, rows, row);
         }
-        final long[] leg = new long[RecordHistory.ROW];
-        for (final Payment payment : family(run, hash.ofPayment(hi, lo), rows, leg).payments) {
+        long newest = run.keys() == RunKeys.BOTH || kinds.mayHave(false) ? findBy(run, hash.of(hi, lo), hi, lo, rows, row) : 0;
+        if (!kinds.mayHave(true)) {
+            return newest;
+        }
+        final long[] other = new long[RecordHistory.ROW];
+        final long alone = findBy(run, hash.inFamily(hi, lo), hi, lo, rows, other);
+        if (alone > newest) {
+            newest = alone;
+            System.arraycopy(other, 0, row, 0, other.length);
+        }
+        for (final Payment payment : family(run, hash.ofPayment(hi, lo), rows, other).payments) {
             final long ordinal = placeOf(payment, hi, lo);
-            if (ordinal > own && ordinal <= run.last()) {
-                rows.read(ordinal, leg);
-                if (has(leg, hi, lo)) { // a payment can have fewer legs
-                    System.arraycopy(leg, 0, row, 0, leg.length);
+            if (ordinal > newest && ordinal <= run.last()) {
+                rows.read(ordinal, other);
+                if (has(other, hi, lo)) { // a payment can have fewer legs
+                    System.arraycopy(other, 0, row, 0, other.length);
                     return ordinal;
                 }
             }
         }
-        return own;
+        return newest;
+    }
+
+    private long findBy(final Run run, final long hashed, final long hi, final long lo, final Rows rows, final long[] row) {
+        return visit(run, hashed, rows, row, ordinal -> has(row, hi, lo));
     }
 
     private Family family(final Run run, final long hashed, final Rows rows, final long[] row) {
@@ -79,7 +98,7 @@ public final class RunSearch {
         return run.find(files, hashed, ordinal -> {
             counts.add(0, 1);
             rows.read(ordinal, row);
-            if (hash.of(row[ID_HI], row[ID_LO]) != hashed && hash.ofPayment(row[ID_HI], row[ID_LO]) != hashed) {
+            if (hash.of(row[ID_HI], row[ID_LO]) != hashed && IdHash.familyOf(hash.ofPayment(row[ID_HI], row[ID_LO]) ^ hashed) != 0) {
                 throw files.unreadable("record " + ordinal + " has another id than its index", null);
             }
             return visitor.test(ordinal);

@@ -5,6 +5,7 @@ import io.suanpan.history.blocks.BlockWriter;
 import io.suanpan.history.blocks.Columns;
 import io.suanpan.history.filters.IdFilter;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import org.rocksdb.RocksDBException;
 
 /** Writes entries, which come in order, as one run with its filter. Writer thread. */
@@ -19,6 +20,7 @@ public final class RunWriter implements AutoCloseable {
 
     private final BlockWriter file;
     private final long number;
+    private final RunKeys keys;
     /** Null = the run has none. */
     private final IdFilter filter;
     private final Entries open = new Entries(Entries.MOST);
@@ -34,15 +36,17 @@ public final class RunWriter implements AutoCloseable {
      * Begins a run.
      *
      * @param entries number of entries, for which the filter is made; there can be fewer
+     * @param keys    of a run of rows; null = it is one of references, and has no filter
      * @param block   memory of {@link #BLOCK_BYTES}, used only during a call
      */
-    public RunWriter(final BlockFiles files, final long number, final long entries, final boolean hasFilter, final ByteBuffer block)
+    public RunWriter(final BlockFiles files, final long number, final long entries, final RunKeys keys, final ByteBuffer block)
         throws RocksDBException {
+        this.keys = Objects.requireNonNullElse(keys, RunKeys.OWN);
         this.block = block;
         this.columns = new Columns(block, Entries.MOST, Entries.WORDS);
         this.number = number;
         this.entries = entries;
-        this.filter = hasFilter ? new IdFilter(entries) : null;
+        this.filter = keys != null ? new IdFilter(entries) : null;
         this.file = files.create(number);
     }
 
@@ -66,7 +70,7 @@ public final class RunWriter implements AutoCloseable {
 
     private void addToFilters() {
         for (int i = 0; i < open.size(); i++) {
-            hashes[i] = open.hash(i);
+            hashes[i] = keys.filtered(open.hash(i));
         }
         filter.add(hashes, open.size());
     }
@@ -104,11 +108,11 @@ public final class RunWriter implements AutoCloseable {
     }
 
     /** Describes the finished run. One with a filter must have an entry for each row, unless it has families. */
-    public Run run(final long after, final long last, final boolean hasFamilies, final IdRange ids, final long atMs) {
-        if (filter != null && !hasFamilies && written != last - after) {
+    public Run run(final long after, final long last, final IdRange ids, final long atMs) {
+        if (filter != null && keys == RunKeys.OWN && written != last - after) {
             throw new IllegalStateException(written + " ids came for " + (last - after) + " rows");
         }
-        return new Run(number, after, last, filter == null ? written : entries, hasFamilies, ids, atMs, filter, null);
+        return new Run(number, after, last, filter == null ? written : entries, keys, ids, atMs, filter, null);
     }
 
     @Override

@@ -37,7 +37,6 @@ public final class SegmentIds {
     private final long[] sample;
     private int rows;
     private int size;
-    private boolean hasFamilies;
     private int payments;
     private long lastHi;
     private long minHi;
@@ -56,7 +55,6 @@ public final class SegmentIds {
     public void clear() {
         rows = 0;
         size = 0;
-        hasFamilies = false;
         payments = 0;
         Arrays.fill(highest, 0);
         Arrays.fill(second, 0);
@@ -88,9 +86,13 @@ public final class SegmentIds {
         addHash(hash.of(next.word(row, ID_HI), next.word(row, ID_LO)), number);
     }
 
+    /** Adds the entry of a row of an order, beside those of its family. */
+    public void addInFamily(final RowView next, final int row, final int number) {
+        addHash(hash.inFamily(next.word(row, ID_HI), next.word(row, ID_LO)), number);
+    }
+
     /** Adds one entry for a first leg and all its later ones. */
     public void addFamily(final RowView next, final int row, final int number) {
-        hasFamilies = true;
         addHash(hash.ofPayment(next.word(row, ID_HI), next.word(row, ID_LO)), number);
     }
 
@@ -150,10 +152,6 @@ public final class SegmentIds {
     /** Number of entries. */
     public int size() {
         return size;
-    }
-
-    public boolean hasFamilies() {
-        return hasFamilies;
     }
 
     int payments() {

@@ -5,6 +5,7 @@ import io.suanpan.history.blocks.BlockWriter;
 import io.suanpan.history.blocks.Notes;
 import io.suanpan.history.blocks.RowBlock;
 import io.suanpan.history.blocks.RowView;
+import io.suanpan.history.runs.RunKeys;
 import io.suanpan.history.runs.SegmentIds;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +31,7 @@ public final class SegmentWriter implements AutoCloseable {
     private final long[] balances = new long[BLOCK * BALANCES];
 
     private final FreshRows fresh;
+    private final RunKeys keys;
     private final RowFacts facts = new RowFacts();
     /** Has one row. */
     private final RecordTable record = new RecordTable(2, 0);
@@ -45,7 +47,9 @@ public final class SegmentWriter implements AutoCloseable {
      * @param fresh   receives the facts for the index
      */
     public SegmentWriter(
-        final BlockWriter file, final long stretch, final long after, final SegmentIds ids, final Notes notes, final FreshRows fresh) {
+        final BlockWriter file, final long stretch, final long after, final SegmentIds ids, final Notes notes, final FreshRows fresh,
+        final RunKeys keys) {
+        this.keys = keys;
         this.fresh = fresh;
         this.file = file;
         this.stretch = stretch;
@@ -55,19 +59,14 @@ public final class SegmentWriter implements AutoCloseable {
         ids.clear();
     }
 
-    /**
-     * Packs and writes rows.
-     *
-     * @param withFamilies whether the payment of an order and its fees may have one entry in the run
-     */
-    public void add(final Portion portion, final RowBlock block, final boolean withLegs, final boolean withFamilies)
-        throws RocksDBException {
+    /** Packs and writes rows. */
+    public void add(final Portion portion, final RowBlock block, final boolean withLegs) throws RocksDBException {
         for (int i = 0; i < portion.rows; i += BLOCK) {
             final int count = Math.min(BLOCK, portion.rows - i);
             portion.show(i, count, rows, words, balances);
             final ByteBuffer packed = block.pack(rows, withLegs); // first: it hides the wait for the memory best
             newestNs = rows.word(count - 1, rows.isAgain(count - 1) ? RecordTable.LINKS : RecordTable.TIMESTAMP);
-            takeKeys(packed, portion.after + i, withFamilies);
+            takeKeys(packed, portion.after + i);
             notes.add(rows, portion.after + 1 + i);
             file.put(stretch, 0, portion.after + i + count, packed);
         }
@@ -76,6 +75,10 @@ public final class SegmentWriter implements AutoCloseable {
     /** The ledger's time of the last row, in milliseconds since 1970. */
     public long newestMs() {
         return TimeUnit.NANOSECONDS.toMillis(newestNs);
+    }
+
+    public RunKeys keys() {
+        return keys;
     }
 
     /** Ordinal before the first row. */
@@ -93,24 +96,27 @@ public final class SegmentWriter implements AutoCloseable {
         file.close();
     }
 
-    private void takeKeys(final ByteBuffer packed, final long before, final boolean withFamilies) {
+    /** The later legs of an order are of its family, so they need no facts of their own. */
+    private void takeKeys(final ByteBuffer packed, final long before) {
         final int first = ids.add(rows);
-        boolean isOfOrder = false;
-        boolean isFamily = false;
+        boolean isFirstOfOrder = false;
+        boolean isPayment = false;
         fresh.beginBlock(before, before + rows.count());
         for (int row = 0; row < rows.count(); row++) {
             final int leg = RowBlock.leg(packed, row);
             final long ordinal = before + 1 + row;
-            if (leg <= 1 || !isOfOrder || fresh.beginsEra(ordinal)) {
+            if (leg <= 1 || !isFirstOfOrder || fresh.beginsEra(ordinal)) {
                 rows.copy(row, record.words, 0);
                 fresh.add(facts.take(record, 0, ordinal));
             }
             if (leg <= 1) {
-                isOfOrder = facts.isOfOrder();
-                isFamily = withFamilies && leg == 1 && facts.isAttempt() && !facts.isAgain();
+                isFirstOfOrder = facts.isOfOrder();
+                isPayment = leg == 1 && facts.isAttempt() && !facts.isAgain();
             }
-            if (!isFamily) {
+            if (keys == RunKeys.OWN || !(isFirstOfOrder || facts.isOfOrder())) {
                 ids.addEntry(rows, row, first + row);
+            } else if (!isPayment) {
+                ids.addInFamily(rows, row, first + row);
             } else if (leg == 1) {
                 ids.addFamily(rows, row, first + row);
             }

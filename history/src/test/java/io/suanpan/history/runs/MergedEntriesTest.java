@@ -57,14 +57,14 @@ class MergedEntriesTest {
 
     private Run write(final BlockFiles files, final List<Entry> entries, final long after) throws RocksDBException {
         number += BlockFiles.STEP;
-        try (RunWriter writer = new RunWriter(files, number, entries.size(), false, block)) {
+        try (RunWriter writer = new RunWriter(files, number, entries.size(), null, block)) {
             for (final Entry entry : entries) {
                 final Entries open = writer.room();
                 open.set(open.size(), entry.hash, entry.ordinal);
                 open.size(open.size() + 1);
             }
             files.add(List.of(writer.finish()));
-            return writer.run(after, after + entries.size(), false, null, 0);
+            return writer.run(after, after + entries.size(), null, 0);
         }
     }
 
