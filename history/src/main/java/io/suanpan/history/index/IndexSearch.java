@@ -29,6 +29,7 @@ public final class IndexSearch implements AutoCloseable {
 
     private final Series series = new Series();
     private final ReadBuffer buffer = new ReadBuffer();
+    private final RecentAnswers recent = new RecentAnswers();
     private OldIds index;
     private Layers layers;
     private long family;
@@ -114,11 +115,26 @@ public final class IndexSearch implements AutoCloseable {
 
     long newest(final Section section, final long hi, final long lo, final long skipped, final long upTo, final Effort effort) {
         final long stop = layers.holes.isEmpty() ? Math.max(skipped, layers.after) : layers.after; // the marks may lack a hole's numbers
-        long end = upTo;
-        if (end <= stop) {
+        if (upTo <= stop) {
             return 0;
         }
         final long key = section.key(index.salt, hi, lo);
+        if (effort != Effort.EXACT || !section.isOfOrders()) {
+            return askChain(section, key, hi, lo, skipped, stop, upTo, effort);
+        }
+        final long question = key * Section.ALL.size() + section.ordinal();
+        long answer = recent.get(layers, question, skipped, upTo);
+        if (answer < 0) {
+            answer = askChain(section, key, hi, lo, skipped, stop, upTo, effort);
+            recent.put(question, skipped, upTo, answer);
+        }
+        return answer;
+    }
+
+    private long askChain(
+        final Section section, final long key, final long hi, final long lo, final long skipped, final long stop, final long upTo,
+        final Effort effort) {
+        long end = upTo;
         final KeyFile[] chain = layers.chainOf(key);
         for (int i = chain.length - 1; i >= 0 && end > stop && chain[i].name.last() >= end; i--) {
             final KeyFile file = chain[i];

@@ -4,6 +4,7 @@ import io.suanpan.history.blocks.ColumnReader;
 import io.suanpan.history.blocks.Columns;
 import io.suanpan.history.filters.IdHash;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /** Some entries of a {@link Run}, unpacked. An entry is the hash of a row's id, and the row's ordinal. */
 public final class Entries {
@@ -21,6 +22,8 @@ public final class Entries {
     private final int[] ordinalLows;
     private final int[] ordinalHighs;
     private int size;
+
+    record Entry(long hash, long ordinal) {}
 
     public Entries(final int most) {
         hashLows = new int[most];
@@ -68,20 +71,25 @@ public final class Entries {
         return this;
     }
 
-    /** Largest ordinal of a hash in a block, up to {@code last}; 0 = none. A binary search, which unpacks only what it compares. */
-    static long newest(final ByteBuffer block, final long hash, final long last) {
+    /**
+     * Adds the entries of a block with a hash from one to another. Returns true if its last entry is among them. A binary search, which
+     * unpacks only what it compares.
+     */
+    static boolean addRange(final ByteBuffer block, final long leastHash, final long mostHash, final List<Entry> found) {
         final Entries one = new Entries(1);
         int low = 0;
         int high = Columns.rows(block);
         while (low < high) {
             final int middle = (low + high) >>> 1;
-            one.unpack(block, middle);
-            if (one.hash(0) < hash || (one.hash(0) == hash && one.ordinal(0) > last)) {
+            if (one.unpack(block, middle).hash(0) < leastHash) {
                 low = middle + 1;
             } else {
                 high = middle;
             }
         }
-        return low < Columns.rows(block) && one.unpack(block, low).hash(0) == hash ? one.ordinal(0) : 0;
+        for (; high < Columns.rows(block) && one.unpack(block, high).hash(0) <= mostHash; high++) {
+            found.add(new Entry(one.hash(0), one.ordinal(0)));
+        }
+        return high > low && high == Columns.rows(block);
     }
 }

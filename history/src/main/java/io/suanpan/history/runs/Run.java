@@ -10,8 +10,9 @@ import io.suanpan.history.filters.RunFilter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.LongBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
-import java.util.function.LongPredicate;
 
 /**
  * Index of the rows with ordinals above {@code after}, up to {@code last}. Its {@link Entries} are sorted by their hash; of those
@@ -71,25 +72,17 @@ public record Run(
         return stored.bytes();
     }
 
-    /** Passes on the ordinals of a hash, the newest first, until the visitor returns true. Returns that one; 0 = none. Reads the disk. */
-    public long find(final BlockFiles files, final long hash, final LongPredicate visitor) {
-        Block block = null;
-        for (long most = last;;) {
-            if (block == null) {
-                block = files.ceiling(number, hash, ~most);
-            }
-            if (block == null) {
-                throw missing(files);
-            }
-            final long ordinal = Entries.newest(block.bytes(), hash, most);
-            if (ordinal == 0 || visitor.test(ordinal)) {
-                return ordinal;
-            }
-            if (block.ordinal() == ~ordinal) { // a block has the key of its last entry
-                block = null;
-            }
-            most = ordinal - 1;
+    /** Entries with a hash from one to another, in the order of the run. Some may no longer count. Reads the disk. */
+    List<Entries.Entry> read(final BlockFiles files, final long leastHash, final long mostHash) {
+        final List<Entries.Entry> found = new ArrayList<>();
+        Block block = files.ceiling(number, leastHash, 0);
+        while (block != null && Entries.addRange(block.bytes(), leastHash, mostHash, found) && block.ordinal() != RunWriter.LAST_BLOCK) {
+            block = files.ceiling(number, found.get(found.size() - 1).hash(), block.ordinal() + 1); // the key of its last entry
         }
+        if (block == null) {
+            throw missing(files);
+        }
+        return found;
     }
 
     private RuntimeException missing(final BlockFiles files) {

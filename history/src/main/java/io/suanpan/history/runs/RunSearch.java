@@ -9,9 +9,7 @@ import io.suanpan.history.blocks.BlockFiles;
 import io.suanpan.history.blocks.RowBlock;
 import io.suanpan.history.filters.IdHash;
 import io.suanpan.history.filters.SearchCounts;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongPredicate;
 
 /** Search for an id in one {@link Run}. An entry has only a hash, so the row decides. Any thread; reads the disk. */
 public final class RunSearch {
@@ -34,10 +32,8 @@ public final class RunSearch {
         boolean mayHave(boolean ofOrder);
     }
 
-    private record Payment(long ordinal, long hi, long lo) {}
-
-    /** Payments of a hash in a run up to a row, the newest first. */
-    private record Family(long run, long last, long hash, List<Payment> payments) {}
+    /** Entries of a run whose hashes begin with that of a family. */
+    private record Family(long run, long hash, List<Entries.Entry> entries) {}
 
     public RunSearch(final BlockFiles files, final IdHash hash, final SearchCounts counts) {
         this.files = files;
@@ -47,75 +43,82 @@ public final class RunSearch {
 
     /** Reads the newest row of an id. Returns its ordinal; 0 = there is none. */
     public long find(final Run run, final long hi, final long lo, final Kinds kinds, final Rows rows, final long[] row) {
-        if (!run.mayHaveFamily(hi)) {
-            return findBy(run, hash.of(hi, lo), hi, lo, rows, row);
+        final boolean hasFamilies = run.mayHaveFamily(hi);
+        final long own = hash.of(hi, lo);
+        final long[] read = new long[RecordHistory.ROW];
+        long newest = 0;
+        if (!hasFamilies || run.keys() == RunKeys.BOTH || kinds.mayHave(false)) {
+            newest = newest(run, entries(run, own, own), own, 1, hi, lo, rows, read);
         }
-        long newest = run.keys() == RunKeys.BOTH || kinds.mayHave(false) ? findBy(run, hash.of(hi, lo), hi, lo, rows, row) : 0;
-        if (!kinds.mayHave(true)) {
-            return newest;
+        if (hasFamilies && kinds.mayHave(true)) {
+            final long ofPayment = hash.ofPayment(hi, lo);
+            final List<Entries.Entry> family = family(run, IdHash.familyOf(ofPayment));
+            newest = Math.max(newest, newest(run, family, hash.inFamily(hi, lo), 1, hi, lo, rows, read));
+            newest = Math.max(newest, newest(run, family, ofPayment, RowBlock.MOST_LEGS, hi, lo, rows, read));
         }
-        final long[] other = new long[RecordHistory.ROW];
-        final long alone = findBy(run, hash.inFamily(hi, lo), hi, lo, rows, other);
-        if (alone > newest) {
-            newest = alone;
-            System.arraycopy(other, 0, row, 0, other.length);
-        }
-        for (final Payment payment : family(run, hash.ofPayment(hi, lo), rows, other).payments) {
-            final long ordinal = placeOf(payment, hi, lo);
-            if (ordinal > newest && ordinal <= run.last()) {
-                rows.read(ordinal, other);
-                if (has(other, hi, lo)) { // a payment can have fewer legs
-                    System.arraycopy(other, 0, row, 0, other.length);
-                    return ordinal;
-                }
-            }
+        if (newest > 0) {
+            rows.read(newest, row);
         }
         return newest;
     }
 
-    private long findBy(final Run run, final long hashed, final long hi, final long lo, final Rows rows, final long[] row) {
-        return visit(run, hashed, rows, row, ordinal -> has(row, hi, lo));
-    }
-
-    private Family family(final Run run, final long hashed, final Rows rows, final long[] row) {
-        final Family known = lastFamily;
-        if (known != null && known.hash == hashed && known.run == run.number() && known.last == run.last()) {
-            return known;
+    private List<Entries.Entry> family(final Run run, final long least) {
+        Family family = lastFamily;
+        if (family == null || family.hash != least || family.run != run.number()) {
+            family = new Family(run.number(), least, entries(run, least, least | ~IdHash.familyOf(-1)));
+            lastFamily = family;
         }
-        final List<Payment> payments = new ArrayList<>();
-        visit(run, hashed, rows, row, ordinal -> !payments.add(new Payment(ordinal, row[ID_HI], row[ID_LO])));
-        final Family read = new Family(run.number(), run.last(), hashed, payments);
-        lastFamily = read;
-        return read;
+        return family.entries;
     }
 
-    /** As {@link Run#find}, but reads each row first. */
-    private long visit(final Run run, final long hashed, final Rows rows, final long[] row, final LongPredicate visitor) {
-        if (!run.passes(hashed)) {
-            return 0;
+    private List<Entries.Entry> entries(final Run run, final long least, final long most) {
+        if (!run.passes(least)) {
+            return List.of();
         }
         counts.add(0, 1);
-        return run.find(files, hashed, ordinal -> {
-            counts.add(0, 1);
-            rows.read(ordinal, row);
-            if (hash.of(row[ID_HI], row[ID_LO]) != hashed && IdHash.familyOf(hash.ofPayment(row[ID_HI], row[ID_LO]) ^ hashed) != 0) {
-                throw files.unreadable("record " + ordinal + " has another id than its index", null);
-            }
-            return visitor.test(ordinal);
-        });
+        return run.read(files, least, most);
     }
 
-    /** Row that an id has if it is a leg of a payment; 0 = it is none. */
-    private static long placeOf(final Payment payment, final long hi, final long lo) {
-        for (int leg = 1; leg <= RowBlock.MOST_LEGS; leg++) {
-            if (LegIds.legLo(payment.hi, payment.lo, leg) == lo && LegIds.legHi(payment.hi, payment.lo, leg) == hi) {
-                return payment.ordinal + leg - 1;
+    /** Newest row of an id to which some entries with a hash lead; 0 = none. Each stands for up to a number of legs. */
+    private long newest(
+        final Run run, final List<Entries.Entry> entries, final long hashed, final int legs, final long hi, final long lo, final Rows rows,
+        final long[] row) {
+        for (final Entries.Entry entry : entries) {
+            if (entry.hash() == hashed && entry.ordinal() <= run.last()) {
+                readFirst(entry, rows, row);
+                final int leg = legOf(row, legs, hi, lo);
+                if (leg == 1 || (leg > 1 && has(run, entry.ordinal() + leg - 1, hi, lo, rows, row))) {
+                    return entry.ordinal() + leg - 1;
+                }
             }
         }
         return 0;
     }
 
-    private static boolean has(final long[] row, final long hi, final long lo) {
+    private void readFirst(final Entries.Entry entry, final Rows rows, final long[] row) {
+        counts.add(0, 1);
+        rows.read(entry.ordinal(), row);
+        if (hash.of(row[ID_HI], row[ID_LO]) != entry.hash() && IdHash.familyOf(hash.ofPayment(row[ID_HI], row[ID_LO]) ^ entry.hash()) != 0) {
+            throw files.unreadable("record " + entry.ordinal() + " has another id than its index", null);
+        }
+    }
+
+    /** Which of the first legs of a row's payment would have an id, from 1; 0 = none. */
+    private static int legOf(final long[] row, final int legs, final long hi, final long lo) {
+        for (int leg = 1; leg <= legs; leg++) {
+            if (LegIds.legLo(row[ID_HI], row[ID_LO], leg) == lo && LegIds.legHi(row[ID_HI], row[ID_LO], leg) == hi) {
+                return leg;
+            }
+        }
+        return 0;
+    }
+
+    /** A payment can have fewer legs, so the row decides. */
+    private static boolean has(final Run run, final long ordinal, final long hi, final long lo, final Rows rows, final long[] row) {
+        if (ordinal > run.last()) {
+            return false;
+        }
+        rows.read(ordinal, row);
         return row[ID_HI] == hi && row[ID_LO] == lo;
     }
 }

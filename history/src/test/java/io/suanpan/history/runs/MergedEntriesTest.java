@@ -6,6 +6,7 @@ import io.suanpan.engine.stream.Seeds;
 import io.suanpan.history.blocks.BlockFiles;
 import io.suanpan.history.filters.IdHash;
 import io.suanpan.history.pace.Steps;
+import io.suanpan.history.runs.Entries.Entry;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
@@ -22,13 +23,11 @@ import org.rocksdb.RocksDBException;
 
 /** A merge gives the same entries as a sort of all that still count. */
 class MergedEntriesTest {
-    private static final Comparator<Entry> ORDER = Comparator.comparingLong(Entry::hash).thenComparingLong(entry -> -entry.ordinal);
+    private static final Comparator<Entry> ORDER = Comparator.comparingLong(Entry::hash).thenComparingLong(entry -> -entry.ordinal());
 
     private final SplittableRandom random = new SplittableRandom(Seeds.next(MergedEntriesTest.class));
     private final ByteBuffer block = ByteBuffer.allocateDirect(RunWriter.BLOCK_BYTES).order(ByteOrder.LITTLE_ENDIAN);
     private long number;
-
-    private record Entry(long hash, long ordinal) {}
 
     /** Runs can be empty or cut. The ordinals pass 2^32, and the hashes can be few, or the largest ones. */
     @Test
@@ -46,7 +45,7 @@ class MergedEntriesTest {
                     final List<Entry> entries = LongStream.rangeClosed(after + 1, after + rows)
                         .mapToObj(ordinal -> new Entry((1L << IdHash.BITS) - 1 - random.nextLong(hashes), ordinal)).sorted(ORDER).toList();
                     runs.add(write(files, entries, after).cutAfter(last));
-                    entries.stream().filter(entry -> entry.ordinal <= last).forEach(expected::add);
+                    entries.stream().filter(entry -> entry.ordinal() <= last).forEach(expected::add);
                     after = last;
                 }
                 expected.sort(ORDER);
@@ -60,7 +59,7 @@ class MergedEntriesTest {
         try (RunWriter writer = new RunWriter(files, number, entries.size(), null, block)) {
             for (final Entry entry : entries) {
                 final Entries open = writer.room();
-                open.set(open.size(), entry.hash, entry.ordinal);
+                open.set(open.size(), entry.hash(), entry.ordinal());
                 open.size(open.size() + 1);
             }
             files.add(List.of(writer.finish()));
