@@ -88,8 +88,8 @@ final class Indexer {
     }
 
     private void run() {
+        final RowScan scan = new RowScan(references, shape, this::giveWay);
         while (!isStopping) {
-            final RowScan scan = new RowScan(references, shape, this::giveWay);
             try (IndexWriter writer = new IndexWriter(rows.index(), scan, this::giveWay, markBytes)) {
                 work(writer);
             } catch (final CancellationException e) {

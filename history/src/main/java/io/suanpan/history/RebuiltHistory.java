@@ -110,8 +110,8 @@ public final class RebuiltHistory implements AutoCloseable {
             final List<Path> finished = finished(context.directory());
             final Path last = finished.isEmpty() ? null : finished.get(finished.size() - 1);
             if (last != null && !last.equals(newestPlace)) {
-                newestPlace = last;
                 open(last);
+                newestPlace = last; // only now: after a failed read, the next look tries again
             }
             lookedNs = System.nanoTime();
         }

@@ -3,6 +3,7 @@ package io.suanpan.history;
 import io.suanpan.history.blocks.BlockFiles;
 import io.suanpan.history.blocks.BlockWriter;
 import io.suanpan.history.blocks.Notes;
+import io.suanpan.history.blocks.RocksFaults;
 import io.suanpan.history.blocks.Stretches;
 import io.suanpan.history.filters.IdHash;
 import io.suanpan.history.pace.Steps;
@@ -250,6 +251,10 @@ final class ReferenceWriter implements AutoCloseable {
         } catch (final DamagedHistoryException e) {
             damaged = merge.merged().last();
             onDamage.accept(e);
+        } catch (final HistoryException e) {
+            if (!RocksFaults.isFailedRead(e.getCause())) { // otherwise the next segment begins it again
+                throw e;
+            }
         }
         merge.close();
         merge = null;

@@ -7,6 +7,7 @@ import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.wire.ReferenceFrames;
 import io.suanpan.history.blocks.Block;
 import io.suanpan.history.blocks.BlockFiles;
+import io.suanpan.history.blocks.RocksFaults;
 import io.suanpan.history.blocks.RowBlock;
 import io.suanpan.history.filters.IdHash;
 import io.suanpan.history.index.IndexShape;
@@ -54,6 +55,8 @@ final class RowScan implements IndexWriter.Rows {
     private IndexWriter target;
     /** Last row that is written and does not wait for its number. */
     private long ready;
+    /** Era in which a read has failed last; -1 = none. */
+    private long failedEra = -1;
     /** Time of the reference whose id the hasher has. */
     private long hashedNs;
 
@@ -80,8 +83,8 @@ final class RowScan implements IndexWriter.Rows {
         target = writer;
         hashedNs = -1;
         Arrays.fill(cursors, null);
+        long done = after;
         try {
-            long done = after;
             while (done < last && done >= catalog.after()) {
                 final long before = done;
                 final long missing = fresh.missingUpTo(done, last);
@@ -95,6 +98,13 @@ final class RowScan implements IndexWriter.Rows {
                 references.rows().report(e);
             }
             return false;
+        } catch (final HistoryException e) {
+            final boolean isRepeated = RocksFaults.isFailedRead(e.getCause()) && failedEra == shape.eraOf(done + 1);
+            failedEra = shape.eraOf(done + 1);
+            if (!isRepeated) { // a brief fault must leave no hole, and a lasting one must not stop the index
+                throw e;
+            }
+            return false;
         }
     }
 
@@ -102,7 +112,7 @@ final class RowScan implements IndexWriter.Rows {
         final BlockFiles files = references.files();
         try (RocksIterator blocks = files.blocksOf(number, after + 1)) {
             for (long next = after + 1, count = 1; next <= last; count++) {
-                final Block block = blockAt(blocks, number, next);
+                final Block block = files.block(blocks, number);
                 final long first = block == null ? Long.MAX_VALUE : block.ordinal() - RowBlock.rows(block.bytes()) + 1;
                 if (first > next) {
                     throw files.unreadable("record " + next + " is missing", null);
@@ -116,16 +126,6 @@ final class RowScan implements IndexWriter.Rows {
             }
         }
         return last;
-    }
-
-    /** A brief fault of the disk must leave no hole. A search tells it from damage. */
-    private Block blockAt(final RocksIterator blocks, final long number, final long ordinal) {
-        try {
-            return references.files().block(blocks, number);
-        } catch (final DamagedHistoryException e) {
-            references.files().ceiling(number, 0, ordinal);
-            throw references.files().unusable("could not be read for a moment: " + e.getCause().getMessage(), e);
-        }
     }
 
     /** The fees of an order are of its family. So they are not even unpacked, unless an era begins among them. */

@@ -9,6 +9,7 @@ import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.history.blocks.Block;
 import io.suanpan.history.blocks.BlockFiles;
 import io.suanpan.history.blocks.Notes;
+import io.suanpan.history.blocks.RocksFaults;
 import io.suanpan.history.blocks.RowBlock;
 import io.suanpan.history.blocks.Stretches;
 import io.suanpan.history.filters.CommonFilter;
@@ -457,6 +458,12 @@ final class RowStore implements AutoCloseable {
         } catch (final DamagedHistoryException e) {
             damageListener.accept(e.getMessage());
             mergesNoMore = true;
+        } catch (final HistoryException e) {
+            if (!RocksFaults.isFailedRead(e.getCause())) {
+                throw e;
+            }
+            merge.close(); // the next segment begins it again
+            merge = null;
         }
     }
 

@@ -44,6 +44,7 @@ public final class BlockFiles implements AutoCloseable {
      */
     public static final long VERSIONED_FORMAT = Long.MIN_VALUE | 4;
 
+    private static final int READ_ATTEMPTS = 3;
     private static final byte[] CATALOG = {0};
     private static final byte[] NOTES = "notes".getBytes(US_ASCII);
 
@@ -58,7 +59,6 @@ public final class BlockFiles implements AutoCloseable {
     private final FileJoiner joiner;
     /** Keeps the database open while a thread reads it. */
     private final ReentrantReadWriteLock readers = new ReentrantReadWriteLock();
-    private final FailedReads failedReads = new FailedReads();
     private final AtomicInteger created = new AtomicInteger();
     /** Whether there are packed references, or will be soon. */
     private boolean needsVersions;
@@ -259,10 +259,6 @@ public final class BlockFiles implements AutoCloseable {
             }
             return attempt(reading);
         } catch (final RocksDBException e) {
-            if (RocksFaults.isFailedRead(e) && !failedReads.add(e.getMessage(), System.nanoTime())) {
-                throw unusable("cannot be read now: " + e.getMessage() + ". Check the disk, and try again. If a node does not start for"
-                    + " this reason, move this directory away and run `suanpan history rebuild`", e);
-            }
             throw unreadable(e.getMessage(), e);
         } finally {
             readers.readLock().unlock();
@@ -274,7 +270,7 @@ public final class BlockFiles implements AutoCloseable {
             try {
                 return reading.read();
             } catch (final RocksDBException e) {
-                if (attempt == FailedReads.ATTEMPTS || !RocksFaults.isFailedRead(e)) {
+                if (attempt == READ_ATTEMPTS || !RocksFaults.isFailedRead(e)) {
                     throw e;
                 }
             }
@@ -434,6 +430,10 @@ public final class BlockFiles implements AutoCloseable {
     public RuntimeException unreadable(final String reason, final Exception cause) {
         if (RocksFaults.isShortage(cause)) {
             throw unusable("cannot be read now: " + reason + ". Raise the limits of this process", cause);
+        }
+        if (RocksFaults.isFailedRead(cause)) {
+            throw unusable("cannot be read now: " + reason + ". Check the disk, and try again. If the fault stays, stop the node, move this"
+                + " directory away, and run `suanpan history rebuild`", cause);
         }
         return faults.of(true, "history in " + directory + " is damaged: " + reason, cause);
     }

@@ -3,6 +3,7 @@ package io.suanpan.history.blocks;
 import io.suanpan.history.pace.Steps;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import org.agrona.IoUtil;
 import org.rocksdb.EnvOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDBException;
@@ -14,6 +15,7 @@ public final class BlockWriter implements AutoCloseable {
     private final Path file;
     private final Steps steps;
     private final ByteBuffer key = ByteBuffer.allocateDirect(BlockFiles.KEY_BYTES);
+    private boolean isFinished;
 
     BlockWriter(final EnvOptions environment, final Options options, final Path file, final Steps steps) throws RocksDBException {
         this.steps = steps;
@@ -38,11 +40,15 @@ public final class BlockWriter implements AutoCloseable {
     /** Finishes the file and forces it to disk. Returns its path. */
     public String finish() throws RocksDBException {
         writer.finish();
+        isFinished = true;
         return file.toString();
     }
 
     @Override
     public void close() {
         writer.close();
+        if (!isFinished) {
+            IoUtil.delete(file.toFile(), true);
+        }
     }
 }

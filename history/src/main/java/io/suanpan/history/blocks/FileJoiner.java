@@ -137,6 +137,9 @@ final class FileJoiner implements AutoCloseable {
                     if (RocksFaults.isShortage(e)) {
                         throw e;
                     }
+                    if (RocksFaults.isFailedRead(e)) {
+                        return false; // the next search tries again
+                    }
                     if (file.first() <= valid.after() || !valid.numbers().contains(file.number())) {
                         return false; // deleted for its age meanwhile
                     }

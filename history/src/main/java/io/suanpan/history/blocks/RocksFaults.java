@@ -28,10 +28,13 @@ public final class RocksFaults {
         return fault instanceof RocksDBException && SHORTAGES.stream().anyMatch(String.valueOf(fault.getMessage())::contains);
     }
 
-    /** Whether the disk has refused a read. A later one may succeed. */
-    static boolean isFailedRead(final RocksDBException fault) {
-        return fault.getStatus() != null && fault.getStatus().getCode() == Status.Code.IOError && !isShortage(fault)
-            && !String.valueOf(fault.getMessage()).contains("No such file");
+    /**
+     * Whether the disk has refused a read. A later one may succeed. So that is no damage, which would make a node refuse payments until
+     * somebody acts, or begin a new history.
+     */
+    public static boolean isFailedRead(final Throwable cause) {
+        return cause instanceof RocksDBException fault && fault.getStatus() != null && fault.getStatus().getCode() == Status.Code.IOError
+            && !isShortage(fault) && !String.valueOf(fault.getMessage()).contains("No such file");
     }
 
     /**
