@@ -91,7 +91,7 @@ final class PageToucher implements Runnable {
             int pages = 0;
             try {
                 pages = work();
-            } catch (final IOException | RuntimeException e) {
+            } catch (final IOException | RuntimeException | InternalError e) { // the error: a page cannot be read
                 LOG.warn("Cannot prepare memory ahead of the journal. The journal continues without it", e);
             }
             LockSupport.parkNanos(pages >= BUSY_PAGES ? BUSY_PARK_NS : IDLE_PARK_NS);

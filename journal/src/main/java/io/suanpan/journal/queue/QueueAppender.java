@@ -1,13 +1,17 @@
 package io.suanpan.journal.queue;
 
 import io.suanpan.journal.entry.EntryLayout;
+import io.suanpan.journal.file.DocumentScanner;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.queue.ExcerptAppender;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 import net.openhft.chronicle.wire.DocumentContext;
+import net.openhft.chronicle.wire.Wires;
+import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -154,24 +158,57 @@ public final class QueueAppender implements AutoCloseable {
         }
     }
 
+    /**
+     * A write to a mapped page first reads it, if it has left the cache. If that read fails, compiled code skips the access, and throws
+     * its error at some later time. So the entry counts only if a reader would find it: at its place, with its bytes and its length.
+     */
     private long write(final UnsafeBuffer source, final int offset, final int length) {
+        final int whole = EntryLayout.LEAD_BYTES + length;
+        final Bytes<?> bytes;
+        final long start;
         boolean written = false;
         final DocumentContext context = appender.writingDocument(false);
         try {
-            final Bytes<?> bytes = context.wire().bytes();
-            final long start = bytes.writePosition();
-            final int whole = EntryLayout.LEAD_BYTES + length;
+            bytes = context.wire().bytes();
+            start = bytes.writePosition();
+            require(isNextPlace(bytes, start - DocumentScanner.WORD_BYTES));
             document.wrap(bytes.addressForWrite(start), whole);
             document.putInt(0, 0);
             document.putBytes(EntryLayout.LEAD_BYTES, source, offset, length);
+            require(hasCopyOf(source, offset, length));
             bytes.writePosition(start + whole);
             written = true;
-            return start + whole;
         } finally {
             if (!written) {
                 context.rollbackOnClose();
             }
             context.close();
+        }
+        require(bytes.readVolatileInt(start - DocumentScanner.WORD_BYTES) == whole);
+        return start + whole;
+    }
+
+    /** Whether only Chronicle's own documents lie between the last entry and a position. Nearly always there are none. */
+    private boolean isNextPlace(final Bytes<?> bytes, final long position) {
+        long at = BitUtil.align(room.appended(), DocumentScanner.WORD_BYTES);
+        while (at < position && Wires.isReadyMetaData(bytes.readVolatileInt(at))) {
+            at += DocumentScanner.WORD_BYTES + BitUtil.align(Wires.lengthOf(bytes.readVolatileInt(at)), DocumentScanner.WORD_BYTES);
+        }
+        return at == position;
+    }
+
+    private boolean hasCopyOf(final UnsafeBuffer source, final int offset, final int length) {
+        final int last = length - Long.BYTES;
+        long difference = document.getLong(EntryLayout.LEAD_BYTES + last) ^ source.getLong(offset + last);
+        for (int at = 0; at < last; at += Long.BYTES) {
+            difference |= document.getLong(EntryLayout.LEAD_BYTES + at) ^ source.getLong(offset + at);
+        }
+        return difference == 0;
+    }
+
+    private void require(final boolean isWritten) {
+        if (!isWritten) {
+            throw new UncheckedIOException("cannot write " + room.file(), new IOException("a page cannot be read. Check the disk"));
         }
     }
 
