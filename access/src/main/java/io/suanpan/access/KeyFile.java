@@ -1,6 +1,7 @@
 package io.suanpan.access;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.Sha256;
 import io.suanpan.engine.keys.Bounds;
 import java.io.IOException;
@@ -63,7 +64,7 @@ public final class KeyFile {
      */
     public List<KeyRow> read() throws IOException {
         final List<KeyRow> rows = new ArrayList<>();
-        if (!Files.exists(path)) {
+        if (!FileLookup.exists(path)) {
             return rows;
         }
         int line = 0;

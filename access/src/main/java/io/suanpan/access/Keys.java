@@ -3,8 +3,10 @@ package io.suanpan.access;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.keys.Bounds;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.security.MessageDigest;
@@ -216,14 +218,14 @@ public final class Keys {
                 replace(file.read());
                 LOG.info("The keys have changed; {} are valid", held.values().stream().filter(one -> one.key.fault() == null).count());
             }
-        } catch (final IOException e) {
+        } catch (final IOException | UncheckedIOException e) {
             LOG.warn("The keys stay as they were: {}", e.getMessage());
         }
     }
 
     /** Changes with each new file; empty = there is none. */
     private String version() throws IOException {
-        return !Files.exists(file.path()) ? "" : Files.readAttributes(file.path(), "unix:ino,ctime,size").toString();
+        return !FileLookup.exists(file.path()) ? "" : Files.readAttributes(file.path(), "unix:ino,ctime,size").toString();
     }
 
     /** Takes over the rows. A key that is the same keeps its counters; one that is no longer there is unknown. */

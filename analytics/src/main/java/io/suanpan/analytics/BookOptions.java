@@ -2,6 +2,7 @@ package io.suanpan.analytics;
 
 import io.suanpan.analytics.tables.Database;
 import io.suanpan.analytics.tables.ParquetFolder;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.node.cli.DateText;
 import io.suanpan.node.cli.JournalChoice;
@@ -9,7 +10,6 @@ import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.compose.ProgressReport;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import picocli.CommandLine.Mixin;
@@ -51,7 +51,7 @@ final class BookOptions {
         if (parquet != null && !folder.exists()) {
             throw VerbException.badInput("--parquet: " + parquet + " is no folder of export --format parquet");
         }
-        if (!Files.isDirectory(temporary)) {
+        if (!FileLookup.isDirectory(temporary)) {
             throw VerbException.badInput("--temp: " + temporary + " is no directory");
         }
         final JournalFiles files = replays ? journal.files() : null;

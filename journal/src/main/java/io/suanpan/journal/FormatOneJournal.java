@@ -1,6 +1,7 @@
 package io.suanpan.journal;
 
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.journal.entry.DamagedJournalException;
@@ -55,7 +56,7 @@ public final class FormatOneJournal {
     /** Refuses the target of a migration that is not complete, and the directories of members in it. */
     public static void refuseUnfinished(final Path data) {
         for (final Path target : List.of(data, data.resolve("..").normalize())) {
-            if (Files.exists(target.resolve(UNFINISHED))) {
+            if (FileLookup.exists(target.resolve(UNFINISHED))) {
                 throw DamagedJournalException.unmigrated(new JournalPlace(data, 0, 0, 0),
                     "the migration to " + target + " is not complete. Run `suanpan migrate --data OLD --to " + target + "` again");
             }

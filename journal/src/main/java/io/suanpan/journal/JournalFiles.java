@@ -1,5 +1,6 @@
 package io.suanpan.journal;
 
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.journal.archive.ArchiveEnd;
 import io.suanpan.journal.archive.ArchivedFile;
 import io.suanpan.journal.entry.DamagedJournalException;
@@ -8,7 +9,6 @@ import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.LineageNote;
 import io.suanpan.journal.ring.RingFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -63,7 +63,7 @@ public record JournalFiles(Path directory, List<Path> archives, long covered) {
      */
     List<ArchivedFile> archived() {
         return archives.stream().flatMap(archive -> ArchivedFile.list(archive).stream())
-            .filter(archived -> Files.exists(archived.manifest()) || !Files.exists(queue().resolve(archived.name()))).toList();
+            .filter(archived -> FileLookup.exists(archived.manifest()) || !FileLookup.exists(queue().resolve(archived.name()))).toList();
     }
 
     /** Number of files with documents in the data directory. */

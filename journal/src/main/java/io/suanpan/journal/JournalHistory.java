@@ -1,6 +1,7 @@
 package io.suanpan.journal;
 
 import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.ledger.IdMemory;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -11,7 +12,6 @@ import io.suanpan.history.DiskHistory;
 import io.suanpan.history.HistoryContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -82,7 +82,7 @@ final class JournalHistory {
         final boolean isOpen = isFormatOne || (isNew && FormatOneParameters.isWithoutHistory(context.parameters()));
         final long before = settings.sizes().bytes();
         final long needed = before + (settings.sizes().withHistory().bytes() - before) * 5 / 3;
-        if (isOpen ? !isAutomatic || Files.isDirectory(directory) || fits(needed)
+        if (isOpen ? !isAutomatic || FileLookup.isDirectory(directory) || fits(needed)
             : FormatOneParameters.isWithHistory(context.parameters())) {
             settings.remembersAll(true);
             log.withHistory(context.parameters(FormatOneParameters.withHistory(context.parameters())));
@@ -95,7 +95,7 @@ final class JournalHistory {
         if (settings.remembersAll() || !ids.forgets()) {
             return true;
         }
-        final boolean hasBegun = ParametersCheck.journaled(context) != null && Files.isDirectory(directory);
+        final boolean hasBegun = ParametersCheck.journaled(context) != null && FileLookup.isDirectory(directory);
         return !isFormatOne && (hasBegun || (!settings.refusesHistory() && (!isAutomatic || fits(ids.bytesForHistory() * 5 / 3))));
     }
 

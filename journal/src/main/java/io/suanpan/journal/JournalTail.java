@@ -1,5 +1,6 @@
 package io.suanpan.journal;
 
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.EntryLayout;
 import io.suanpan.journal.entry.EntryView;
@@ -186,7 +187,7 @@ public final class JournalTail implements AutoCloseable {
         try {
             return file.firstSequence() != JournalFile.UNKNOWN;
         } catch (final UncheckedIOException e) {
-            if (Files.exists(file.path())) {
+            if (FileLookup.exists(file.path())) {
                 throw e;
             }
             return false;

@@ -1,6 +1,6 @@
 package io.suanpan.journal;
 
-import java.nio.file.Files;
+import io.suanpan.engine.file.FileLookup;
 import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -11,7 +11,7 @@ public final class JournaledParameters {
 
     /** Whether a data directory has a journal, even an empty one. */
     public static boolean hasJournal(final Path data) {
-        return Files.isDirectory(data.resolve(JournalContext.QUEUE_DIRECTORY));
+        return FileLookup.isDirectory(data.resolve(JournalContext.QUEUE_DIRECTORY));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.suanpan.journal;
 
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.ledger.ReplayException;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.log.EntryHandler;
@@ -32,7 +33,6 @@ import io.suanpan.journal.ring.RingFile;
 import io.suanpan.journal.ring.RingScan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.slf4j.Logger;
@@ -272,7 +272,7 @@ final class Recovery {
         } catch (final UnreadableQueueException e) {
             // All documents that the walk has read are complete. They are written again, with a complete header.
             for (final JournalFile file : files.subList(Math.max(0, files.size() - walked.size() - 1), files.size())) {
-                if (Files.exists(file.path()) && isUnreadable(file)) {
+                if (FileLookup.exists(file.path()) && isUnreadable(file)) {
                     writeAnew(file, repair.continued() && file.path().equals(repair.newest()) ? position : file.bytes(), e);
                 }
             }

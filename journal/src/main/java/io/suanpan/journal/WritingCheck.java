@@ -1,5 +1,6 @@
 package io.suanpan.journal;
 
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.queue.JournalFullException;
@@ -37,7 +38,7 @@ final class WritingCheck {
         written.add(queue);
         written.add(context.ringFile());
         for (final Path path : written) {
-            if (!Files.isWritable(path) && Files.exists(path)) {
+            if (!Files.isWritable(path) && FileLookup.exists(path)) {
                 throw new AccessDeniedException(path.toString());
             }
         }

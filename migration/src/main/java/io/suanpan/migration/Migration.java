@@ -1,5 +1,6 @@
 package io.suanpan.migration;
 
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.file.SparseCopy;
 import io.suanpan.engine.ledger.DivergenceException;
@@ -138,7 +139,7 @@ public final class Migration {
 
     /** Directories of members in a directory, as {@code cluster start} names them. */
     private static List<Path> members(final Path data) throws IOException {
-        if (!Files.isDirectory(data)) {
+        if (!FileLookup.isDirectory(data)) {
             throw new OpeningException(data + ": is no directory", null);
         }
         try (Stream<Path> all = Files.list(data)) {
@@ -223,7 +224,7 @@ public final class Migration {
     static void copy(final Path from, final Path to) throws IOException {
         final SparseCopy copy = new SparseCopy();
         try (Stream<Path> all = Files.walk(from)) {
-            for (final Path directory : all.filter(Files::isDirectory).toList()) {
+            for (final Path directory : all.filter(FileLookup::isDirectory).toList()) {
                 copy.directory(directory, to.resolve(from.relativize(directory)), name -> true);
             }
         }

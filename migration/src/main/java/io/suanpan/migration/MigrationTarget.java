@@ -1,6 +1,7 @@
 package io.suanpan.migration;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.FileTree;
 import io.suanpan.journal.FormatOneJournal;
 import io.suanpan.standalone.compose.OpeningException;
@@ -34,17 +35,17 @@ final class MigrationTarget implements AutoCloseable {
 
     /** Marks, locks and empties a directory. */
     static MigrationTarget take(final Path to) throws IOException {
-        final boolean isNew = !Files.exists(to);
+        final boolean isNew = !FileLookup.exists(to);
         final Path directory = DurableFiles.createDirectories(to).toRealPath();
         final Path mark = directory.resolve(FormatOneJournal.UNFINISHED);
-        final boolean isUnfinished = Files.exists(mark);
+        final boolean isUnfinished = FileLookup.exists(mark);
         if (!isUnfinished && !contents(directory, mark).isEmpty()) {
             throw new OpeningException(to + ": is not empty; name a new directory", null);
         }
         final FileChannel lock = FileChannel.open(mark, StandardOpenOption.WRITE,
             isUnfinished ? StandardOpenOption.WRITE : StandardOpenOption.CREATE_NEW);
         try {
-            if (lock.tryLock() == null || !Files.exists(mark)) {
+            if (lock.tryLock() == null || !FileLookup.exists(mark)) {
                 throw new OpeningException("another migration writes to " + to, null);
             }
             DurableFiles.force(directory);

@@ -1,5 +1,6 @@
 package io.suanpan.migration;
 
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.FileTree;
 import io.suanpan.replication.member.SnapshotRange;
 import io.suanpan.engine.command.CommandFrame;
@@ -95,7 +96,7 @@ final class OutcomeMigration {
         LineageNote.writeAll(old.directory(), LineageNote.ofData(data));
         context = settings.ledger(JournaledParameters.read(old));
         HeapNeed.require(context, Runtime.getRuntime().maxMemory());
-        hasHistory = context.remembersAll() || Files.isDirectory(data.resolve(HISTORY.get(0)));
+        hasHistory = context.remembersAll() || FileLookup.isDirectory(data.resolve(HISTORY.get(0)));
         chooseStart(Math.max(from, old.list().get(0).firstSequence() - 1));
         copy(HISTORY);
         try (MigrationReport findings = new MigrationReport(to)) {
@@ -130,9 +131,9 @@ final class OutcomeMigration {
 
     private void copy(final List<String> names) throws IOException {
         for (final String name : names) {
-            if (Files.isDirectory(data.resolve(name))) {
+            if (FileLookup.isDirectory(data.resolve(name))) {
                 Migration.copy(data.resolve(name).toRealPath(), to.resolve(name));
-            } else if (Files.exists(data.resolve(name))) {
+            } else if (FileLookup.exists(data.resolve(name))) {
                 Files.copy(data.resolve(name), to.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
             }
         }
@@ -189,7 +190,7 @@ final class OutcomeMigration {
             StillState.write(ledger, context.parameters(), new SnapshotCatalog(to));
         }
         for (final String name : HISTORY) {
-            if (start == 0 && Files.exists(to.resolve(name))) {
+            if (start == 0 && FileLookup.exists(to.resolve(name))) {
                 FileTree.delete(to.resolve(name));
             }
         }

@@ -12,6 +12,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigSyntax;
+import io.suanpan.engine.file.FileLookup;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -107,8 +108,8 @@ public final class SettingsFile {
 
     /** Opens UTF-8, or UTF-16 with a byte order mark. Comments may be in any charset. */
     private static BufferedReader open(final Path file) throws IOException {
-        if (!Files.isRegularFile(file)) {
-            throw new SettingsException(file + (Files.exists(file) ? ": is not a file" : ": no such file"), null);
+        if (!FileLookup.isRegularFile(file)) {
+            throw new SettingsException(file + (FileLookup.exists(file) ? ": is not a file" : ": no such file"), null);
         }
         requireSize(file, Files.size(file));
         final byte[] bytes = Files.readAllBytes(file);
@@ -242,8 +243,8 @@ public final class SettingsFile {
             }
             try {
                 final List<Path> completed = Stream.of(".conf", ".json", ".properties").map(ending -> sibling.resolveSibling(name + ending))
-                    .filter(Files::exists).toList();
-                return (completed.isEmpty() ? Stream.of(sibling.resolveSibling(name)).filter(Files::exists) : completed.stream())
+                    .filter(FileLookup::exists).toList();
+                return (completed.isEmpty() ? Stream.of(sibling.resolveSibling(name)).filter(FileLookup::exists) : completed.stream())
                     .map(each -> parse(each, text(each)).root()).reduce(ConfigObject::withFallback).orElse(null);
             } catch (final InvalidPathException e) {
                 return null;

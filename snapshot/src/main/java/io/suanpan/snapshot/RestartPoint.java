@@ -1,5 +1,6 @@
 package io.suanpan.snapshot;
 
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.StoredRecords;
 import io.suanpan.engine.log.RecordHistory;
@@ -8,7 +9,6 @@ import io.suanpan.snapshot.file.SnapshotFile;
 import io.suanpan.snapshot.format.SnapshotException;
 import io.suanpan.snapshot.format.SnapshotFacts;
 import io.suanpan.snapshot.format.SnapshotHeader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -37,7 +37,7 @@ record RestartPoint(long base, StoredRecords records) {
 
     /** Reads the header of the catalogue's restart point. Returns whether there is one for a complete snapshot. */
     static boolean follows(final SnapshotCatalog catalog, final long base) {
-        if (!Files.exists(file(catalog))) {
+        if (!FileLookup.exists(file(catalog))) {
             return false;
         }
         try (SnapshotFile file = SnapshotFile.open(file(catalog))) {

@@ -3,6 +3,7 @@ package io.suanpan.standalone;
 import io.suanpan.engine.JvmFlags;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.host.ThreadEnd;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.stages.Ring;
@@ -14,7 +15,6 @@ import io.suanpan.standalone.compose.OpeningException;
 import io.suanpan.standalone.compose.StandaloneNode;
 import io.suanpan.standalone.config.StandaloneSettings;
 import io.suanpan.standalone.watch.StandstillWatch;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -111,7 +111,7 @@ public final class EmbeddedNode implements AutoCloseable {
             throw new IllegalArgumentException("an embedded node is standalone and has a journal; remove "
                 + (settings.durability() == Durability.MEMORY ? "node.durability" : "cluster.members") + " from its settings");
         }
-        if (Files.isRegularFile(data.resolve(CLUSTER_TERMS))) {
+        if (FileLookup.isRegularFile(data.resolve(CLUSTER_TERMS))) {
             throw new IllegalStateException(data + " belongs to a cluster. Use a ClusterClient, or name another directory");
         }
         final NodeEngine engine = new EngineOpening(settings).keptIn(data, settings.durability()).takingSnapshots().usingAllCores()

@@ -2,6 +2,7 @@ package io.suanpan.analytics.tables;
 
 import io.suanpan.backoffice.events.SavedReplays;
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.FileTree;
 import io.suanpan.node.cli.VerbException;
 import java.io.IOException;
@@ -62,12 +63,12 @@ public final class ParquetFolder {
 
     /** Whether an export has written here. */
     public boolean exists() {
-        return Files.exists(root.resolve(LOCK)) || Files.isDirectory(root.resolve(Table.BOOK_DATES.text()));
+        return FileLookup.exists(root.resolve(LOCK)) || FileLookup.isDirectory(root.resolve(Table.BOOK_DATES.text()));
     }
 
     /** Creates the folder if necessary, and keeps other exports out until the channel is closed. */
     public FileChannel lock() throws IOException {
-        if (!exists() && Files.exists(root) && (!Files.isDirectory(root) || !children(root).isEmpty())) {
+        if (!exists() && FileLookup.exists(root) && (!FileLookup.isDirectory(root) || !children(root).isEmpty())) {
             throw VerbException.badInput("--out: " + root + " is neither an empty directory nor one of an earlier export. Name another");
         }
         DurableFiles.createDirectories(root);
@@ -120,7 +121,7 @@ public final class ParquetFolder {
     public List<Day> days(final Duck duck) throws IOException, SQLException {
         final List<Path> marks = children(root.resolve(Table.BOOK_DATES.text())).stream()
             .filter(path -> path.getFileName().toString().startsWith(DATE)).map(path -> path.resolve("part-0.parquet"))
-            .filter(Files::exists).toList();
+            .filter(FileLookup::exists).toList();
         final List<Day> days = duck.list("select coalesce(book_date - date '1970-01-01', 0), opening_sequence, closing_sequence,"
             + " closing_timestamp, format from (" + query(Table.BOOK_DATES, marks) + ") order by 1", this::day);
         for (int i = 1; i < days.size(); i++) {
@@ -171,7 +172,7 @@ public final class ParquetFolder {
     /** The one file of a table that has no book dates. */
     Path whole(final Table table) {
         final Path file = root.resolve(file(table, 0, 0, 0));
-        if (!Files.exists(file)) {
+        if (!FileLookup.exists(file)) {
             throw VerbException.failed(file + ": is missing. Run the export again, and let it end", null);
         }
         return file;
@@ -201,14 +202,14 @@ public final class ParquetFolder {
 
     private Path existing(final String file) {
         final Path path = root.resolve(file);
-        if (!Files.exists(path)) {
+        if (!FileLookup.exists(path)) {
             throw VerbException.failed(path + ": is missing" + CURE, null);
         }
         return path;
     }
 
     private static List<Path> children(final Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
+        if (!FileLookup.isDirectory(directory)) {
             return List.of();
         }
         try (Stream<Path> children = Files.list(directory)) {

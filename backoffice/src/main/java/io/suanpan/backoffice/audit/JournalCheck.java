@@ -9,7 +9,6 @@ import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.JournalVerifier;
 import io.suanpan.journal.VerifyReport;
 import io.suanpan.journal.entry.DamagedJournalException;
-import java.io.UncheckedIOException;
 import java.security.PublicKey;
 import java.util.SortedMap;
 
@@ -36,7 +35,7 @@ public final class JournalCheck {
             final SortedMap<String, String> parameters = reader.parameters();
             return parameters.isEmpty() || reader.firstSequence() > 1 ? null
                 : new LedgerReplay(new Ledger(LedgerContext.of(parameters)));
-        } catch (final DamagedJournalException | UncheckedIOException e) {
+        } catch (final DamagedJournalException e) {
             // The verifier finds the same damage and reports its place.
             return null;
         }

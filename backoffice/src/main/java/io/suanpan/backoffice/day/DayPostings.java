@@ -7,11 +7,11 @@ import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.client.StatementRow;
 import io.suanpan.client.TrialBalance;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.past.PostingRow;
 import io.suanpan.engine.past.PostingScan;
 import java.io.IOException;
 import java.nio.LongBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -117,7 +117,7 @@ public final class DayPostings {
     /** Returns true if the disk stays far from full with the cache of some records, and such a file. */
     public boolean hasRoomFor(final Range range) {
         Path existing = directory.toAbsolutePath();
-        while (!Files.exists(existing)) {
+        while (!FileLookup.exists(existing)) {
             existing = existing.getParent();
         }
         return existing.toFile().getUsableSpace() / ROOM_A_RECORD > range.records();

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.day;
 
+import io.suanpan.engine.file.FileLookup;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.File;
@@ -70,7 +71,7 @@ final class PartFiles {
     }
 
     boolean exist() {
-        return Files.isDirectory(directory);
+        return FileLookup.isDirectory(directory);
     }
 
     void deleteBefore(final long part) throws IOException {

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.input;
 
+import io.suanpan.engine.file.FileLookup;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.FileInputStream;
@@ -46,7 +47,7 @@ final class Unpacked extends InputStream {
     /** Opens a file. In an archive with several files, it takes the one with the extension. */
     static Unpacked open(final InputFile.Part part, final String extension) {
         final Path file = part.file();
-        if (!Files.isReadable(file) || Files.isDirectory(file)) {
+        if (!Files.isReadable(file) || FileLookup.isDirectory(file)) {
             throw new BadInputException(file + ": cannot be read");
         }
         final Unpacked unpacked = new Unpacked(file);
@@ -190,7 +191,7 @@ final class Unpacked extends InputStream {
 
         /** A member ends with its length, so the file must end with the length of the last member that was read. */
         void requireEnd(final Path file) throws IOException {
-            if (!Files.isRegularFile(file)) {
+            if (!FileLookup.isRegularFile(file)) {
                 return;
             }
             try (RandomAccessFile tail = new RandomAccessFile(file.toFile(), "r")) {

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.input;
 
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.CharBuffer;
@@ -68,7 +69,7 @@ final class ZipEntries {
 
     /** Names of the files in an archive, as its entries have them; empty = this is no archive, or no regular file. */
     static List<String> names(final Path file) throws IOException {
-        if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+        if (!FileLookup.isRegularFile(file) || !Files.isReadable(file)) {
             return List.of();
         }
         try (InputStream in = Files.newInputStream(file)) {

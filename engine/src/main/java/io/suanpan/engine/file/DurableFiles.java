@@ -50,9 +50,9 @@ public final class DurableFiles {
 
     /** Creates a directory and its missing parents, and returns it. */
     public static Path createDirectories(final Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
+        if (!FileLookup.isDirectory(directory)) {
             Path existing = parent(directory);
-            while (!Files.exists(existing)) {
+            while (!FileLookup.exists(existing)) {
                 existing = existing.getParent();
             }
             Files.createDirectories(directory);
@@ -84,7 +84,7 @@ public final class DurableFiles {
         try (FileChannel channel = FileChannel.open(path)) {
             channel.force(true);
         } catch (final AccessDeniedException e) {
-            if (!Files.isDirectory(path)) { // a user may deliver to a directory without the right to open it
+            if (!FileLookup.isDirectory(path)) { // a user may deliver to a directory without the right to open it
                 throw e;
             }
         }

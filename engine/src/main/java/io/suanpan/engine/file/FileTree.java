@@ -21,7 +21,7 @@ public final class FileTree {
 
     /** As {@link #delete}, for a path that may be missing. */
     public static void deleteIfExists(final Path root) throws IOException {
-        if (Files.exists(root)) {
+        if (FileLookup.exists(root)) {
             delete(root);
         }
     }
@@ -29,6 +29,6 @@ public final class FileTree {
     /** Absolute path without links, of a file that need not exist yet. */
     public static Path realPath(final Path file) throws IOException {
         final Path path = file.toAbsolutePath().normalize();
-        return Files.exists(path) ? path.toRealPath() : realPath(path.getParent()).resolve(path.getFileName());
+        return FileLookup.exists(path) ? path.toRealPath() : realPath(path.getParent()).resolve(path.getFileName());
     }
 }

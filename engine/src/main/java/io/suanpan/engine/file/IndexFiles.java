@@ -26,7 +26,7 @@ public final class IndexFiles {
     /** Finished files of a history. */
     public static List<Path> list(final Path history) throws IOException {
         try (Stream<Path> all = Files.list(history.resolve(DIRECTORY))) {
-            return all.filter(file -> !file.toString().endsWith(".tmp") && Files.isRegularFile(file)).toList();
+            return all.filter(file -> !file.toString().endsWith(".tmp") && FileLookup.isRegularFile(file)).toList();
         } catch (final NoSuchFileException e) {
             return List.of();
         }

@@ -29,7 +29,7 @@ public final class SparseCopy {
         Files.createDirectories(to);
         final List<Path> files;
         try (Stream<Path> all = Files.list(from)) {
-            files = all.filter(file -> Files.isRegularFile(file) && wanted.test(file.getFileName().toString())).sorted().toList();
+            files = all.filter(file -> FileLookup.isRegularFile(file) && wanted.test(file.getFileName().toString())).sorted().toList();
         }
         for (final Path file : files) {
             file(file, to.resolve(file.getFileName()));

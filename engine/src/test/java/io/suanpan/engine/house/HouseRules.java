@@ -32,6 +32,8 @@ public abstract class HouseRules {
     private static final List<String> GUARDED = List.of("net.openhft..", "io.aeron..", "org.rocksdb..",
         "io.netty..", "org.apache.kafka..", "org.apache.seata..", "io.seata..");
 
+    private static final List<String> MAY_GUESS_FILES = List.of("io.suanpan.history", "io.suanpan.backoffice", "io.suanpan.benchmarks");
+
     private final String root;
     private final String[] allowed;
     private final JavaClasses classes;
@@ -72,6 +74,14 @@ public abstract class HouseRules {
     void shouldNotDependOnTheMachinesLocale() {
         requireNoUse("java.lang.String.(formatted.*|(toLowerCase|toUpperCase|getBytes)[(][)])|.*(Locale.getDefault|defaultCharset).*"
             + "|java.(lang.String|io.Print.*).(format|printf)[(]java.lang.String.*|.*[.]ofPattern[(]java.lang.String[)]");
+    }
+
+    /** These methods answer "no" when a disk fails. {@code FileLookup} tells the two apart. */
+    @Test
+    void shouldNotTakeAFailedLookForAMissingFile() {
+        if (!MAY_GUESS_FILES.contains(root)) {
+            requireNoUse("java.nio.file.Files.(exists|notExists|isDirectory|isRegularFile)[(].*|java.io.File.(exists|isDirectory|isFile)[(].*");
+        }
     }
 
     /** Fails when a package uses another one of its module than those that are named. Names are below the root package. */

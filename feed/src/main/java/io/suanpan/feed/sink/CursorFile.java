@@ -1,6 +1,7 @@
 package io.suanpan.feed.sink;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.feed.format.Cursor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +34,7 @@ public final class CursorFile {
 
     /** Null = there is none. */
     Cursor read() throws IOException {
-        if (file == null || !Files.exists(file)) {
+        if (file == null || !FileLookup.exists(file)) {
             return null;
         }
         final List<String> lines = Files.readAllLines(file, StandardCharsets.ISO_8859_1);

@@ -1,5 +1,6 @@
 package io.suanpan.feed.sink;
 
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.feed.format.Cursor;
 import io.suanpan.feed.format.Parcel;
 import java.io.IOException;
@@ -101,7 +102,7 @@ public final class KafkaSink implements SharedSink {
 
     @Override
     public boolean wasFenced() {
-        return Files.exists(fenced);
+        return FileLookup.exists(fenced);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.suanpan.feed.sink;
 
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -13,7 +14,7 @@ final class SettingsFile {
 
     /** Throws an {@link IllegalArgumentException} for a file that is no such text. */
     static String text(final String option, final Path file) throws IOException {
-        if (!Files.isRegularFile(file) || !Files.isReadable(file) || Files.size(file) > MOST_BYTES) {
+        if (!FileLookup.isRegularFile(file) || !Files.isReadable(file) || Files.size(file) > MOST_BYTES) {
             throw new IllegalArgumentException(option + ": " + file + " must be a readable file of at most 1 MiB");
         }
         try {

@@ -1,5 +1,6 @@
 package io.suanpan.journal.archive;
 
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.Sha256;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.JournalPlace;
@@ -48,7 +49,7 @@ public record ArchiveCheck(PublicKey key) {
     }
 
     private static byte[] read(final Path file, final String complaint) {
-        if (!Files.exists(file)) {
+        if (!FileLookup.exists(file)) {
             throw damaged(file, 0, complaint);
         }
         try {
@@ -68,7 +69,7 @@ public record ArchiveCheck(PublicKey key) {
      */
     public RollSummary check(final ArchivedFile archived, final LongConsumer progress) {
         final ArchiveManifest manifest = manifest(archived);
-        if (!Files.exists(archived.archive())) {
+        if (!FileLookup.exists(archived.archive())) {
             throw damaged(archived.archive(), manifest.firstSequence(), "the archive is missing");
         }
         final Content content = read(archived.archive(), progress);
@@ -91,7 +92,7 @@ public record ArchiveCheck(PublicKey key) {
      * @throws DamagedJournalException if either is damaged, or they differ
      */
     public boolean holds(final ArchivedFile archived, final Path original) {
-        if (!Files.exists(archived.manifest())) {
+        if (!FileLookup.exists(archived.manifest())) {
             return false;
         }
         final RollSummary copy = check(archived, bytes -> {}).requireWhole();

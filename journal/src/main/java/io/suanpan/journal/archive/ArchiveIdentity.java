@@ -1,6 +1,7 @@
 package io.suanpan.journal.archive;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.journal.entry.JournalPoint;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
@@ -127,7 +128,7 @@ public record ArchiveIdentity(Path queue, Path archive) {
     }
 
     private static void move(final Path file, final Path directory) throws IOException {
-        if (Files.exists(file)) {
+        if (FileLookup.exists(file)) {
             Files.move(file, directory.resolve(file.getFileName()));
         }
     }
@@ -153,6 +154,6 @@ public record ArchiveIdentity(Path queue, Path archive) {
     }
 
     private static String read(final Path file) throws IOException {
-        return Files.notExists(file) ? "" : new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        return !FileLookup.exists(file) ? "" : new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     }
 }

@@ -4,6 +4,7 @@ import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.EntryView;
 import io.suanpan.journal.entry.JournalPlace;
@@ -37,7 +38,7 @@ public final class ArchiveReturn {
      */
     public ArchiveReturn(final Path archive, final long sequence, final long timestamp) {
         this.archive = archive;
-        final List<JournalFile> all = ArchivedFile.list(archive).stream().filter(file -> Files.exists(file.manifest()))
+        final List<JournalFile> all = ArchivedFile.list(archive).stream().filter(file -> FileLookup.exists(file.manifest()))
             .map(file -> new JournalFile(file.archive())).toList();
         final List<JournalFile> needed = all.subList(JournalFile.indexOf(all, sequence + 1), all.size());
         files = needed.stream().map(file -> ArchivedFile.of(file.path())).toList();

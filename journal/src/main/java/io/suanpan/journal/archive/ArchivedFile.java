@@ -1,5 +1,6 @@
 package io.suanpan.journal.archive;
 
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.JournalFile;
 import java.io.IOException;
@@ -69,7 +70,7 @@ public record ArchivedFile(String name, Path directory) {
 
     private static NavigableSet<String> names(final Path directory, final List<String> suffixes) {
         final NavigableSet<String> names = new TreeSet<>();
-        if (!Files.isDirectory(directory)) {
+        if (!FileLookup.isDirectory(directory)) {
             return names;
         }
         try (Stream<Path> files = Files.list(directory)) {

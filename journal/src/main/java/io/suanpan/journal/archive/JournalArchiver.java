@@ -1,6 +1,7 @@
 package io.suanpan.journal.archive;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.state.Lineage;
 import io.suanpan.journal.entry.DamagedJournalException;
@@ -150,7 +151,7 @@ public final class JournalArchiver {
         }
         final ArchivedFile archived = new ArchivedFile(file.getFileName().toString(), settings.target());
         final boolean stays = end.nextSequence() - 1 > settings.floor();
-        final boolean described = Files.exists(archived.manifest());
+        final boolean described = FileLookup.exists(archived.manifest());
         if (described && stays) {
             outcomes.add(new ArchiveOutcome(signed(archived), false, false));
             return true;
@@ -184,7 +185,7 @@ public final class JournalArchiver {
 
     private ArchiveManifest signed(final ArchivedFile archived) throws IOException {
         final ArchiveManifest manifest = new ArchiveCheck(null).manifest(archived);
-        if (!Files.exists(archived.signature())) {
+        if (!FileLookup.exists(archived.signature())) {
             new ArchiveWriter(settings, archived).sign(Files.readAllBytes(archived.manifest()));
         }
         return manifest;

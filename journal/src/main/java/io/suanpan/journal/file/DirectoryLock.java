@@ -1,12 +1,12 @@
 package io.suanpan.journal.file;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
@@ -100,7 +100,7 @@ public final class DirectoryLock implements AutoCloseable {
      * @throws DirectoryInUseException if any process uses it, including this one
      */
     public static FileChannel share(final Path directory) {
-        if (!Files.exists(directory.resolve(FILE))) {
+        if (!FileLookup.exists(directory.resolve(FILE))) {
             return null;
         }
         synchronized (TAKEN) {

@@ -1,11 +1,11 @@
 package io.suanpan.journal.file;
 
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.journal.entry.EntryLayout;
 import io.suanpan.journal.entry.EntryView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
@@ -112,8 +112,8 @@ public final class JournalFile {
      * Size of the file, with its reserved space; for an archive, the size of its content; 0 = the file does not exist.
      */
     public long bytes() {
-        if (!isArchived(path) || !Files.exists(path)) {
-            return path.toFile().length();
+        if (!isArchived(path) || !FileLookup.exists(path)) {
+            return FileLookup.size(path);
         }
         try {
             return ArchivedBytes.size(path);

@@ -1,11 +1,14 @@
 package io.suanpan.journal.file;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.state.Lineage;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -17,7 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * File that names the ledger to which a directory belongs: a journal, an archive, or the log of a cluster. The commands decide, and
- * the note only repeats them. So a missing or damaged note counts as none, and the node writes it again.
+ * the note only repeats them. So a missing or damaged note counts as none, and the node writes it again. A note that cannot
+ * be read is an error, because it may name another ledger.
  */
 public final class LineageNote {
     /** Name of the file. */
@@ -39,8 +43,13 @@ public final class LineageNote {
             final Lineage lineage = !values.matches() ? Lineage.NONE : new Lineage(HexFormat.fromHexDigitsToLong(values.group(1)),
                 Long.parseLong(values.group(2)), Long.parseLong(values.group(3)), 0, false);
             return text(lineage).equals(text) ? lineage : Lineage.NONE;
-        } catch (final IOException | NumberFormatException e) {
+        } catch (final NoSuchFileException | NumberFormatException e) {
             return Lineage.NONE;
+        } catch (final IOException e) {
+            if (!FileLookup.isRegularFile(directory.resolve(NAME))) {
+                return Lineage.NONE;
+            }
+            throw new UncheckedIOException("cannot read " + directory.resolve(NAME), e);
         }
     }
 
@@ -59,12 +68,11 @@ public final class LineageNote {
 
     /** Writes the note of a directory that exists, if it is not up to date. A failure is only logged: a node must start on a full disk. */
     public static void write(final Path directory, final Lineage lineage) {
-        if (!Files.isDirectory(directory) || text(read(directory)).equals(text(lineage))) {
-            return;
-        }
         try {
-            DurableFiles.write(directory.resolve(NAME), text(lineage));
-        } catch (final IOException e) {
+            if (FileLookup.isDirectory(directory) && !text(read(directory)).equals(text(lineage))) {
+                DurableFiles.write(directory.resolve(NAME), text(lineage));
+            }
+        } catch (final IOException | UncheckedIOException e) {
             LOG.warn("Cannot write {}: {}", directory.resolve(NAME), e.toString());
         }
     }

@@ -1,8 +1,8 @@
 package io.suanpan.journal.file;
 
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
@@ -43,7 +43,7 @@ final class PlainJdk implements OperatingSystem {
 
     @Override
     public boolean allocate(final Path file, final long offset, final long bytes) throws IOException {
-        if (!Files.exists(file)) { // closing an existing file would end this process's locks on it
+        if (!FileLookup.exists(file)) { // closing an existing file would end this process's locks on it
             FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE).close();
         }
         return false;

@@ -1,6 +1,7 @@
 package io.suanpan.journal.file;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,7 @@ public final class RestoreMark {
 
     /** Whether a data directory has the mark. */
     public static boolean exists(final Path data) {
-        return Files.exists(data.resolve(NAME));
+        return FileLookup.exists(data.resolve(NAME));
     }
 
     /** Marks a data directory, durably. */

@@ -1,6 +1,7 @@
 package io.suanpan.journal.queue;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.FileTree;
 import io.suanpan.journal.entry.EntryLayout;
 import io.suanpan.journal.file.DocumentScanner;
@@ -95,7 +96,7 @@ public final class QueueRewrite {
      */
     static Path keep(final Path file) throws IOException {
         Path kept = file.resolveSibling(file.getFileName() + DAMAGED);
-        for (int i = 1; Files.exists(kept); i++) {
+        for (int i = 1; FileLookup.exists(kept); i++) {
             kept = file.resolveSibling(file.getFileName() + DAMAGED + '-' + i);
         }
         Files.createLink(kept, file);
@@ -126,7 +127,7 @@ public final class QueueRewrite {
      */
     public static void clear(final Path directory) {
         final Path aside = directory.resolve(ASIDE);
-        if (!Files.exists(aside)) {
+        if (!FileLookup.exists(aside)) {
             return;
         }
         try {

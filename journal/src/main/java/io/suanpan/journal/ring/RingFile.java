@@ -1,6 +1,7 @@
 package io.suanpan.journal.ring;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.journal.file.DirectFile;
 import io.suanpan.journal.file.PageCache;
 import java.io.IOException;
@@ -47,7 +48,7 @@ public final class RingFile {
     }
 
     private static boolean hasSize(final Path file, final long ringBytes) throws IOException {
-        if (!Files.exists(file)) {
+        if (!FileLookup.exists(file)) {
             return false;
         }
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {

@@ -1,5 +1,6 @@
 package io.suanpan.journal.ring;
 
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.journal.entry.Checksums;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.EntryCheck;
@@ -12,7 +13,6 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ public final class RingScan {
      * @throws DamagedJournalException if an answered entry is missing
      */
     public static RingScan of(final Path file) {
-        if (!Files.exists(file)) {
+        if (!FileLookup.exists(file)) {
             return null;
         }
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {

@@ -1,8 +1,8 @@
 package io.suanpan.node.backup;
 
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.node.cluster.HistoryFetch;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -49,7 +49,7 @@ public final class StandbyHistory implements LongPredicate {
             progressNs = System.nanoTime();
             LOG.info("The cluster has purged its log, so the standby begins at a snapshot. It copies the history of a member first");
         }
-        if (fetch.isUnbegun() && Files.exists(directory)) {
+        if (fetch.isUnbegun() && FileLookup.exists(directory)) {
             return true;
         }
         final boolean done = fetch.run(snapshot, FETCH_NS);

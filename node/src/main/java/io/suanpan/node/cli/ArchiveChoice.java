@@ -1,6 +1,6 @@
 package io.suanpan.node.cli;
 
-import java.nio.file.Files;
+import io.suanpan.engine.file.FileLookup;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,7 @@ public final class ArchiveChoice {
     /** Directories of the archives, which must exist; empty = the option is not set. */
     List<Path> directories() {
         for (final Path archive : archives) {
-            if (!Files.isDirectory(archive)) {
+            if (!FileLookup.isDirectory(archive)) {
                 throw VerbException.badInput("--archive: " + archive + " is no directory");
             }
         }

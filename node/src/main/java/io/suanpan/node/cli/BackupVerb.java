@@ -1,5 +1,6 @@
 package io.suanpan.node.cli;
 
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.history.HistoryException;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.queue.JournalFullException;
@@ -11,7 +12,6 @@ import io.suanpan.standalone.notes.TaskNotes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -63,10 +63,10 @@ public final class BackupVerb extends Verb {
 
     private void check(final Path from) {
         requireJournal(from);
-        if (Files.exists(from.resolve("cluster"))) {
+        if (FileLookup.exists(from.resolve("cluster"))) {
             throw VerbException.badInput(from + ": belongs to a cluster; use suanpan cluster backup");
         }
-        if (Files.exists(to)) {
+        if (FileLookup.exists(to)) {
             throw VerbException.badInput("--to: " + to + " exists; name a new directory");
         }
     }

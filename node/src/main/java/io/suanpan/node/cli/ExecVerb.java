@@ -3,6 +3,7 @@ package io.suanpan.node.cli;
 import io.suanpan.backoffice.past.PastBooks;
 import io.suanpan.backoffice.past.Until;
 import io.suanpan.engine.Node;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.host.Resend;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.ring.Submitter;
@@ -211,7 +212,7 @@ public final class ExecVerb extends Verb {
             return new FileInputStream(FileDescriptor.in);
         }
         final Path file = Path.of(script);
-        if (!Files.isReadable(file) || Files.isDirectory(file)) {
+        if (!Files.isReadable(file) || FileLookup.isDirectory(file)) {
             throw VerbException.badInput(file + ": cannot be read");
         }
         return Files.newInputStream(file);

@@ -1,10 +1,10 @@
 package io.suanpan.node.cli;
 
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.migration.Migration;
 import io.suanpan.node.compose.ProgressReport;
 import io.suanpan.node.config.NodeSettings;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ public final class MigrateVerb extends Verb {
         try (ProgressReport progress = progress("migrating")) {
             final NodeSettings settings = NodeSettings.of(config);
             final List<Path> archives = new ArrayList<>(archive.directories());
-            if (settings.archiveTo() != null && Files.isDirectory(settings.archiveTo())) {
+            if (settings.archiveTo() != null && FileLookup.isDirectory(settings.archiveTo())) {
                 archives.add(settings.archiveTo());
             }
             new Migration(settings, archives, out()::println, progress).from(from).run(data, to);

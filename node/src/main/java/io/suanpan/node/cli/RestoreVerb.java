@@ -1,5 +1,6 @@
 package io.suanpan.node.cli;
 
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.node.cluster.NodeClient;
 import io.suanpan.node.compose.ArchiveReplay;
 import io.suanpan.node.compose.ProgressReport;
@@ -9,7 +10,6 @@ import io.suanpan.replication.member.ClusterFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -109,7 +109,7 @@ public final class RestoreVerb extends RestoringVerb {
             final NodeSettings settings = NodeSettings.of(config);
             final Path directory = data == null ? settings.data() : data;
             final Path from = archive == null ? settings.archiveTo() : archive;
-            if (from == null || !Files.isDirectory(from)) {
+            if (from == null || !FileLookup.isDirectory(from)) {
                 throw usage("--archive: " + (from == null ? "is missing" : from + " is no directory"));
             }
             if (!new ClusterFiles(directory).exist()) {

@@ -2,6 +2,7 @@ package io.suanpan.node.cli;
 
 import io.suanpan.backoffice.restore.LostPart;
 import io.suanpan.engine.command.RuleChange;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.journal.archive.ArchiveEnd;
 import io.suanpan.node.cluster.NodeClient;
 import io.suanpan.node.config.NodeSettings;
@@ -56,7 +57,7 @@ abstract class RestoringVerb extends Verb {
     /** Checks the options, and that the lost nodes are silent. */
     final Restore prepare() throws IOException {
         final NodeSettings settings = NodeSettings.of(config);
-        Stream.concat(events.stream(), requests.stream()).filter(file -> !Files.isReadable(file) || Files.isDirectory(file)).findFirst()
+        Stream.concat(events.stream(), requests.stream()).filter(file -> !Files.isReadable(file) || FileLookup.isDirectory(file)).findFirst()
             .ifPresent(file -> {
                 throw VerbException.badInput(file + ": is no file that can be read");
             });
@@ -90,7 +91,7 @@ abstract class RestoringVerb extends Verb {
             throw usage("--archive and --without-archive cannot be combined");
         }
         final Path named = archive != null || withoutArchive ? archive : settings.archiveTo();
-        if (named != null && !Files.isDirectory(named)) {
+        if (named != null && !FileLookup.isDirectory(named)) {
             throw usage("the archive " + named + " is no directory. Name it with --archive, or use --without-archive");
         }
         return named == null || (archive == null && ArchiveEnd.of(named).sequence() == 0) ? null : named;

@@ -1,5 +1,6 @@
 package io.suanpan.node.cli;
 
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -23,7 +24,7 @@ public final class Tools {
     public static <T> ServiceLoader<T> load(final Class<T> service) {
         try {
             final Path directory = Path.of(Tools.class.getProtectionDomain().getCodeSource().getLocation().toURI()).resolveSibling("tools");
-            if (Files.isDirectory(directory)) {
+            if (FileLookup.isDirectory(directory)) {
                 Thread.currentThread().setContextClassLoader(new URLClassLoader(jars(directory), Tools.class.getClassLoader()));
             }
             return ServiceLoader.load(service);

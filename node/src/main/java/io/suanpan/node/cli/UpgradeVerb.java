@@ -2,6 +2,7 @@ package io.suanpan.node.cli;
 
 import io.suanpan.backoffice.trial.RulesTrial;
 import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.http.HttpAnswer;
 import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.node.cluster.NodeClient;
@@ -15,7 +16,6 @@ import io.suanpan.standalone.watch.ServiceWatch;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -74,7 +74,7 @@ public final class UpgradeVerb extends Verb {
 
     private int ofDirectory() {
         final Path data = journal.data();
-        if (Files.isDirectory(data.resolve(MemberParts.CLUSTER))) {
+        if (FileLookup.isDirectory(data.resolve(MemberParts.CLUSTER))) {
             throw VerbException.badInput(data + ": belongs to a cluster. Start all members, and name one of them with --node");
         }
         try (NodeEngine engine = openStopped(data, config)) {

@@ -1,6 +1,7 @@
 package io.suanpan.node.cluster;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.file.IndexFiles;
 import io.suanpan.node.cluster.HistoryFiles.HistoryFile;
@@ -33,7 +34,7 @@ final class HistoryPart {
         this.whole = whole;
         this.part = whole.resolveSibling(whole.getFileName() + ".part");
         this.old = whole.resolveSibling(whole.getFileName() + ".old");
-        if (Files.exists(old) && !Files.exists(whole)) { // the process ended while it replaced the one by the other
+        if (FileLookup.exists(old) && !FileLookup.exists(whole)) { // the process ended while it replaced the one by the other
             DurableFiles.rename(old, whole);
         }
         cutInterruptedWrite();
@@ -42,7 +43,7 @@ final class HistoryPart {
     /** After a power failure, a file can have its new length without the bytes. */
     private void cutInterruptedWrite() throws IOException {
         final Path note = part.resolve(APPENDING);
-        if (Files.exists(note)) {
+        if (FileLookup.exists(note)) {
             final List<String> lines = Files.readAllLines(note);
             try (FileChannel channel = FileChannel.open(part.resolve(lines.get(0)), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 channel.truncate(Long.parseLong(lines.get(1))).force(true);
@@ -63,7 +64,7 @@ final class HistoryPart {
 
     private static HistoryFiles listIn(final Path directory) throws IOException {
         final Path list = directory.resolve(LIST);
-        return Files.exists(list) ? HistoryFiles.read(Files.readAllBytes(list)) : null;
+        return FileLookup.exists(list) ? HistoryFiles.read(Files.readAllBytes(list)) : null;
     }
 
     /** Begins with a new list. It keeps files that did not change, and links them from the complete copy. */
@@ -80,7 +81,7 @@ final class HistoryPart {
         DurableFiles.write(part.resolve(LIST), list.write());
         for (final HistoryFile file : common(whole(), list)) {
             final Path from = whole.resolve(file.name());
-            if (!isComplete(file) && Files.exists(from) && Files.size(from) == file.bytes()) {
+            if (!isComplete(file) && FileLookup.exists(from) && Files.size(from) == file.bytes()) {
                 Files.deleteIfExists(part.resolve(file.name()));
                 Files.createLink(part.resolve(file.name()), from);
             }
@@ -106,13 +107,13 @@ final class HistoryPart {
     }
 
     boolean isComplete(final HistoryFile file) throws IOException {
-        return Files.exists(part.resolve(file.name())) && length(file) == file.bytes();
+        return FileLookup.exists(part.resolve(file.name())) && length(file) == file.bytes();
     }
 
     /** Length of a file so far. */
     long length(final HistoryFile file) throws IOException {
         final Path path = part.resolve(file.name());
-        return Files.exists(path) ? Files.size(path) : 0;
+        return FileLookup.exists(path) ? Files.size(path) : 0;
     }
 
     /** Adds the next part to a file, and forces it. */
@@ -124,12 +125,12 @@ final class HistoryPart {
 
     /** Replaces the last complete copy. Each file was forced when it was written, so only the names are left to force. */
     void finish() throws IOException {
-        if (Files.exists(part.resolve(IndexFiles.DIRECTORY))) {
+        if (FileLookup.exists(part.resolve(IndexFiles.DIRECTORY))) {
             DurableFiles.force(part.resolve(IndexFiles.DIRECTORY));
         }
         DurableFiles.force(part);
         IoUtil.delete(old.toFile(), true);
-        if (Files.exists(whole)) {
+        if (FileLookup.exists(whole)) {
             DurableFiles.rename(whole, old);
         }
         DurableFiles.rename(part, whole);

@@ -1,6 +1,7 @@
 package io.suanpan.node.compose;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -26,7 +27,6 @@ import io.suanpan.standalone.compose.EngineOpening;
 import io.suanpan.standalone.compose.NodeEngine;
 import io.suanpan.standalone.compose.OpeningException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -81,7 +81,7 @@ public final class Conversion {
     public void run(final JournalProgress progress) throws IOException {
         final LedgerContext context = MemberNode.ledger(settings, data);
         final boolean hasLog = new ClusterFiles(data).exist();
-        if (hasLog && !Files.isDirectory(part)) {
+        if (hasLog && !FileLookup.isDirectory(part)) {
             throw new OpeningException(data + ": has the log of a cluster already. Start it with suanpan serve", null);
         }
         if (RestoreMark.exists(data)) {
@@ -143,11 +143,11 @@ public final class Conversion {
     /** Deletes what an interrupted run has left, and nothing else: an operator's own directory can have the name of Aeron's archive. */
     private void clear() throws IOException {
         final Path archive = data.resolve(MemberParts.ARCHIVE);
-        if (new ClusterFiles(part).exist() && !Files.exists(part.resolve(MemberParts.ARCHIVE))) {
+        if (new ClusterFiles(part).exist() && !FileLookup.exists(part.resolve(MemberParts.ARCHIVE))) {
             FileTree.deleteIfExists(archive);
         }
         for (final Path needed : List.of(archive, data.resolve(MemberParts.CLUSTER))) {
-            if (Files.exists(needed)) {
+            if (FileLookup.exists(needed)) {
                 throw failed("a member needs the name " + needed + ". Move that directory away", null);
             }
         }

@@ -1,6 +1,7 @@
 package io.suanpan.node.compose;
 
 import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.ledger.IdMemory;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -24,7 +25,6 @@ import io.suanpan.replication.member.MemberParts;
 import io.suanpan.standalone.compose.EngineOpening;
 import io.suanpan.standalone.compose.HeapNeed;
 import io.suanpan.standalone.compose.OpeningException;
-import java.nio.file.Files;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 
@@ -53,7 +53,7 @@ public record HistoryRebuild(NodeSettings settings, JournalFiles files, JournalP
     @SuppressWarnings("try") // the lock is only held
     public Result run() {
         EngineOpening.requireMigrated(files.directory());
-        if (!Files.isDirectory(files.directory().resolve(MemberParts.CLUSTER))) {
+        if (!FileLookup.isDirectory(files.directory().resolve(MemberParts.CLUSTER))) {
             return rebuild(RebuiltHistory::finish);
         }
         try (DirectoryLock lock = DirectoryLock.take(files.directory())) {
@@ -66,7 +66,7 @@ public record HistoryRebuild(NodeSettings settings, JournalFiles files, JournalP
     private Result rebuild(final Consumer<HistoryContext> finish) {
         final SortedMap<String, String> journaled = JournaledParameters.read(files);
         final LedgerContext context = settings.ledger(journaled);
-        if (!context.remembersAll() && !Files.isDirectory(files.directory().resolve("history"))) {
+        if (!context.remembersAll() && !FileLookup.isDirectory(files.directory().resolve("history"))) {
             throw new OpeningException(files.directory() + " has no history: it was created with history.enabled = false", null);
         }
         HeapNeed.require(context, Runtime.getRuntime().maxMemory());

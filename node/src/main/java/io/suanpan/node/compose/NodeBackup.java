@@ -2,6 +2,7 @@ package io.suanpan.node.compose;
 
 import io.suanpan.engine.file.BackupFiles;
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.state.Lineage;
 import io.suanpan.history.HistoryBackup;
@@ -104,7 +105,7 @@ public record NodeBackup(long snapshotSequence, JournalBackup journal, int share
     private static NodeBackup copy(final NodeSettings settings, final Path data, final Path to, final BackupFiles files)
         throws IOException {
         final long snapshot = copySnapshot(data, to, files);
-        if (settings.ledger(JournaledParameters.read(data)).remembersAll() || Files.isDirectory(data.resolve("history"))) {
+        if (settings.ledger(JournaledParameters.read(data)).remembersAll() || FileLookup.isDirectory(data.resolve("history"))) {
             HistoryBackup.copy(data.resolve("history"), to.resolve("history"), files);
         }
         final JournalBackup journal = JournalBackup.copy(data, settings.journal().directory(to), files);
@@ -114,7 +115,7 @@ public record NodeBackup(long snapshotSequence, JournalBackup journal, int share
         }
         LineageNote.writeAll(to, LineageNote.ofData(data));
         RestoreMark.put(to);
-        if (Files.exists(data.resolve("keys"))) {
+        if (FileLookup.exists(data.resolve("keys"))) {
             Files.copy(data.resolve("keys"), to.resolve("keys"));
         }
         return new NodeBackup(snapshot, journal, files.shared());

@@ -1,9 +1,11 @@
 package io.suanpan.node.events;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.http.HttpAnswer;
 import io.suanpan.http.HttpResource;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,11 +45,11 @@ public final class EventLog implements HttpResource {
     public EventLog(final Path data) {
         file = data == null ? null : data.resolve("events");
         try {
-            if (file != null && Files.exists(file)) {
+            if (file != null && FileLookup.exists(file)) {
                 new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().map(Event::read).filter(Objects::nonNull)
                     .forEach(this::remember);
             }
-        } catch (final IOException e) {
+        } catch (final IOException | UncheckedIOException e) {
             LOG.warn("The console lacks earlier events, because {} cannot be read: {}", file, e.getMessage());
         }
     }

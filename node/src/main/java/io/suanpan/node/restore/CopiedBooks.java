@@ -6,6 +6,7 @@ import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.TableRows;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.LedgerRecovery;
@@ -29,7 +30,6 @@ import io.suanpan.standalone.compose.OpeningException;
 import io.suanpan.standalone.compose.OwnParts;
 import io.suanpan.standalone.config.DayCutSchedule;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -138,7 +138,7 @@ abstract class CopiedBooks implements RestoredBooks, AutoCloseable {
             log = ChronicleCommandLog.open(
                 settings.journal().directory(data).durability(Durability.PROCESS).parameters(context.parameters()).progress(progress));
             recovery = new LedgerRecovery(context, log, snapshot::load, sequence -> {},
-                !Files.isDirectory(data.resolve(MemberParts.HISTORY))
+                !FileLookup.isDirectory(data.resolve(MemberParts.HISTORY))
                     ? null : OwnParts.own(new DiskHistory(EngineOpening.history(settings, context, data)), data));
             applier = new CommandApplier(recovery.run(), log::append, new LedgerProgress());
             return applier.ledger();

@@ -4,6 +4,7 @@ import io.suanpan.backoffice.restore.LostPart;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.file.BackupFiles;
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.host.BooksMark;
 import io.suanpan.engine.ledger.Ledger;
@@ -84,7 +85,7 @@ public final class Restore {
 
     /** Makes the directory of a stopped standby that of a member. The standby's files are kept beside it. */
     public Result promote() throws IOException {
-        if (Files.exists(beside(STANDBY))) {
+        if (FileLookup.exists(beside(STANDBY))) {
             require(!new ClusterFiles(data).isCopy() || isUnusedResult(),
                 beside(STANDBY) + ": is left from an earlier promotion. Move it away");
             return from(beside(STANDBY));
@@ -100,7 +101,7 @@ public final class Restore {
         final Path scratch = work.resolve("run");
         try (DirectoryLock lock = DirectoryLock.take(work)) {
             try {
-                if (Files.exists(scratch)) {
+                if (FileLookup.exists(scratch)) {
                     FileTree.delete(scratch);
                 }
                 final Path copy = Files.createDirectory(scratch).resolve("books");
@@ -160,16 +161,16 @@ public final class Restore {
         if (source.equals(data)) {
             requireStopped(data);
             DurableFiles.rename(data, beside(STANDBY));
-        } else if (Files.exists(data)) {
+        } else if (FileLookup.exists(data)) {
             requireReplaceable();
             DurableFiles.rename(data, scratch.resolve("replaced"));
         }
     }
 
     private void requireReplaceable() throws IOException {
-        if (Files.exists(data)) {
+        if (FileLookup.exists(data)) {
             requireStopped(data);
-            require(Files.isDirectory(data) && Files.getFileStore(data).equals(Files.getFileStore(data.getParent())),
+            require(FileLookup.isDirectory(data) && Files.getFileStore(data).equals(Files.getFileStore(data.getParent())),
                 data + ": is a file or a mount point. Name a directory that can be renamed");
             try (Stream<Path> files = Files.list(data)) {
                 require(files.findAny().isEmpty() || isUnusedResult(), data + ": is not empty, and is never overwritten. If a node has run "

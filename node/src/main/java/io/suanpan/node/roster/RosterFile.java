@@ -1,6 +1,7 @@
 package io.suanpan.node.roster;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.replication.member.ClusterFiles;
 import io.suanpan.replication.member.MemberParts;
 import io.suanpan.settings.SettingsException;
@@ -33,7 +34,7 @@ public final class RosterFile {
      * @param cure what the operator does instead
      */
     public void refuseStandalone(final String cure) {
-        if (Files.exists(file) && new ClusterFiles(data).exist()) {
+        if (FileLookup.exists(file) && new ClusterFiles(data).exist()) {
             throw new SettingsException(data + ": belongs to a member of a cluster. As a standalone node it would be a second ledger with"
                 + " the same money. " + cure, null);
         }
@@ -41,7 +42,7 @@ public final class RosterFile {
 
     /** Reads the roster; null = there is none. */
     Roster read() throws IOException {
-        if (!Files.exists(file)) {
+        if (!FileLookup.exists(file)) {
             return null;
         }
         final Roster roster = RosterCodec.roster(Files.readAllBytes(file));

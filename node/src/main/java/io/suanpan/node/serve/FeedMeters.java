@@ -1,12 +1,12 @@
 package io.suanpan.node.serve;
 
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.http.Meter;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.standalone.notes.FeedNote;
 import io.suanpan.standalone.notes.FeedNotes;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -48,7 +48,7 @@ public final class FeedMeters {
     /** Reads the oldest file only once. */
     private synchronized long firstSequence() {
         try {
-            if (oldest == null || !Files.exists(oldest.path())) {
+            if (oldest == null || !FileLookup.exists(oldest.path())) {
                 oldest = JournalFile.list(queue).stream().findFirst().orElse(null);
             }
             return oldest == null ? JournalFile.UNKNOWN : oldest.firstSequence();

@@ -3,11 +3,11 @@ package io.suanpan.node.serve;
 import io.suanpan.access.KeyFile;
 import io.suanpan.access.Keys;
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.settings.SettingsException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,14 +35,14 @@ final class StartKeys {
         final Keys keys = new Keys(file);
         final Path note = directory.resolve(NOTE);
         if (keys.areNeeded()) {
-            if (settings.durability() != Durability.MEMORY || Files.isDirectory(directory)) {
+            if (settings.durability() != Durability.MEMORY || FileLookup.isDirectory(directory)) {
                 write(note);
             }
             return keys;
         }
-        final boolean exists = Files.exists(file.path());
+        final boolean exists = FileLookup.exists(file.path());
         final String fault = "keys.file: " + file.path() + (exists ? " has no key" : " does not exist");
-        if (Files.exists(note)) {
+        if (FileLookup.exists(note)) {
             throw new SettingsException(fault + ", but this node has had keys. Put the file back, or correct the setting. To let all "
                 + "clients in without a key, delete " + note, null);
         }
@@ -58,7 +58,7 @@ final class StartKeys {
 
     private static void write(final Path note) {
         try {
-            if (!Files.exists(note)) {
+            if (!FileLookup.exists(note)) {
                 DurableFiles.createDirectories(note.getParent());
                 DurableFiles.write(note, "");
             }

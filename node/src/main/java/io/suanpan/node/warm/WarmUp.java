@@ -1,5 +1,6 @@
 package io.suanpan.node.warm;
 
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.host.ThreadEnd;
 import io.suanpan.http.HttpContext;
@@ -61,7 +62,7 @@ public final class WarmUp implements AutoCloseable {
         this.limitNs = TimeUnit.MILLISECONDS.toNanos(limitMs);
         this.startNs = startNs;
         this.report = report;
-        if (node.data() != null && Files.exists(node.data().resolve(DIRECTORY))) {
+        if (node.data() != null && FileLookup.exists(node.data().resolve(DIRECTORY))) {
             FileTree.delete(node.data().resolve(DIRECTORY));
         }
         isOver = limitMs == 0;

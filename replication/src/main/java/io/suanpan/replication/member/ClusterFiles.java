@@ -4,6 +4,7 @@ import io.aeron.cluster.ClusterTool;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.replication.recording.SnapshotEnds;
 import io.suanpan.replication.state.RecordingBytes;
 import io.suanpan.snapshot.file.Recordings;
@@ -12,7 +13,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
@@ -47,12 +47,12 @@ public final class ClusterFiles implements Recordings {
 
     /** Whether the directory has files of a member; false = there is nothing to describe. */
     public boolean exist() {
-        return Files.isRegularFile(clusterDirectory.toPath().resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
+        return FileLookup.isRegularFile(clusterDirectory.toPath().resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
     }
 
     /** Whether the directory only copies a cluster, so that its snapshots can be ahead of its journal. */
     public boolean isCopy() {
-        return exist() && !new File(clusterDirectory, NodeStateFile.FILENAME).exists();
+        return exist() && !FileLookup.exists(clusterDirectory.toPath().resolve(NodeStateFile.FILENAME));
     }
 
     /** Reads how far the log has come. */
@@ -79,7 +79,7 @@ public final class ClusterFiles implements Recordings {
             return parts.stream()
                 .filter(entry -> entry.serviceId == 0 && parts.stream()
                     .anyMatch(own -> own.serviceId == ConsensusModule.Configuration.SERVICE_ID && own.logPosition == entry.logPosition))
-                .map(entry -> entry.recordingId).distinct().filter(id -> Files.exists(firstFile(id)) && !isUnfinished(id))
+                .map(entry -> entry.recordingId).distinct().filter(id -> FileLookup.exists(firstFile(id)) && !isUnfinished(id))
                 .map(this::firstFile).toList();
         }
     }
@@ -109,7 +109,7 @@ public final class ClusterFiles implements Recordings {
 
     private void checkLog(final Function<LongStream, OptionalLong> start) {
         final Path archive = directory.resolve(MemberParts.ARCHIVE);
-        if (!exist() || !Files.isDirectory(archive)) {
+        if (!exist() || !FileLookup.isDirectory(archive)) {
             return;
         }
         try (RecordingLog log = new RecordingLog(clusterDirectory, false)) {

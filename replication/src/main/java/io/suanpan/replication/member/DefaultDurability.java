@@ -1,6 +1,7 @@
 package io.suanpan.replication.member;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ public final class DefaultDurability {
     public static ClusterDurability note(final Path directory) {
         final ClusterFiles files = new ClusterFiles(directory);
         final Path note = directory.resolve(MemberParts.CLUSTER).resolve(NOTE);
-        if (!Files.exists(note) && !Files.exists(note.resolveSibling(MIGRATED)) && (!files.exist() || files.isCopy())) {
+        if (!FileLookup.exists(note) && !FileLookup.exists(note.resolveSibling(MIGRATED)) && (!files.exist() || files.isCopy())) {
             try {
                 DurableFiles.createDirectories(note.getParent());
                 DurableFiles.write(note, "");
@@ -33,6 +34,6 @@ public final class DefaultDurability {
                 throw new UncheckedIOException("cannot write " + note, e);
             }
         }
-        return Files.exists(note) ? ClusterDurability.CLUSTER_DISK : ClusterDurability.CLUSTER;
+        return FileLookup.exists(note) ? ClusterDurability.CLUSTER_DISK : ClusterDurability.CLUSTER;
     }
 }

@@ -2,6 +2,7 @@ package io.suanpan.replication.member;
 
 import io.aeron.cluster.NodeStateFile;
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.file.Boot;
 import io.suanpan.journal.file.DirectoryLock;
@@ -49,7 +50,7 @@ public final class LogDirectory implements AutoCloseable {
             }
             for (final String name : List.of(ClusterFiles.TERMS, NodeStateFile.FILENAME)) {
                 final Path file = directory.resolve(MemberParts.CLUSTER).resolve(name);
-                if (!lock.wasClosedCleanly() && Files.exists(file)) {
+                if (!lock.wasClosedCleanly() && FileLookup.exists(file)) {
                     UnwrittenPages.write(file);
                 }
             }
@@ -111,7 +112,7 @@ public final class LogDirectory implements AutoCloseable {
         final Path votes = directory.resolve(MemberParts.CLUSTER).resolve(NodeStateFile.FILENAME);
         final Path aside = directory.resolve(MemberParts.MARKS);
         try {
-            if (!Files.exists(votes)) {
+            if (!FileLookup.exists(votes)) {
                 new NodeStateFile(aside.toFile(), true, 0).close();
                 DurableFiles.publish(aside.resolve(NodeStateFile.FILENAME), votes);
             }
@@ -165,7 +166,7 @@ public final class LogDirectory implements AutoCloseable {
         DurableFiles.forceTree(directory.resolve(MemberParts.ARCHIVE).toRealPath());
         for (final String name : List.of(ClusterFiles.TERMS, NodeStateFile.FILENAME)) {
             final Path file = directory.resolve(MemberParts.CLUSTER).resolve(name);
-            if (Files.exists(file)) {
+            if (FileLookup.exists(file)) {
                 DurableFiles.force(file);
             }
         }

@@ -9,19 +9,21 @@ import io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder;
 import io.aeron.archive.codecs.RecordingState;
 import io.aeron.cluster.ConsensusModule;
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.journal.file.UnwrittenPages;
 import io.suanpan.replication.recording.RecordedLog;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.agrona.BitUtil;
-import org.agrona.IoUtil;
 import org.agrona.SemanticVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -39,6 +41,7 @@ final class RecordingEnds {
     private static final int ENTRY_BYTES = 1024;
     /** Texts at the end of an entry: two forms of the channel, and the source. */
     private static final int ENTRY_TEXTS = 3;
+    private static final int PAGE_BYTES = 4096;
 
     private final Path archive;
     private final boolean mayHaveGaps;
@@ -61,20 +64,30 @@ final class RecordingEnds {
     /** Gives every recording its end. Returns whether it has removed a part of the log. */
     boolean store() throws IOException {
         final Path file = archive.resolve(RecordedLog.CATALOG);
-        if (Files.isRegularFile(file) && isBlank(file) && !hasFilesAfter(-1)) { // Aeron forces a new catalog only with its first entry
+        if (FileLookup.isRegularFile(file) && isBlank(file) && !hasFilesAfter(-1)) { // Aeron forces a new catalog only with its first entry
             DurableFiles.delete(file);
         }
-        if (Files.isRegularFile(file) && Files.size(file) >= CatalogHeaderDecoder.BLOCK_LENGTH) {
+        if (FileLookup.isRegularFile(file) && Files.size(file) >= CatalogHeaderDecoder.BLOCK_LENGTH) {
             UnwrittenPages.write(file);
-            final MappedByteBuffer catalog = IoUtil.mapExistingFile(file.toFile(), RecordedLog.CATALOG);
-            try {
-                store(new UnsafeBuffer(catalog));
-                catalog.force();
-            } finally {
-                IoUtil.unmap(catalog);
-            }
+            final byte[] before = Files.readAllBytes(file); // a failed read of a mapped page would look like a torn entry
+            final byte[] after = before.clone();
+            store(new UnsafeBuffer(after));
+            writeChanges(file, before, after);
         }
         return wasLogCut;
+    }
+
+    private static void writeChanges(final Path file, final byte[] before, final byte[] after) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            for (int at = 0; at < after.length; at += PAGE_BYTES) {
+                final int end = Math.min(after.length, at + PAGE_BYTES);
+                final ByteBuffer page = ByteBuffer.wrap(after, at, end - at);
+                while (page.hasRemaining() && !Arrays.equals(before, at, end, after, at, end)) {
+                    channel.write(page, page.position());
+                }
+            }
+            channel.force(false);
+        }
     }
 
     private static boolean isBlank(final Path catalog) throws IOException {

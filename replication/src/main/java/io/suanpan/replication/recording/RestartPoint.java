@@ -1,6 +1,7 @@
 package io.suanpan.replication.recording;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,7 +23,7 @@ public final class RestartPoint {
     /** Reads the position; {@link Long#MAX_VALUE} = there is none. */
     public long read() {
         try {
-            return Files.exists(file) ? Long.parseLong(Files.readString(file).strip()) : Long.MAX_VALUE;
+            return FileLookup.exists(file) ? Long.parseLong(Files.readString(file).strip()) : Long.MAX_VALUE;
         } catch (final IOException | NumberFormatException e) {
             throw new IllegalStateException(file + ": is unreadable. Check the disk, and start the standby in an empty directory", e);
         }

@@ -6,6 +6,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.snapshot.format.SnapshotLayout;
 import java.io.EOFException;
 import java.io.File;
@@ -106,7 +107,7 @@ public final class SnapshotEnds {
 
     private Extent extent(final long id) {
         final Extent[] found = new Extent[1];
-        if (Files.exists(archive.resolve(RecordedLog.CATALOG))) {
+        if (FileLookup.exists(archive.resolve(RecordedLog.CATALOG))) {
             CatalogView.listRecording(archive.toFile(), id, (controlSessionId, correlationId, recordingId, startTimestamp, stopTimestamp,
                 start, stop, initialTermId, segmentBytes, termBytes, mtuLength, sessionId, streamId, strippedChannel, originalChannel,
                 sourceIdentity) -> found[0] = new Extent(start, stop, termBytes, segmentBytes));

@@ -4,6 +4,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.exceptions.AeronException;
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.IndexFiles;
 import io.suanpan.engine.file.SparseCopy;
 import io.suanpan.journal.FormatOneJournal;
@@ -90,19 +91,19 @@ public final class MemberSeed {
         } catch (final DamagedJournalException e) {
             throw new SeedException(e.getMessage(), e);
         }
-        if (!Files.isRegularFile(from.resolve(MemberParts.CLUSTER).resolve(RecordingLog.RECORDING_LOG_FILE_NAME))
-            || !Files.isRegularFile(from.resolve(MemberParts.ARCHIVE).resolve(RecordedLog.CATALOG))) {
+        if (!FileLookup.isRegularFile(from.resolve(MemberParts.CLUSTER).resolve(RecordingLog.RECORDING_LOG_FILE_NAME))
+            || !FileLookup.isRegularFile(from.resolve(MemberParts.ARCHIVE).resolve(RecordedLog.CATALOG))) {
             throw new SeedException(from + ": contains no copy of a cluster's log", null);
         }
         final String foreign = LineageNote.foreignPart(from);
         if (foreign != null) {
             throw new SeedException(foreign, null);
         }
-        if (Files.exists(part)) {
+        if (FileLookup.exists(part)) {
             throw new SeedException(part + ": is left from a run that was interrupted; delete it", null);
         }
         try {
-            if (Files.exists(to) && (!Files.isDirectory(to) || isFilled(to))) {
+            if (FileLookup.exists(to) && (!FileLookup.isDirectory(to) || isFilled(to))) {
                 throw new SeedException(to + ": is not empty", null);
             }
         } catch (final IOException e) {
@@ -119,14 +120,14 @@ public final class MemberSeed {
     private SeedReport make(final boolean powerFailed) throws IOException {
         copyLog(copy, from, part);
         final Path queue = from.resolve(JournalContext.QUEUE_DIRECTORY);
-        if (Files.isDirectory(queue)) {
+        if (FileLookup.isDirectory(queue)) {
             copy.directory(queue, part.resolve(JournalContext.QUEUE_DIRECTORY), name -> name.endsWith(CycleFiles.SUFFIX));
-            if (Files.exists(from.resolve(DirectoryLock.FILE))) { // it says whether the journal's end can have gaps
+            if (FileLookup.exists(from.resolve(DirectoryLock.FILE))) { // it says whether the journal's end can have gaps
                 copy.file(from.resolve(DirectoryLock.FILE), part.resolve(DirectoryLock.FILE));
             }
         }
         final Path history = from.resolve(MemberParts.HISTORY);
-        if (Files.isDirectory(history)) {
+        if (FileLookup.isDirectory(history)) {
             copy.directory(history, part.resolve(MemberParts.HISTORY), name -> !name.equals("LOCK"));
             IndexFiles.copy(history, part.resolve(MemberParts.HISTORY), copy::file);
         }

@@ -2,6 +2,7 @@ package io.suanpan.replication.seed;
 
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.journal.ChronicleCommandLog;
@@ -13,7 +14,6 @@ import io.suanpan.replication.member.MemberParts;
 import io.suanpan.replication.recording.ServiceSnapshot;
 import io.suanpan.replication.recording.SnapshotEnds;
 import io.suanpan.replication.state.SnapshotHead;
-import java.nio.file.Files;
 import java.util.List;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -75,7 +75,7 @@ final class SeededJournal {
 
     /** A member that starts from a snapshot cannot make the older records and order numbers again. */
     private void requireHistory(final SnapshotHead head) {
-        if (FormatOneParameters.isWithHistory(head.parameters()) && !Files.isDirectory(journal.directory().resolve(MemberParts.HISTORY))) {
+        if (FormatOneParameters.isWithHistory(head.parameters()) && !FileLookup.isDirectory(journal.directory().resolve(MemberParts.HISTORY))) {
             throw new SeedException("the source has a snapshot, but its history is missing or still being copied. Let the backup or"
                 + " standby finish, or copy the directory history-copy of a member to the directory history of the source", null);
         }

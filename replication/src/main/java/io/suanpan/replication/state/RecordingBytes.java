@@ -3,6 +3,7 @@ package io.suanpan.replication.state;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.snapshot.file.SnapshotBytes;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -109,7 +110,7 @@ public final class RecordingBytes implements SnapshotBytes {
     private boolean nextFrame() throws IOException {
         if (segment.readNBytes(frame, 0, DataHeaderFlyweight.HEADER_LENGTH) < DataHeaderFlyweight.HEADER_LENGTH) {
             final Path next = first.resolveSibling(first.getFileName().toString().replace(FIRST_FILE, "-" + nextSegment + ".rec"));
-            if (next.equals(first) || !Files.exists(next) || Files.size(next) == 0) {
+            if (next.equals(first) || !FileLookup.exists(next) || Files.size(next) == 0) {
                 return false;
             }
             openSegment(next);

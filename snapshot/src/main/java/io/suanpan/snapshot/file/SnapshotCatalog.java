@@ -2,6 +2,7 @@ package io.suanpan.snapshot.file;
 
 import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.snapshot.format.SnapshotException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -141,7 +142,7 @@ public final class SnapshotCatalog {
     }
 
     private List<Path> files() {
-        if (!Files.isDirectory(directory)) {
+        if (!FileLookup.isDirectory(directory)) {
             return List.of();
         }
         try (Stream<Path> files = Files.list(directory)) {

@@ -5,6 +5,7 @@ import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.acts.Act;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.TableRows;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.ReplayException;
 import io.suanpan.engine.ledger.books.UnbalancedException;
@@ -42,7 +43,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -219,7 +219,7 @@ public final class EngineOpening {
         final AtomicReference<RecordHistory> opened = new AtomicReference<>();
         final SnapshotChoice choice = new SnapshotChoice(catalog, ledger.parameters(), facts -> !fromGenesis)
             .withRestartPoint(opened::get);
-        if (fromGenesis && (ledger.remembersAll() || Files.isDirectory(data.resolve("history")))) {
+        if (fromGenesis && (ledger.remembersAll() || FileLookup.isDirectory(data.resolve("history")))) {
             requireReadableUpTo(catalog.list().stream().mapToLong(CatalogEntry::sequence).max().orElse(0));
         }
         final JournalTrim trim = takesSnapshots
@@ -320,7 +320,7 @@ public final class EngineOpening {
 
     /** An embedded ledger can have got its history later than its journal, whose parameters then name none. */
     private DiskHistory history(final LedgerContext ledger, final SortedMap<String, String> journaled, final ChronicleCommandLog log) {
-        if (!ledger.remembersAll() && !(FormatOneParameters.isWithoutHistory(journaled) && Files.isDirectory(data.resolve("history")))) {
+        if (!ledger.remembersAll() && !(FormatOneParameters.isWithoutHistory(journaled) && FileLookup.isDirectory(data.resolve("history")))) {
             return null;
         }
         try {

@@ -1,5 +1,6 @@
 package io.suanpan.standalone.compose;
 
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.host.LedgerHost;
 import io.suanpan.engine.state.Lineage;
 import io.suanpan.engine.state.StateException;
@@ -10,8 +11,6 @@ import io.suanpan.journal.archive.ArchiveEnd;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.file.LineageNote;
 import io.suanpan.journal.file.RestoreMark;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +26,7 @@ public final class OwnParts {
 
     /** Checks the journal of a member or standby, and its archive; null = it has none. */
     public static void requireOfCluster(final Path data, final Path archive) {
-        if (Files.exists(data.resolve(REPLAY_PART))) {
+        if (FileLookup.exists(data.resolve(REPLAY_PART))) {
             refuse(data + ": the replay of an archive was interrupted. Empty the directory, seed it, and replay the archive again");
         }
         refuse(LineageNote.foreignPart(data));
@@ -65,7 +64,7 @@ public final class OwnParts {
         return history;
     }
 
-    /** Whether a standalone node has started from a backup, or from a copy that its archive has passed. */
+    /** Whether a standalone node has started from a backup, or from a copy that its archive has passed. A failed read ends the start. */
     static boolean isRestored(final Path data, final Path archive, final LedgerHost host) {
         if (RestoreMark.exists(data) || archive == null) {
             return RestoreMark.exists(data);
@@ -75,7 +74,7 @@ public final class OwnParts {
             final Lineage own = host.lineage();
             return own.identity() != 0 && end.lineage().identity() == own.identity() && end.lineage().epoch() >= own.epoch()
                 && end.sequence() > host.atStart().sequence();
-        } catch (final DamagedJournalException | UncheckedIOException e) {
+        } catch (final DamagedJournalException e) {
             LOG.warn("Cannot compare the books with their archive: {}", e.getMessage());
             return false;
         }

@@ -78,7 +78,7 @@ public final class CoreClaims {
 
     private Set<Integer> taken() {
         final Set<Integer> taken = new HashSet<>(own.keySet());
-        topology.cpus().keySet().stream().filter(cpu -> !own.containsKey(cpu) && Files.exists(file(cpu)) && !lock(cpu, false))
+        topology.cpus().keySet().stream().filter(cpu -> !own.containsKey(cpu) && Files.isWritable(file(cpu)) && !lock(cpu, false))
             .forEach(taken::add);
         return taken;
     }

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigParseOptions;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.TableRows;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.books.IdTime;
 import io.suanpan.engine.log.Durability;
@@ -20,7 +21,6 @@ import io.suanpan.settings.SettingsReader;
 import io.suanpan.snapshot.SnapshotContext;
 import io.suanpan.snapshot.format.Compression;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,7 +104,7 @@ public class StandaloneSettings {
      */
     public Path data() {
         final Path data = Path.of(reader().text("node.data"));
-        if (!missingFiles.isEmpty() && !given.hasPath("node.data") && !Files.exists(data)) {
+        if (!missingFiles.isEmpty() && !given.hasPath("node.data") && !FileLookup.exists(data)) {
             throw new SettingsException(
                 missingFiles.get(0) + ". Without it, another ledger would begin in " + data + "; to allow that, set node.data", null);
         }

@@ -1,7 +1,9 @@
 package io.suanpan.standalone.notes;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +17,8 @@ import org.slf4j.LoggerFactory;
 public final class FeedNotes {
     private static final Logger LOG = LoggerFactory.getLogger(FeedNotes.class);
     private static final String FILE = "progress";
+    /** Name that stands for all feeds while their directory cannot be read. */
+    private static final String UNREADABLE = "unreadable";
     private static final Pattern TEXT = Pattern
         .compile("sequence=(\\d{1,18})\ncomplete_ms=(\\d{1,18})\nneeds_after=(\\d{1,18})\n(?:refused=(\\d{1,9})\n)?");
 
@@ -39,9 +43,14 @@ public final class FeedNotes {
 
     /** All notes, by name. One that cannot be read counts as that of a feed that has delivered nothing. */
     public List<FeedNote> list() {
-        final String[] names = directory("").toFile().list();
-        return Stream.of(names == null ? new String[0] : names).sorted()
-            .filter(name -> FeedNote.NAME.matcher(name).matches() && Files.exists(directory(name).resolve(FILE))).map(this::read).toList();
+        try (Stream<Path> feeds = FileLookup.isDirectory(directory("")) ? Files.list(directory("")) : Stream.empty()) {
+            return feeds.map(feed -> feed.getFileName().toString()).sorted()
+                .filter(name -> FeedNote.NAME.matcher(name).matches() && FileLookup.exists(directory(name).resolve(FILE))).map(this::read)
+                .toList();
+        } catch (final IOException | UncheckedIOException e) {
+            LOG.debug("Cannot list the feeds", e);
+            return List.of(new FeedNote(UNREADABLE, 0, 0, 0, 0));
+        }
     }
 
     private FeedNote read(final String name) {
