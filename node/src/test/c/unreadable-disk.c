@@ -34,6 +34,7 @@ enum { MOST_FILES = 1 << 16, MOST_BYTES = 128 << 10, READ_AHEAD_BYTES = 32 << 10
 static struct file {
     int descriptor;
     ino_t inode;
+    char *second_path;
     long accesses[ACCESSES];
 } files[MOST_FILES];
 static int file_count = FUSE_ROOT_ID;
@@ -56,11 +57,17 @@ static const char *link_to(const int file) {
     return link;
 }
 
-/* Path below the root, with a slash in front. */
+/* Path below the root, with a slash in front. A file whose first name is gone has that of its first link, if it has one. */
 static const char *path_of(const int file) {
     static _Thread_local char path[PATH_MAX];
     const ssize_t length = readlink(link_to(file), path, sizeof path - 1);
     path[length < 0 ? 0 : length] = 0;
+    char *deleted = strstr(path, " (deleted)");
+    if (deleted != NULL && files[file].second_path != NULL) {
+        return files[file].second_path;
+    } else if (deleted != NULL) {
+        *deleted = 0;
+    }
     return length <= (ssize_t) root_length ? "/" : path + root_length;
 }
 
@@ -155,8 +162,8 @@ static int on_lookup(const int directory, const char *name) {
 
 static int on_setattr(const int file, const struct fuse_setattr_in *in) {
     const struct timespec times[] = {{0, UTIME_OMIT}, {in->mtime, in->valid & FATTR_MTIME ? in->mtimensec : UTIME_OMIT}};
-    if ((in->valid & FATTR_SIZE && truncate(link_to(file), in->size) != 0) || (in->valid & FATTR_MODE && chmod(link_to(file), in->mode) != 0)
-        || utimensat(AT_FDCWD, link_to(file), times, 0) != 0) {
+    if ((in->valid & FATTR_SIZE && truncate(link_to(file), in->size) != 0)
+        || (in->valid & FATTR_MODE && chmod(link_to(file), in->mode) != 0) || utimensat(AT_FDCWD, link_to(file), times, 0) != 0) {
         return -errno;
     }
     return reply_attributes(file);
@@ -167,6 +174,19 @@ static int on_create(const int directory, const struct fuse_create_in *in) {
     const int descriptor = openat(files[directory].descriptor, name, O_RDWR | O_CREAT | (in->flags & O_EXCL), in->mode);
     const int length = descriptor < 0 ? -errno : reply_entry(find(directory, name));
     return length < 0 ? length : reply_handle(length, descriptor);
+}
+
+static int on_link(const int file, const int directory, const char *name) {
+    char *path = NULL;
+    if (linkat(AT_FDCWD, link_to(file), files[directory].descriptor, name, AT_SYMLINK_FOLLOW) != 0) {
+        return -errno;
+    }
+    if (files[file].second_path == NULL && asprintf(&path, "%s/%s", path_of(directory), name) > 0) {
+        pthread_mutex_lock(&lock);
+        files[file].second_path = path;
+        pthread_mutex_unlock(&lock);
+    }
+    return reply_entry(file);
 }
 
 /* Reserved space is large and has only zeros. A brief fault in a scan of it would show little, so it does not count. */
@@ -247,8 +267,7 @@ static int serve(const struct fuse_in_header *header) {
     case FUSE_RMDIR: return result(unlinkat(directory, in, AT_REMOVEDIR));
     case FUSE_MKDIR: return mkdirat(directory, name, made->mode) != 0 ? -errno : reply_entry(find(file, name));
     case FUSE_RENAME: return result(renameat(directory, name, files[renamed->newdir].descriptor, name + strlen(name) + 1));
-    case FUSE_LINK:
-        return linkat(AT_FDCWD, link_to(linked->oldnodeid), directory, name, AT_SYMLINK_FOLLOW) != 0 ? -errno : reply_entry(find(file, name));
+    case FUSE_LINK: return on_link(linked->oldnodeid, file, name);
     case FUSE_FORGET: case FUSE_BATCH_FORGET: case FUSE_INTERRUPT: return NO_REPLY;
     default: return -ENOSYS;
     }
@@ -294,7 +313,8 @@ static void obey(const char *line) {
     pthread_mutex_unlock(&lock); /* the kernel writes dirty pages before it evicts them */
     for (int file = FUSE_ROOT_ID; file <= count && sscanf(line, "evict %4095s", pattern) == 1; file++) {
         if (fnmatch(pattern, path_of(file), FNM_PATHNAME) == 0) {
-            send(0, FUSE_NOTIFY_INVAL_INODE, &(struct fuse_notify_inval_inode_out) {.ino = file}, sizeof(struct fuse_notify_inval_inode_out));
+            struct fuse_notify_inval_inode_out all_pages = {.ino = file};
+            send(0, FUSE_NOTIFY_INVAL_INODE, &all_pages, sizeof all_pages);
         }
     }
     printf("%ld\n", failed);

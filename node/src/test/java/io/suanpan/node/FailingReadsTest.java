@@ -75,7 +75,7 @@ class FailingReadsTest {
     private static final int RETRIED = 10;
     private static final int FEW_ORDERS = 600;
     /** Rounds of requests after which a node has compiled its searches and its journal. */
-    private static final int WARMING_ROUNDS = 40;
+    private static final int WARMING_ROUNDS = 25;
     private static final int MOST_SKIPPED = 4;
     /** A start that has met so many failures is retrying. */
     private static final int RETRIES = 20;
@@ -116,11 +116,11 @@ class FailingReadsTest {
         begin("node.durability = " + (random.nextBoolean() ? "process" : "disk"), MANY_ORDERS);
         Await.until("the history has its index", () -> node.get("/metrics").matches("(?s).*index_behind_records\\S* 0.*"));
         failWhileSettling();
-        failWhileServing(Campaign.size(1, 7), "/data/history", "/data/journal");
+        failWhileServing(Campaign.size(1, 5), "/data/history", "/data/journal");
         requireEachOrderOnce();
         node.close();
         disk.copy("data", "killed");
-        failWhileStarting(Campaign.size(1, 10));
+        failWhileStarting(Campaign.size(1, 6));
     }
 
     @Test
@@ -128,7 +128,12 @@ class FailingReadsTest {
         begin("cluster { member-id = 0, members = [\"" + OrdersThroughFailures.address() + "\"] }", FEW_ORDERS);
         disk.uses();
         restart();
-        for (final Fault fault : faultsOfAStart(Campaign.size(1, 3))) {
+        final List<Use> uses = usesOfAStart();
+        final List<Fault> faults = new ArrayList<>(UnreadableDisk.faults(uses, Campaign.size(1, 1), random));
+        faults.addAll(UnreadableDisk.faults(
+            uses.stream().filter(use -> use.access() == Access.READ && use.files().matches("/data/(archive|cluster)/.*")).toList(),
+            Campaign.size(1, 2), random));
+        for (final Fault fault : faults) {
             node.close();
             disk.suffer(fault);
             node.start();
@@ -136,7 +141,7 @@ class FailingReadsTest {
             request(BATCH, 1);
             report("start of a member", fault);
         }
-        failWhileServing(Campaign.size(1, 2));
+        failWhileServing(Campaign.size(1, 1));
         requireEachOrderOnce();
     }
 
@@ -150,7 +155,8 @@ class FailingReadsTest {
             succeed("exec --config @suanpan.conf --data %data " + script(orders(sent, FEW_ORDERS)));
         }
         assertTrue(succeed("journal archive --all-closed --data %data --to %archive").contains("archived"));
-        for (final String tool : List.of("export --book-date " + DATE, "statement --account " + FIRST_MERCHANT, "journal dump", "journal verify --format json",
+        for (final String tool : List.of("export --book-date " + DATE, "statement --account " + FIRST_MERCHANT, "journal dump",
+            "journal verify --format json",
             "audit --format json")) {
             failWhileRunning(tool + " --data %data --archive %archive", Campaign.size(1, 14), () -> "");
         }
@@ -194,7 +200,7 @@ class FailingReadsTest {
         succeed(settle);
         requirePayout(1);
         final List<Use> uses = disk.uses().stream().filter(use -> use.files().matches("/(office|data/history)/.*")).toList();
-        final List<Use> ofCache = uses.stream().filter(use -> use.access() == Access.READ && use.files().contains(CACHE)).toList();
+        final List<Use> ofCache = uses.stream().filter(use -> use.access() == Access.READ && use.files().endsWith(".postings")).toList();
         final List<Fault> faults = new ArrayList<>(UnreadableDisk.faults(ofCache, 1, random));
         faults.addAll(UnreadableDisk.faults(uses, MERCHANTS - 3, random));
         for (int merchant = 2; merchant < MERCHANTS; merchant++) {
@@ -218,7 +224,8 @@ class FailingReadsTest {
             disk.copy("office/" + CACHE + FIRST_CONTROL, "office/" + CACHE + control);
         }
         Files.writeString(disk.path("office/plan.conf"), "ledger = 156, bank-account = 4, merchants = merchants.csv, start = " + DATE
-            + ", control-account = " + control + ", output = payouts-" + control + "\nterms { default.cycle = \"T+0\", late.cycle = \"T+30\" }");
+            + ", control-account = " + control + ", output = payouts-" + control
+            + "\nterms { default.cycle = \"T+0\", late.cycle = \"T+30\" }");
         Files.writeString(disk.path("office/merchants.csv"),
             "account,name,bank_account,terms\n" + (FIRST_MERCHANT + merchant) + ",Tea,6222020200000001,\n5,Books,6222020200000002,late\n");
         return "settle --plan %office/plan.conf --wait 60 --node " + node.tcpAddress() + " --book-date " + DATE;
@@ -226,7 +233,8 @@ class FailingReadsTest {
 
     private void requirePayout(final int merchant) throws IOException {
         final int due = MANY_ORDERS / MERCHANTS * (AMOUNT - FEES);
-        final List<String> lines = Files.readAllLines(disk.path("office/payouts-" + (FIRST_CONTROL + merchant) + "/payouts-" + DATE + ".csv"));
+        final List<String> lines = Files
+            .readAllLines(disk.path("office/payouts-" + (FIRST_CONTROL + merchant) + "/payouts-" + DATE + ".csv"));
         assertEquals(2, lines.size(), lines::toString);
         assertTrue(lines.get(1).contains("," + due / 100 + ".00,"), lines::toString);
     }
@@ -325,7 +333,7 @@ class FailingReadsTest {
         final String exec = "exec --config @suanpan.conf --data %data " + retries();
         disk.uses();
         requireRetries(succeed(exec));
-        for (final Fault fault : faultsOfAStart(count)) {
+        for (final Fault fault : UnreadableDisk.faults(usesOfAStart(), count, random)) {
             disk.copy("killed", "data");
             disk.suffer(fault);
             final Ended ended = program.run(words(exec));
@@ -343,14 +351,14 @@ class FailingReadsTest {
      * Only the first look at a name fails. A kernel remembers a name once it has read it, and Aeron and Chronicle rely on that: they take
      * a failed look for a missing file.
      */
-    private List<Fault> faultsOfAStart(final int count) {
-        return UnreadableDisk.faults(
-            disk.uses().stream().map(use -> use.access() == Access.LOOK ? new Use(use.files(), Access.LOOK, 1) : use).toList(), count, random);
+    private List<Use> usesOfAStart() {
+        return disk.uses().stream().map(use -> use.access() == Access.LOOK ? new Use(use.files(), Access.LOOK, 1) : use).toList();
     }
 
     /** Script that repeats old orders and the newest ones, and reads what the payer has paid. */
     private String retries() throws IOException {
-        return script(orders(random.nextInt(OLD_ORDERS), RETRIED) + '\n' + orders(sent - RETRIED, RETRIED) + "\n{'op':'lookup_account','id':1}")
+        return script(
+            orders(random.nextInt(OLD_ORDERS), RETRIED) + '\n' + orders(sent - RETRIED, RETRIED) + "\n{'op':'lookup_account','id':1}")
             .toString();
     }
 

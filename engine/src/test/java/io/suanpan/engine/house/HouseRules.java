@@ -80,7 +80,8 @@ public abstract class HouseRules {
     @Test
     void shouldNotTakeAFailedLookForAMissingFile() {
         if (!MAY_GUESS_FILES.contains(root)) {
-            requireNoUse("java.nio.file.Files.(exists|notExists|isDirectory|isRegularFile)[(].*|java.io.File.(exists|isDirectory|isFile)[(].*");
+            requireNoUse(
+                "java.nio.file.Files.(exists|notExists|isDirectory|isRegularFile)[(].*|java.io.File.(exists|isDirectory|isFile)[(].*");
         }
     }
 

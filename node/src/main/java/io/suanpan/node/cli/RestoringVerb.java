@@ -57,7 +57,8 @@ abstract class RestoringVerb extends Verb {
     /** Checks the options, and that the lost nodes are silent. */
     final Restore prepare() throws IOException {
         final NodeSettings settings = NodeSettings.of(config);
-        Stream.concat(events.stream(), requests.stream()).filter(file -> !Files.isReadable(file) || FileLookup.isDirectory(file)).findFirst()
+        Stream.concat(events.stream(), requests.stream()).filter(file -> !Files.isReadable(file) || FileLookup.isDirectory(file))
+            .findFirst()
             .ifPresent(file -> {
                 throw VerbException.badInput(file + ": is no file that can be read");
             });

@@ -60,7 +60,8 @@ class BackupEndsTest {
         Files.writeString(home.resolve("suanpan.conf"), SETTINGS);
         tools = new ReleasedData(home);
         try (NodeEngine node = tools.opening("data").takingSnapshots().open()) {
-            node.engine().execute(Stream.of(1, 2).map(id -> Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(156).code(1).build()).toList());
+            node.engine()
+                .execute(Stream.of(1, 2).map(id -> Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(156).code(1).build()).toList());
         }
         pay(1);
         closeFile("data");

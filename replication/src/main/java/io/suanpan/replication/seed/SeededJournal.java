@@ -75,7 +75,8 @@ final class SeededJournal {
 
     /** A member that starts from a snapshot cannot make the older records and order numbers again. */
     private void requireHistory(final SnapshotHead head) {
-        if (FormatOneParameters.isWithHistory(head.parameters()) && !FileLookup.isDirectory(journal.directory().resolve(MemberParts.HISTORY))) {
+        if (FormatOneParameters.isWithHistory(head.parameters())
+            && !FileLookup.isDirectory(journal.directory().resolve(MemberParts.HISTORY))) {
             throw new SeedException("the source has a snapshot, but its history is missing or still being copied. Let the backup or"
                 + " standby finish, or copy the directory history-copy of a member to the directory history of the source", null);
         }

@@ -320,7 +320,8 @@ public final class EngineOpening {
 
     /** An embedded ledger can have got its history later than its journal, whose parameters then name none. */
     private DiskHistory history(final LedgerContext ledger, final SortedMap<String, String> journaled, final ChronicleCommandLog log) {
-        if (!ledger.remembersAll() && !(FormatOneParameters.isWithoutHistory(journaled) && FileLookup.isDirectory(data.resolve("history")))) {
+        if (!ledger.remembersAll()
+            && !(FormatOneParameters.isWithoutHistory(journaled) && FileLookup.isDirectory(data.resolve("history")))) {
             return null;
         }
         try {
