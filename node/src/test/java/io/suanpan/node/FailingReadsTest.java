@@ -126,6 +126,7 @@ class FailingReadsTest {
     @Test
     void shouldKeepEachOrderOfAMember() throws IOException {
         begin("cluster { member-id = 0, members = [\"" + OrdersThroughFailures.address() + "\"] }", FEW_ORDERS);
+        Await.until("the snapshot is finished", () -> node.get("/v1/snapshots").contains("\"snapshots\":1"));
         disk.uses();
         restart();
         final List<Use> uses = usesOfAStart();
