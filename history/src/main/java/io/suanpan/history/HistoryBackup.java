@@ -1,6 +1,7 @@
 package io.suanpan.history;
 
 import io.suanpan.engine.file.BackupFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.IndexFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -117,7 +118,7 @@ public final class HistoryBackup implements AutoCloseable {
             }
         }
         IndexFiles.copy(directory, to, (source, target) -> {
-            if (!Files.exists(target)) {
+            if (!FileLookup.exists(target)) {
                 backup.add(source, target);
             }
         });
@@ -151,7 +152,7 @@ public final class HistoryBackup implements AutoCloseable {
             }
             return manifestBytes == Files.size(directory.resolve(manifest)) && manifest.equals(currentManifest());
         } catch (final NoSuchFileException e) {
-            if (!Files.exists(directory.resolve(manifest)) && manifest.equals(currentManifest())) {
+            if (!FileLookup.exists(directory.resolve(manifest)) && manifest.equals(currentManifest())) {
                 throw e;
             }
             return false;

@@ -159,7 +159,7 @@ public final class HistoryContext extends Context<HistoryContext> {
         return indexRoomBytes;
     }
 
-    /** Sets the receiver of warnings about the index of old ids, on any thread. They concern only speed. */
+    /** Sets the receiver of warnings about the index of old ids and about failed reads, on any thread. No record is lost then. */
     @Internal
     public HistoryContext indexListener(final Consumer<String> value) {
         indexListener = value;

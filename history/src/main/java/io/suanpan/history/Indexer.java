@@ -95,7 +95,8 @@ final class Indexer {
             } catch (final CancellationException e) {
                 return;
             } catch (final IOException | RuntimeException e) {
-                warnings.accept("it cannot be written: " + e + ". No record is lost, and the node tries again each minute. Check the disk");
+                warnings.accept("the history's index of old ids cannot be written: " + e
+                    + ". No record is lost, and the node tries again each minute. Check the disk");
                 pause();
             }
         }

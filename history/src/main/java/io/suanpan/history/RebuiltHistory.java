@@ -1,6 +1,7 @@
 package io.suanpan.history;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.history.pace.Steps;
@@ -68,7 +69,7 @@ public final class RebuiltHistory implements AutoCloseable {
     public static void replace(final HistoryContext context) {
         final Path history = context.directory();
         try {
-            if (Files.exists(history)) {
+            if (FileLookup.exists(history)) {
                 DurableFiles.rename(history, aside(history));
             }
             DurableFiles.rename(place(history).resolve(UNFINISHED), history);
@@ -129,7 +130,7 @@ public final class RebuiltHistory implements AutoCloseable {
 
     static List<Path> finished(final Path history) {
         final Path place = place(history);
-        if (!Files.isDirectory(place)) {
+        if (!FileLookup.isDirectory(place)) {
             return List.of();
         }
         try (Stream<Path> all = Files.list(place)) {

@@ -114,7 +114,7 @@ final class RowStore implements AutoCloseable {
         clockMs = context.clockMs();
         fresh = new FreshRows(context.filterBytes() * context.scale() / FRESH_SHARE, context.indexShape().eraRows());
         RocksLibrary.load();
-        files = new BlockFiles(context.directory(), context.cacheBytes(), steps, HistoryException::of);
+        files = new BlockFiles(context.directory(), context.cacheBytes(), steps, new LoudFaults(context.indexListener()));
         joins = context.scale() == 1 ? files.joins(damageListener) : stretches -> {}; // in a model, a segment stands for a joined file
         try {
             final byte[] stored = files.catalog();

@@ -1,6 +1,7 @@
 package io.suanpan.history.blocks;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.file.IndexFiles;
 import java.io.IOException;
@@ -42,7 +43,7 @@ final class LinkedCopy {
 
     synchronized void renew(final RocksDB database, final Moment moment) throws IOException, RocksDBException {
         FileTree.deleteIfExists(part);
-        if (isOwn && Files.exists(place)) {
+        if (isOwn && FileLookup.exists(place)) {
             DurableFiles.rename(place, part);
         }
         Files.createDirectories(part);

@@ -1,5 +1,6 @@
 package io.suanpan.history.index;
 
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.IndexFiles;
 import io.suanpan.history.filters.SearchCounts;
 import java.io.IOException;
@@ -56,8 +57,8 @@ public final class OldIds implements AutoCloseable {
     public void open(final long after) throws IOException {
         final List<IndexFile> found = new ArrayList<>();
         final Map<Long, Long> read = new HashMap<>();
-        try (Stream<Path> all = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
-            for (final Path path : all.filter(Files::isRegularFile).toList()) {
+        try (Stream<Path> all = FileLookup.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
+            for (final Path path : all.filter(FileLookup::isRegularFile).toList()) {
                 final IndexName name = IndexName.parse(path.getFileName().toString());
                 if (name != null && name.witness() == read.computeIfAbsent(name.last(), witnesses::applyAsLong)) {
                     found.add(open(name));

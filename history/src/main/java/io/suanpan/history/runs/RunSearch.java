@@ -98,7 +98,8 @@ public final class RunSearch {
     private void readFirst(final Entries.Entry entry, final Rows rows, final long[] row) {
         counts.add(0, 1);
         rows.read(entry.ordinal(), row);
-        if (hash.of(row[ID_HI], row[ID_LO]) != entry.hash() && IdHash.familyOf(hash.ofPayment(row[ID_HI], row[ID_LO]) ^ entry.hash()) != 0) {
+        if (hash.of(row[ID_HI], row[ID_LO]) != entry.hash()
+            && IdHash.familyOf(hash.ofPayment(row[ID_HI], row[ID_LO]) ^ entry.hash()) != 0) {
             throw files.unreadable("record " + entry.ordinal() + " has another id than its index", null);
         }
     }

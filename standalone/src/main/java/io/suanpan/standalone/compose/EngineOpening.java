@@ -315,7 +315,7 @@ public final class EngineOpening {
     public static HistoryContext history(final StandaloneSettings settings, final LedgerContext ledger, final Path data) {
         final HistoryContext history = ledger.keepForS() == 0 ? settings.history() : settings.history().keepForMs(0);
         return HeapNeed.fit(history, ledger, Runtime.getRuntime().maxMemory()).directory(data.resolve("history"))
-            .shrink(Integer.getInteger(HistoryContext.SCALE, 1)).indexListener(HistoryDamage::reportOfIndex);
+            .shrink(Integer.getInteger(HistoryContext.SCALE, 1)).indexListener(HistoryDamage::warn);
     }
 
     /** An embedded ledger can have got its history later than its journal, whose parameters then name none. */

@@ -12,8 +12,8 @@ final class HistoryDamage {
 
     private final AtomicLong nextNs = new AtomicLong(System.nanoTime());
 
-    static void reportOfIndex(final String message) {
-        LOG.warn("the history's index of old ids: {}", message);
+    static void warn(final String message) {
+        LOG.warn(message);
     }
 
     void report(final String message) {
