@@ -117,6 +117,7 @@ class FailingReadsTest {
         Await.until("the history has its index", () -> node.get("/metrics").matches("(?s).*index_behind_records\\S* 0.*"));
         failWhileSettling();
         failWhileServing(Campaign.size(1, 5), "/data/history", "/data/journal");
+        failAllReadsOfRows();
         requireEachOrderOnce();
         node.close();
         disk.copy("data", "killed");
@@ -260,6 +261,21 @@ class FailingReadsTest {
             requestAnywhere();
             report("node", fault);
         }
+    }
+
+    /** When the disk works again, so must every request: damage would stay until somebody rebuilds the history. */
+    private void failAllReadsOfRows() throws IOException {
+        recover();
+        final Fault fault = new Fault("/data/history/*.sst", Access.READ, 0, true);
+        disk.suffer(fault);
+        Await.until("a read of rows fails", () -> {
+            pay(random.nextInt(OLD_ORDERS), 1);
+            return disk.failures() > 0;
+        });
+        report("node", fault);
+        recover();
+        assertTrue(node.get("/v1/transfers?reference=" + number(0)).contains("\"amount\":" + AMOUNT));
+        assertFalse(node.output().contains("DAMAGED"));
     }
 
     /** It leaves most old orders out of the node's caches. */
