@@ -535,7 +535,7 @@ def indexed(release: Release) -> None:
     with release.process(f"serve --config suanpan.conf --data data --http {HTTP}", SCALE):
         wait_for(lambda: is_ready(HTTP))
         traffic.begin()
-        post(HTTP, "/v1/commands", [{"op": "open_account", "id": each, "ledger": 156, "code": 1} for each in OLD_PARTIES])
+        post(HTTP, "/v1/commands", [{"op": "open_account", "id": i, "ledger": 156, "code": 1} for i in OLD_PARTIES])
         for day in range(1, len(DATES)):
             traffic.day(day)
             for _ in range(70):
