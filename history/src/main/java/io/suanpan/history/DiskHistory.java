@@ -77,8 +77,13 @@ public final class DiskHistory implements RecordHistory {
         filling = new Portion(rows);
         writeListener = context.writeListener();
         store = open(context);
-        rebuilt = new RebuiltHistory(context);
-        references = new DiskReferences(context, store, rebuilt, this::stopWith);
+        try {
+            rebuilt = new RebuiltHistory(context);
+            references = new DiskReferences(context, store, rebuilt, this::stopWith);
+        } catch (final RuntimeException e) { // a program can try again
+            store.close();
+            throw e;
+        }
         indexer = references.indexer();
         appended = store.last();
         filling.after = appended;

@@ -84,9 +84,13 @@ public final class BlockFiles implements AutoCloseable {
             throw unopened(e);
         }
         joiner = new FileJoiner(this, database, settings, directory);
-        // not before the lock: they may belong to another process
-        deleteUnfinished();
-        needsVersions = !numbers(true).isEmpty();
+        try {
+            deleteUnfinished(); // not before the lock: they may belong to another process
+            needsVersions = !numbers(true).isEmpty();
+        } catch (final Exception e) { // also an IOException, which Agrona does not declare
+            close();
+            throw e;
+        }
     }
 
     /** Opens the database. After a power cut it ends where its log does; the ledger notices if that is too early. */
