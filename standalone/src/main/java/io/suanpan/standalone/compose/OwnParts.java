@@ -11,6 +11,9 @@ import io.suanpan.journal.archive.ArchiveEnd;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.file.LineageNote;
 import io.suanpan.journal.file.RestoreMark;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.AccessMode;
 import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,16 +33,32 @@ public final class OwnParts {
             refuse(data + ": the replay of an archive was interrupted. Empty the directory, seed it, and replay the archive again");
         }
         refuse(LineageNote.foreignPart(data));
-        refuse(archive == null ? null : ArchiveEnd.foreignTo(archive, LineageNote.ofData(data)));
+        refuse(isOpen(archive) ? ArchiveEnd.foreignTo(archive, LineageNote.ofData(data)) : null);
     }
 
     /** Checks the archive of a standalone node; null = it has none. */
     static void requireArchive(final Path data, final Path archive) {
-        if (archive != null && LineageNote.read(archive).identity() != 0 && !JournaledParameters.hasJournal(data)) {
+        if (!isOpen(archive)) {
+            return;
+        }
+        if (LineageNote.read(archive).identity() != 0 && !JournaledParameters.hasJournal(data)) {
             refuse("the archive " + archive + " belongs to " + LineageNote.read(archive).describe() + ", but " + data + " has no journal."
                 + " Correct the data directory, or restore a backup. For a new ledger, name a new directory in journal.archive-to");
         }
-        refuse(archive == null ? null : ArchiveEnd.foreignTo(archive, LineageNote.ofData(data)));
+        refuse(ArchiveEnd.foreignTo(archive, LineageNote.ofData(data)));
+    }
+
+    /** False if there is no archive, or this user may not read it. It then counts as not mounted, and the archiver warns. */
+    private static boolean isOpen(final Path archive) {
+        if (archive == null) {
+            return false;
+        }
+        try {
+            archive.getFileSystem().provider().checkAccess(archive, AccessMode.READ, AccessMode.EXECUTE);
+            return true;
+        } catch (final IOException e) {
+            return !(e instanceof AccessDeniedException); // the checks report any other fault
+        }
     }
 
     private static void refuse(final String reason) {
@@ -66,7 +85,7 @@ public final class OwnParts {
 
     /** Whether a standalone node has started from a backup, or from a copy that its archive has passed. A failed read ends the start. */
     static boolean isRestored(final Path data, final Path archive, final LedgerHost host) {
-        if (RestoreMark.exists(data) || archive == null) {
+        if (RestoreMark.exists(data) || !isOpen(archive)) {
             return RestoreMark.exists(data);
         }
         try {
