@@ -104,7 +104,17 @@ public enum RuleChange {
     /** An order whose payment is forgotten, but not its refunds or disputes, belongs to commands with ids. */
     FORGOTTEN_SALE(6, "a won dispute or a failed refund of a forgotten payment can answer ok, and move nothing"),
     /** The history finds the fees of an order by the key of its payment. */
-    ONE_KEY_FOR_FEES(7, null);
+    ONE_KEY_FOR_FEES(7, null),
+    /** A higher attempt of a call whose money has gone back is refused. */
+    SUCCESS_HAS_MONEY(7, "the next attempt after a refund or a won dispute can answer exists, and move nothing"),
+    /** Each further cancellation of an order needs the next attempt. */
+    CANCELLATION_HAS_ATTEMPTS(7, "a late repeat of a cancellation can move money again"),
+    /** The amount of a refund by the channel includes the fees on top. The event of each refund has those that it has returned. */
+    REFUND_HAS_CHANNELS_AMOUNT(7, "with a fee on top, a refund by the channel is refused or books another amount than the channel's"),
+    /** The fees of each payee follow from its own sums. A refund's note leads to its postings where later calls need them. */
+    PAYEES_PAY_OWN_FEES(7, "the fees of an order with several payees depend on the order of its captures and refunds"),
+    /** Velocity limits keep the sequence of the first hold that they have counted. Older holds give nothing back. */
+    LIMIT_KNOWS_ITS_HOLDS(7, "the end of a hold refills a velocity limit that has never counted it");
 
     private final int since;
     private final String fault;

@@ -2,16 +2,19 @@ package io.suanpan.engine.ledger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.suanpan.engine.command.Balances;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderCall;
+import io.suanpan.engine.command.OrderRecord;
 import io.suanpan.engine.command.PageFlags;
 import io.suanpan.engine.command.Party;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.Rounding;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.command.TransferRecord;
@@ -87,6 +90,26 @@ class OrderOracleTest {
 
         assertEquals(ResultCode.OK, oracle.apply(OrderCall.failRefund("A", "A")).code());
         assertEquals(7, oracle.apply(OrderCall.read("B")).order().timeline().get(1).bookDate());
+        oracle.requireSameState();
+    }
+
+    /** The other seller has withdrawn its money, and the first capture has left the memory. */
+    @ParameterizedTest
+    @CsvSource({"V6, 0, 0", "V7, 1200, -1200"})
+    void shouldLetTheOtherSellerOfAnOldCartPayItsFee(final RulesVersion rules, final long fee, final long ofOther) {
+        final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.V6, 0);
+        oracle.apply(List.of(Command.of(Operation.SET_RULE).rule("capped")
+            .fees(List.of(new Fee(6, 2, 0, 30_000, 0, 2_400, Rounding.HALF_UP, 0, List.of()))).build()));
+        Stream.of(OrderCall.pay("A", List.of(new Party(1, 240_000)), List.of(new Party(3, 120_000), new Party(4, 120_000))).rule("capped")
+            .authorize(0), OrderCall.capture("A", "3").payee(3), OrderCall.capture("A", "4").payee(4), OrderCall.pay("OUT", 4, 1, 120_000))
+            .forEach(oracle::apply);
+        oracle.apply(List.of(Command.of(Operation.UPGRADE).id(rules.number()).build()));
+        assertEquals(ResultCode.OK, oracle.apply(OrderCall.refund("A", "R").payee(3)).code());
+        oracle.age();
+        final OrderRecord order = oracle.apply(OrderCall.read("A")).order();
+        assertEquals(List.of(fee, 0L, ofOther), List.of(order.fee() - order.feeRefunded(), available(oracle, 3), available(oracle, 4)));
+        oracle.apply(OrderCall.failRefund("A", "R"));
+        assertEquals(List.of(117_600 - ofOther, ofOther), List.of(available(oracle, 3), available(oracle, 4)));
         oracle.requireSameState();
     }
 
@@ -207,6 +230,11 @@ class OrderOracleTest {
     private static Command transfer(final long id, final long payee, final int flags) {
         return Command.of(Operation.TRANSFER).id(id).debitAccountId(1).creditAccountId(payee).amount(1).ledger(156).code(1).flags(flags)
             .build();
+    }
+
+    private static long available(final OrderOracle oracle, final long account) {
+        final Balances balances = oracle.apply(List.of(Command.of(Operation.LOOKUP_ACCOUNT).id(account).build())).get(0).account().balances();
+        return balances.creditsPosted() - balances.debitsPosted();
     }
 
     private static void upgrade(final OrderOracle oracle) {

@@ -160,7 +160,7 @@ final class ModelDigest {
     private static long row(final ModelAccount account, final ModelVelocity velocity) {
         return hash(VELOCITY,
             account.ordinal(), velocity.maxAmount(), velocity.maxCount(), velocity.usedAmount(), velocity.usedCount(),
-            velocity.bookDate());
+            velocity.bookDate(), velocity.firstHold());
     }
 
     private static long pack(final int ledger, final int code, final int flags) {

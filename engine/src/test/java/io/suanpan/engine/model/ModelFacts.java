@@ -1,10 +1,12 @@
 package io.suanpan.engine.model;
 
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderState;
 import io.suanpan.engine.command.Reversed;
 import io.suanpan.engine.wire.OrderFrames;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -24,7 +26,46 @@ final class ModelFacts {
         if (call.operation() == Operation.DISPUTE_ORDER) {
             return all(call) + onTop(call);
         }
-        return (call.flags() & OrderFrames.BY_CHANNEL) == 0 ? all(call) : named(call).stream().mapToLong(this::unrefunded).sum();
+        return (call.flags() & OrderFrames.BY_CHANNEL) == 0 ? all(call)
+            : unrefunded(call) + returnable(call).stream().mapToLong(ModelMove::left).sum();
+    }
+
+    /** Returns true if the amount of a refund is what the payers get. */
+    boolean isOfChannel(final Command call) {
+        return order.number().state().rules() >= 7 && (call.flags() & OrderFrames.BY_CHANNEL) != 0 && call.amount() != CommandFrame.ALL;
+    }
+
+    /** Part of a refund's amount that the fees on top return. */
+    long partOnTop(final Command call) {
+        final List<ModelMove> inProportion = returnable(call).stream()
+            .filter(leg -> (call.flags() & OrderFrames.KEEP_FEES) == 0 && !order.rule().keeps(leg.role() - ModelMove.SALE)).toList();
+        final long paid = inProportion.stream().mapToLong(ModelMove::amount).sum();
+        final long share = paid == 0 ? 0 : Math.min(inProportion.stream().mapToLong(ModelMove::left).sum(),
+            ModelMove.part(call.amount(), paid, order.captured() + paid, RoundingMode.DOWN));
+        return returnable(call).isEmpty() ? 0 : Math.max(share, call.amount() - unrefunded(call));
+    }
+
+    boolean isOnTop(final ModelMove leg) {
+        return order.rule() != null && leg.isFee() && order.rule().fees().get(leg.role() - ModelMove.SALE - 1).onTop();
+    }
+
+    /** Part of a payee's captures that has gone back with its fees. */
+    long refundedWithFees(final long payee) {
+        final long withoutFees = order.refundsWithoutFees().mapToLong(note -> note.call().order().stepPayee() == 0
+            ? order.postingsOf(note).stream().filter(leg -> leg.isSale() && leg.debit() == payee).mapToLong(ModelMove::amount).sum()
+            : note.call().order().stepPayee() == payee ? note.event().amount() : 0).sum();
+        return order.postings().stream().filter(leg -> leg.isSale() && leg.credit() == payee)
+            .mapToLong(sale -> sale.amount() - unrefunded(sale)).sum() - withoutFees;
+    }
+
+    private List<ModelMove> returnable(final Command call) {
+        final boolean applies = isOfChannel(call) && call.order().payees().isEmpty()
+            && named(call).stream().anyMatch(sale -> ofFirstPayer(sale) > 0);
+        return order.postings().stream().filter(leg -> applies && isOnTop(leg)).toList();
+    }
+
+    private long unrefunded(final Command call) {
+        return named(call).stream().mapToLong(this::unrefunded).sum();
     }
 
     long unrefunded(final ModelMove sale) {
@@ -71,6 +112,7 @@ final class ModelFacts {
     List<ModelMove> failRefund(final ModelNote refund) {
         return order.postingsOf(refund).stream()
             .filter(posting -> posting.role() != ModelMove.DISPUTE_FEE && posting.target().reversed() != Reversed.HOLD)
+            .filter(posting -> posting.role() == ModelMove.COVER || posting.kind() != Operation.TRANSFER)
             .map(posting -> posting.back(Operation.REFUND, posting.left()))
             .filter(move -> move.amount() > 0).toList();
     }

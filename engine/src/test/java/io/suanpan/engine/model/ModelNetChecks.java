@@ -48,7 +48,11 @@ final class ModelNetChecks {
 
     /** New debits of an account, less the money that arrives. */
     BigInteger loss(final ModelAccount account) {
-        return sum(account, ModelMove::debit, Operation.CAPTURE)
+        final boolean isRefund = moves.stream().anyMatch(move -> move.isSale() && move.kind() == Operation.REFUND);
+        final long lateFees = moves.stream()
+            .filter(move -> isRefund && move.isFee() && move.kind() == Operation.TRANSFER && move.debit() == account.id())
+            .mapToLong(ModelMove::amount).sum();
+        return sum(account, ModelMove::debit, Operation.CAPTURE).subtract(BigInteger.valueOf(lateFees))
             .subtract(isReserved() ? BigInteger.ZERO : sum(account, ModelMove::credit, Operation.HOLD));
     }
 

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  * @param call    as it was sent; null for an attempt to pay
  * @param figures why its amount was declined; null = it was not
  */
-record ModelNote(OrderEvent event, Command call, Figures figures, int ledger, long dueNs, boolean paysFees) {
+record ModelNote(OrderEvent event, Command call, Figures figures, int ledger, long dueNs, boolean leads) {
     private static final int TEXT_BYTES = 56;
 
     ModelNote(final OrderEvent event, final Command call, final Figures figures) {
@@ -73,7 +73,7 @@ record ModelNote(OrderEvent event, Command call, Figures figures, int ledger, lo
     /** Returns true if later calls need its postings. */
     boolean hasPostings() {
         return isDone(OrderEvent.Kind.CAPTURE) || isDone(OrderEvent.Kind.DISPUTE) || isDone(OrderEvent.Kind.RAISE)
-            || (isDone() && isAttemptToPay()) || (isDone(OrderEvent.Kind.REFUND_FAILED) && paysFees);
+            || (isDone() && isAttemptToPay()) || ((isDone(OrderEvent.Kind.REFUND_FAILED) || isDone(OrderEvent.Kind.REFUND)) && leads);
     }
 
     /** Sale of a declined attempt, between its first parties. */

@@ -155,6 +155,43 @@ final class ModelOrder {
             renews ? ResultCode.HOLD_ALREADY_CAPTURED : ResultCode.EXISTS);
     }
 
+    /** Returns true if an event that was done has no higher attempt, because some of its money has gone back or was freed. */
+    boolean isShort(final ModelNote done) {
+        return state.rules() >= 7 && switch (done.event().kind()) {
+            case PAYMENT, AUTHORIZATION, RAISE -> left() + reserved() < amount();
+            case CAPTURE -> refunded() + takenByDisputes() > 0;
+            case DISPUTE -> won(done) > 0;
+            default -> false;
+        };
+    }
+
+    /** Attempt with which it can be cancelled from version 7 on. */
+    int nextCancellation() {
+        return events.stream().filter(note -> note.isDone(Kind.CANCELLATION)).mapToInt(note -> note.event().attempt())
+            .reduce(0, (before, attempt) -> Math.max(before + 1, attempt)) + 1;
+    }
+
+    /** Returns true if a later call can need the sums of each payee. */
+    boolean hasFeesByPayee() {
+        return state.rules() >= 7 && !holds.isEmpty() && !postings.isEmpty() && parties(ModelMove::credit, false).size() > 1
+            && rule() != null;
+    }
+
+    boolean hasMoreThanRates() {
+        return rule() != null
+            && rule().fees().stream().anyMatch(fee -> fee.fixed() != 0 || fee.min() != 0 || fee.max() != 0 || !fee.bands().isEmpty());
+    }
+
+    /** Returns true if each payee's fees follow from its own sums. */
+    boolean knowsFeesByPayee() {
+        return hasFeesByPayee() && (hasMoreThanRates() || refunded() > refundedWithoutFees())
+            && refundsWithoutFees().allMatch(note -> note.call().order().stepPayee() != 0 || note.hasPostings());
+    }
+
+    Stream<ModelNote> refundsWithoutFees() {
+        return events.stream().filter(note -> note.isDone(Kind.REFUND) && note.has(OrderFrames.KEEP_FEES) && end(note) == null);
+    }
+
     private ModelNote attemptOf(final ModelNote step) {
         return events.stream().limit(events.indexOf(step) + 1L).filter(ModelNote::isAttemptToPay).reduce(step, (earlier, later) -> later);
     }
@@ -220,8 +257,7 @@ final class ModelOrder {
     }
 
     long refundedWithoutFees() {
-        return events.stream().filter(note -> note.isDone(Kind.REFUND) && note.has(OrderFrames.KEEP_FEES) && end(note) == null)
-            .mapToLong(note -> note.event().amount()).sum();
+        return refundsWithoutFees().mapToLong(note -> note.event().amount()).sum();
     }
 
     long takenByDisputes() {
@@ -501,9 +537,9 @@ final class ModelOrder {
         final boolean isRefund = state.rules() >= 6 && note.isDone(Kind.CANCELLATION) && !postings.isEmpty() && note.event().amount() > 0
             && !note.event().id().equals(Id128.ZERO);
         final ModelNote earlier = isRefund ? last(number.text(), Kind.REFUND, Kind.CANCELLATION) : null;
-        events.add(isRefund ? note.asAttempt(number.text(), earlier == null ? 1 : earlier.event().attempt() + 1) : note);
+        events.add(isRefund ? note.asAttempt(number.text(), Math.max(note.event().attempt(), earlier == null ? 1 : earlier.event().attempt() + 1)) : note);
         raisedDueNs = note.dueNs() == 0 ? raisedDueNs : note.dueNs();
-        add(legs.stream().filter(leg -> leg.isPosting() || leg.kind() == Operation.HOLD).toList(), first);
+        add(legs.stream().filter(leg -> (leg.isPosting() && leg.role() != ModelMove.COVER) || leg.kind() == Operation.HOLD).toList(), first);
         legs.stream().filter(leg -> note.isDone(Kind.CAPTURE) && leg.kind() == Operation.REFUND).forEach(back -> postings.replaceAll(
             fee -> fee.target().id().equals(back.content().reference()) ? fee.again(fee.kind(), fee.amount() - back.content().amount())
                 : fee));

@@ -4,6 +4,7 @@ import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.Figures;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.OrderEvent.Kind;
 import io.suanpan.engine.command.OrderRecord;
@@ -54,6 +55,10 @@ final class ModelOrderAnswers {
         };
         if (order.number().state().rules() < 5 || order.needsIds() || order.state() == OrderState.CANCELLED) {
             return 0;
+        }
+        if (order.number().state().rules() >= 7 && call.operation() == Operation.CANCEL_ORDER
+            && (code == ResultCode.REFUND_FAILED || code == ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED)) {
+            return order.nextCancellation() > ModelNumber.MOST_ATTEMPTS ? 0 : order.nextCancellation();
         }
         if (last == null) {
             return code == ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED ? 1 : 0;

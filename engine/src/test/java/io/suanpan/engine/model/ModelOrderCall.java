@@ -84,13 +84,16 @@ final class ModelOrderCall {
             return refuse(ResultCode.OUTCOME_CHANGED);
         }
         if (isRepeat(last, ofState)) {
-            final ResultCode difference = isPayment ? differenceOfPayment() : differenceOfStep(last);
-            return difference == null ? ModelOrderAnswers.of(stamped, order, order.repeat(last, attempt), last, true) : refuse(difference);
+            return repeat(last);
         }
         if (ofState == ResultCode.ORDER_CANCELLED || order.needsIds()) {
             return refuse(ofState == ResultCode.ORDER_CANCELLED ? ofState : ResultCode.ORDER_NEEDS_IDS);
         }
-        final int next = last == null ? 1 : last.event().attempt() + 1;
+        final boolean countsCancellations = kind() == Kind.CANCELLATION && state.rules() >= 7;
+        final int next = countsCancellations ? order.nextCancellation() : last == null ? 1 : last.event().attempt() + 1;
+        if (countsCancellations && attempt < next) {
+            return repeatOvertakenCancellation();
+        }
         final boolean isCounted = hasAttempts() || kind() == Kind.CANCELLATION;
         if (isCounted && attempt < next) {
             final ResultCode failure = isPayment ? ResultCode.AUTHORIZATION_FAILED : ResultCode.REFUND_FAILED;
@@ -109,6 +112,27 @@ final class ModelOrderCall {
     }
 
     // Repeats
+
+    private Result repeat(final ModelNote last) {
+        final ResultCode difference = isPayment ? differenceOfPayment() : differenceOfStep(last);
+        if (difference != null) {
+            return refuse(difference);
+        }
+        final ResultCode code = order.repeat(last, attempt);
+        return code == ResultCode.EXISTS && attempt > last.event().attempt() && order.isShort(last)
+            ? refuse(ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED) : ModelOrderAnswers.of(stamped, order, code, last, true);
+    }
+
+    private Result repeatOvertakenCancellation() {
+        final ModelNote last = order.events().stream().filter(note -> note.isDone(Kind.CANCELLATION)).reduce((one, later) -> later)
+            .orElseThrow();
+        if (!order.hasEnded(last) && order.takenByDisputes() > 0) {
+            return refuse(ResultCode.ORDER_DISPUTED);
+        }
+        final boolean holds = !order.hasEnded(last)
+            && order.postings().stream().allMatch(leg -> leg.role() == ModelMove.DISPUTE_FEE || leg.left() == 0);
+        return ModelOrderAnswers.of(stamped, order, holds ? ResultCode.EXISTS : ResultCode.REFUND_FAILED, last, true);
+    }
 
     private ModelNote last() {
         return switch (command.operation()) {
@@ -156,12 +180,14 @@ final class ModelOrderCall {
     }
 
     private ResultCode differenceOfStep(final ModelNote first) {
-        final boolean isSameAmount = command.amount() == first.call().amount() || command.amount() == first.event().amount();
+        final boolean isSameAmount = command.amount() == first.call().amount() || command.amount() == first.event().amount()
+            || (kind() == Kind.REFUND && stamped.has(OrderFrames.BY_CHANNEL)
+                && command.amount() == first.event().amount() + first.event().fee());
         return ModelChecks.first(
             when(kind() != first.event().kind()
                 || ((command.flags() ^ first.call().flags()) & ~(kind() == Kind.REFUND ? OrderFrames.BY_CHANNEL : 0)) != 0,
                 ResultCode.EXISTS_WITH_DIFFERENT_FLAGS),
-            when(!isSameAmount || terms.fee() != first.event().fee()
+            when(!isSameAmount || terms.fee() != first.call().order().fee()
                 || !shares(terms.payees()).equals(shares(first.call().order().payees())), ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT),
             when(command.debitAccountId() != first.call().debitAccountId(), ResultCode.EXISTS_WITH_DIFFERENT_DEBIT_ACCOUNT_ID),
             when(command.creditAccountId() != first.call().creditAccountId() || terms.stepPayee() != first.call().order().stepPayee(),
@@ -189,7 +215,7 @@ final class ModelOrderCall {
                 if (order.takenByDisputes() > 0) { // of a forgotten payment
                     yield ResultCode.ORDER_DISPUTED;
                 }
-                attempt = 1;
+                attempt = state.rules() >= 7 ? attempt : 1;
                 amount = order.left() + order.reserved();
                 moves = planner.cancel(order);
                 yield null;
@@ -255,12 +281,13 @@ final class ModelOrderCall {
             moves = new ModelFacts(order).failRefund(failed);
             amount = moves.stream().filter(ModelMove::isSale).mapToLong(ModelMove::amount).sum();
             final boolean isCountedOn = state.rules() >= 6 && !failed.has(OrderFrames.KEEP_FEES)
-                && order.events().stream().skip(order.events().indexOf(failed)).anyMatch(note -> note.isDone(Kind.CAPTURE))
+                && (order.events().stream().skip(order.events().indexOf(failed)).anyMatch(note -> note.isDone(Kind.CAPTURE))
+                    || (order.events().stream().filter(note -> note.isDone(Kind.CAPTURE)).count() > 1 && order.knowsFeesByPayee()))
                 && order.events().stream().noneMatch(note -> note.isDone(Kind.CANCELLATION) && !order.hasEnded(note));
             final List<ModelMove> all = isCountedOn ? new ModelOrderMoves(state, rule).failRefund(order, moves, amount) : moves;
             moves = order.holds().size() + order.postings().size() + all.size() > MOST_LEGS ? moves : all;
             moves = order.isMade() ? moves : List.of(); // before version 6, of a forgotten payment
-            return when(amount == 0, ResultCode.REFUND_NOT_FOUND);
+            return when(amount == 0 && failed.event().fee() == 0, ResultCode.REFUND_NOT_FOUND);
         } else if (isLast) {
             amount = order.reserved();
             moves = order.openHolds().stream().map(hold -> hold.again(Operation.RELEASE, order.left(hold))).toList();
@@ -285,7 +312,9 @@ final class ModelOrderCall {
             return exceeds(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, most);
         }
         isForced = kind() == Kind.DISPUTE || stamped.has(OrderFrames.BY_CHANNEL);
-        moves = kind() == Kind.DISPUTE ? new ModelFacts(order).dispute(command, amount) : planner.refund(order, command, amount);
+        final long onTop = kind() == Kind.REFUND && !isFull() ? new ModelFacts(order).partOnTop(command) : 0;
+        amount -= onTop;
+        moves = kind() == Kind.DISPUTE ? new ModelFacts(order).dispute(command, amount) : planner.refund(order, command, amount, onTop);
         if (isFull() || terms.fee() == 0) {
             return when(isFull(), ResultCode.STEPS_EXHAUSTED);
         }
@@ -393,10 +422,14 @@ final class ModelOrderCall {
     }
 
     private ModelNote note(final ResultCode code, final Id128 id) {
-        return new ModelNote(new OrderEvent(kind(), code, terms.stepNumber(), attempt, amount, terms.fee(), id,
+        final boolean isRefund = kind() == Kind.REFUND && code == ResultCode.OK && state.rules() >= 7;
+        final long fee = isRefund ? moves.stream().filter(new ModelFacts(order)::isOnTop).mapToLong(ModelMove::amount).sum() : terms.fee();
+        final boolean leads = moves.stream().anyMatch(move -> move.kind() == Operation.TRANSFER && move.isFee())
+            || (isRefund && stamped.has(OrderFrames.KEEP_FEES) && terms.stepPayee() == 0 && order.hasFeesByPayee());
+        return new ModelNote(new OrderEvent(kind(), code, terms.stepNumber(), attempt, amount, fee, id,
             stamped.timestamp() - Math.max(0, moves.size() - 1), state.bookDate()), command, figures, ledger(),
             kind() == Kind.RAISE && code == ResultCode.OK && timeoutS != 0 ? ModelHold.dueNs(stamped.timestamp(), timeoutS) : 0,
-            moves.stream().anyMatch(move -> move.kind() == Operation.TRANSFER));
+            leads);
     }
 
     private ResultCode exceeds(final ResultCode code, final long available) {

@@ -31,6 +31,10 @@ final class ModelOrderMoves {
 
     /** Amounts that a failure gives again, by the ids of the postings. */
     private final Map<Id128, Long> restored = new HashMap<>();
+    /** Amount that the call adds to the refunds of each payee. */
+    private final Map<Long, Long> moreRefundedOf = new HashMap<>();
+    /** For each fee that follows the sums of the payees: what each of them must pay in addition. */
+    private final Map<Integer, Map<Long, Long>> changesOfPayees = new LinkedHashMap<>();
 
     ModelOrderMoves(final ModelState state, final ModelFeeRules.Version rule) {
         this.state = state;
@@ -108,7 +112,7 @@ final class ModelOrderMoves {
         return moves;
     }
 
-    List<ModelMove> refund(final ModelOrder order, final Command call, final long amount) {
+    List<ModelMove> refund(final ModelOrder order, final Command call, final long amount, final long onTop) {
         final ModelFacts facts = new ModelFacts(order);
         final long ofLeft = Math.min(amount, facts.all(call));
         final List<Party> shares = call.order().payees();
@@ -118,11 +122,16 @@ final class ModelOrderMoves {
         final Iterator<Long> beyond = ModelMove
             .divide(amount - ofLeft, sales.stream().map(leg -> facts.unrefunded(leg) - refund.due(leg)).toList()).iterator();
         sales.forEach(leg -> refund.add(leg, beyond.next()));
-        final boolean withFees = (call.flags() & OrderFrames.KEEP_FEES) == 0;
+        final boolean withFees = (call.flags() & OrderFrames.KEEP_FEES) == 0 && amount > 0;
+        final Map<Id128, Long> set = new HashMap<>();
         final boolean hasParts = Stream
             .concat(Stream.of(call), order.events().stream().filter(note -> note.isDone() && !note.isAttemptToPay()).map(ModelNote::call))
             .anyMatch(step -> step.debitAccountId() != 0 || step.order().stepPayee() != 0 || !step.order().payees().isEmpty());
-        if (withFees && state.rules() >= 6 && order.events().stream().filter(note -> note.isDone(Kind.CAPTURE)).count() > 1) {
+        final boolean isInParts = state.rules() >= 6 && order.events().stream().filter(note -> note.isDone(Kind.CAPTURE)).count() > 1;
+        if (withFees && isInParts && order.knowsFeesByPayee()) {
+            order.parties(ModelMove::credit, false).forEach(payee -> moreRefundedOf.put(payee.account(), refund.dueOf(payee.account())));
+            returnByPayee(order, amount, set);
+        } else if (withFees && isInParts) {
             final List<Long> changes = changes(order, 0, amount);
             for (int number = 1; number <= fees.size(); number++) {
                 final long own = fee(number).of() == 0 && !fee(number).onTop() ? refund.dueOf(fee(number).creditAccountId()) : 0;
@@ -139,16 +148,88 @@ final class ModelOrderMoves {
                 order.refundedWithoutFees() + order.takenByDisputes(), RoundingMode.UP);
             refund.returnWhatLacks();
         }
-        order.postings().stream().filter(leg -> refund.due(leg) > 0).forEach(leg -> moves.add(leg.back(Operation.REFUND, refund.due(leg))));
+        if (facts.isOfChannel(call)) {
+            long rest = onTop;
+            for (final boolean isKept : List.of(false, true)) {
+                rest -= spread(rest, order.postings().stream()
+                    .filter(leg -> facts.isOnTop(leg) && rule.keeps(leg.role() - ModelMove.SALE) == isKept).toList(), set);
+            }
+        }
+        order.postings().stream().map(leg -> leg.back(Operation.REFUND, set.getOrDefault(leg.target().id(), refund.due(leg))))
+            .filter(move -> move.amount() > 0).forEach(moves::add);
         final List<Long> named = shares.stream().map(Party::account).toList();
         moves.sort(Comparator.comparingInt(move -> move.isSale() ? named.indexOf(move.debit()) : 0));
+        moves.sort(Comparator.comparingInt(ModelMove::role));
+        changesOfPayees.forEach((number, changes) -> changes.forEach((payee, change) -> addFee(Operation.TRANSFER, number, payee,
+            order.holds().size() + order.postings().size() + moves.size() < 220 ? change : 0)));
         cover();
         return moves;
+    }
+
+    /** Sets what a refund returns of each posting of a fee, by its id. */
+    private void returnByPayee(final ModelOrder order, final long amount, final Map<Id128, Long> set) {
+        final List<Long> changes = changes(order, 0, amount);
+        for (int number = 1; number <= fees.size(); number++) {
+            if (changesOfPayees.containsKey(number)) {
+                returnFall(order, number, 0);
+            } else if (!rule.keeps(number)) {
+                spread(Math.max(0, -changes.get(number - 1)), postingsOf(order, number), set);
+            }
+        }
+        moves.forEach(move -> set.put(move.target().id(), move.amount()));
+        moves.clear();
+    }
+
+    /** Divides at most what is left of some postings among them. Returns that amount. */
+    private static long spread(final long amount, final List<ModelMove> postings, final Map<Id128, Long> set) {
+        final long part = Math.min(amount, postings.stream().mapToLong(ModelMove::left).sum());
+        final Iterator<Long> parts = ModelMove.divide(part, postings.stream().map(ModelMove::left).toList()).iterator();
+        postings.forEach(leg -> set.put(leg.target().id(), parts.next()));
+        return part;
+    }
+
+    /** Fills {@link #changesOfPayees}. Returns what the order keeps of each of those fees. */
+    private Map<Integer, Long> keepByPayee(final ModelOrder order, final long allCaptured) {
+        final List<Long> payees = order.parties(ModelMove::credit, false).stream().map(Party::account).toList();
+        final List<Long> captured = payees.stream().map(payee -> Stream.concat(order.postings().stream(), moves.stream())
+            .filter(leg -> leg.isSale() && leg.credit() == payee).mapToLong(ModelMove::amount).sum()).toList();
+        final List<Long> gross = new ArrayList<>(captured);
+        final List<Long> sold = IntStream.range(0, payees.size()).mapToObj(i -> Math.max(0, captured.get(i)
+            - Math.max(0, new ModelFacts(order).refundedWithFees(payees.get(i)) + moreRefundedOf.getOrDefault(payees.get(i), 0L)))).toList();
+        final List<Long> net = new ArrayList<>(sold);
+        final Map<Integer, Long> kept = new HashMap<>();
+        IntStream.rangeClosed(1, fees.size()).filter(number -> fee(number).of() == 0 && !fee(number).onTop()).forEach(number -> {
+            final List<Long> shares = ModelMove.divide(rule.amounts(allCaptured).get(number), gross);
+            for (int i = 0; i < payees.size(); i++) {
+                final long payee = payees.get(i);
+                final long wanted = rule.keeps(number) ? shares.get(i)
+                    : Math.min(net.get(i), ModelMove.part(shares.get(i), sold.get(i), captured.get(i), RoundingMode.UP));
+                gross.set(i, gross.get(i) - shares.get(i));
+                net.set(i, net.get(i) - (rule.keeps(number) ? 0 : wanted));
+                final long paid = payee == fee(number).creditAccountId() ? wanted
+                    : postingsOf(order, number).stream().filter(leg -> leg.debit() == payee).mapToLong(this::left).sum();
+                final long change = state.account(payee).has(AccountFlags.CLOSED) ? 0 : wanted - paid;
+                changesOfPayees.computeIfAbsent(number, any -> new LinkedHashMap<>()).put(payee, change);
+                kept.merge(number, paid + change, Long::sum);
+            }
+        });
+        return kept;
+    }
+
+    private void returnFall(final ModelOrder order, final int number, final long change) {
+        giveBack(postingsOf(order, number), -change);
+        changesOfPayees.getOrDefault(number, Map.of()).forEach((payee, own) -> giveBack(
+            postingsOf(order, number).stream().filter(leg -> leg.debit() == payee).toList(), -own));
+    }
+
+    private void chargePayees(final int number) {
+        changesOfPayees.get(number).forEach((payee, change) -> addFee(Operation.TRANSFER, number, payee, change));
     }
 
     List<ModelMove> cancel(final ModelOrder order) {
         order.postings().stream().filter(leg -> order.left(leg) > 0)
             .forEach(leg -> moves.add(leg.back(Operation.REVERSE, order.left(leg))));
+        moves.sort(Comparator.comparingInt(ModelMove::role));
         cover();
         order.openHolds().forEach(hold -> moves.add(hold.again(Operation.RELEASE, order.left(hold))));
         return moves;
@@ -157,12 +238,17 @@ final class ModelOrderMoves {
     /** The opposite of a refund, and the correction of the fees behind it. */
     List<ModelMove> failRefund(final ModelOrder order, final List<ModelMove> opposite, final long amount) {
         opposite.forEach(move -> restored.put(move.target().content().reference(), move.amount()));
+        opposite.stream().filter(ModelMove::isSale).forEach(move -> moreRefundedOf.merge(move.credit(), -move.amount(), Long::sum));
         final List<Long> changes = changes(order, 0, -amount);
         final List<Integer> corrected = IntStream.rangeClosed(1, fees.size())
-            .filter(number -> !fee(number).onTop() && !rule.keeps(number) && !isToPayer(order, fee(number))).boxed().toList();
-        corrected.forEach(number -> giveBack(postingsOf(order, number), -changes.get(number - 1)));
+            .filter(number -> changesOfPayees.containsKey(number)
+                || (!fee(number).onTop() && !rule.keeps(number) && !isToPayer(order, fee(number))))
+            .boxed().toList();
+        corrected.forEach(number -> returnFall(order, number, changes.get(number - 1)));
         for (final int number : corrected) {
-            if (fee(number).of() != 0) {
+            if (changesOfPayees.containsKey(number)) {
+                chargePayees(number);
+            } else if (fee(number).of() != 0) {
                 takeFee(number, changes.get(number - 1));
             } else {
                 takeFromEarlier(order, number, Math.max(0, changes.get(number - 1)));
@@ -177,7 +263,13 @@ final class ModelOrderMoves {
         final long refunded = refunded(order) + moreRefunded;
         final List<Long> leftOfBases = new ArrayList<>(List.of(captured - refunded));
         final List<Long> changes = new ArrayList<>();
+        final Map<Integer, Long> ofPayees = order.knowsFeesByPayee() ? keepByPayee(order, captured) : Map.of();
         for (int number = 1; number <= fees.size(); number++) {
+            if (ofPayees.containsKey(number)) {
+                leftOfBases.add(ofPayees.get(number));
+                changes.add(0L);
+                continue;
+            }
             final Fee fee = fee(number);
             final int role = ModelMove.SALE + number;
             final long paid = isToPayer(order, fee) ? keeps(number, order.captured(), refunded(order))
@@ -225,14 +317,16 @@ final class ModelOrderMoves {
     /** Each fee goes to what it is for all captures together. */
     private void payWholeFees(final ModelOrder order, final long amount, final boolean isLast) {
         final List<Long> changes = changes(order, amount, 0);
-        IntStream.rangeClosed(1, fees.size()).forEach(number -> giveBack(postingsOf(order, number), -changes.get(number - 1)));
+        IntStream.rangeClosed(1, fees.size()).forEach(number -> returnFall(order, number, changes.get(number - 1)));
         long arriving = amount;
         for (int number = 1; number <= fees.size(); number++) {
             final int role = ModelMove.SALE + number;
             final long rise = Math.max(0, changes.get(number - 1));
             order.openHolds().stream().filter(leg -> leg.role() == role && (isLast || rise > 0)).findFirst()
                 .ifPresent(leg -> moves.add(leg.capture(rise, isLast)));
-            if (fee(number).of() != 0) {
+            if (changesOfPayees.containsKey(number)) {
+                chargePayees(number);
+            } else if (fee(number).of() != 0) {
                 takeFee(number, rise);
             } else if (!fee(number).onTop()) {
                 final long now = Math.min(arriving, rise);
@@ -273,12 +367,11 @@ final class ModelOrderMoves {
     }
 
     private void cover() {
-        moves.sort(Comparator.comparingInt(ModelMove::role));
         for (int number = fees.size(); number >= 1; number--) {
             final Fee fee = fee(number);
             final int role = ModelMove.SALE + number;
             final ModelAccount receiver = state.account(fee.creditAccountId());
-            final long returned = moves.stream().filter(move -> move.role() == role)
+            final long returned = moves.stream().filter(move -> move.role() == role && move.kind() != Operation.TRANSFER)
                 .mapToLong(ModelMove::amount).sum();
             final long allowed = receiver.has(AccountFlags.DEBIT_FROZEN) ? 0
                 : receiver.has(AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS) ? Math.max(0, receiver.available()) : Long.MAX_VALUE;

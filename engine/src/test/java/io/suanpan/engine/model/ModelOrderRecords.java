@@ -93,8 +93,7 @@ final class ModelOrderRecords {
     }
 
     private boolean sharesFees() {
-        return state.rules() >= 6 && !order.postings().isEmpty() && order.rule() != null
-            && order.rule().fees().stream().anyMatch(fee -> fee.fixed() != 0 || fee.min() != 0 || fee.max() != 0 || !fee.bands().isEmpty());
+        return state.rules() >= 6 && !order.postings().isEmpty() && order.hasMoreThanRates();
     }
 
     private void follow(final List<ModelRecord> declines) {

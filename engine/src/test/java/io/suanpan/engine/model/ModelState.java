@@ -37,7 +37,7 @@ final class ModelState {
     ModelState(final LedgerContext context) {
         books = new ModelBooks(context, undo);
         records = new ModelRecords(context, undo);
-        velocities = new ModelVelocities(context, undo, () -> rules >= 3);
+        velocities = new ModelVelocities(context, undo, () -> rules);
         names = new ModelNames(context.accounts(), undo);
     }
 
@@ -130,6 +130,9 @@ final class ModelState {
             bookDate(), stamped.timestamp(), stamped.sequence(), null, moves ? account(content.debitAccountId()).balances() : null,
             moves ? account(content.creditAccountId()).balances() : null);
         records.insert(record);
+        if (status == HoldStatus.HELD) {
+            velocities.onHold(content.debitAccountId(), stamped.sequence());
+        }
         return record;
     }
 

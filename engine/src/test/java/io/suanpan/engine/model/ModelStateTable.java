@@ -38,6 +38,7 @@ final class ModelStateTable {
             case "after a cancellation" -> order.cancellation() != null;
             case "for the next attempt" -> true;
             case "unless it reserves money" -> order.openHolds().isEmpty();
+            case "unless by_channel" -> (command.flags() & OrderFrames.BY_CHANNEL) == 0;
             case "unless despite_refunds" -> (command.flags() & OrderFrames.DESPITE_REFUNDS) == 0 || order.captured() == 0;
             case "until the next attempt" ->
                 !order.hasEnded(order.opening()) || command.order().attempt() <= order.opening().event().attempt();

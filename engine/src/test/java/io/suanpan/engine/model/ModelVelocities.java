@@ -8,17 +8,17 @@ import io.suanpan.engine.ledger.LedgerContext;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /** Velocity limits by account. A declined command changes nothing: its limits are read as of the current book date. */
 final class ModelVelocities {
     private final UndoLog undo;
     private final Map<Long, ModelVelocity> limits = new TreeMap<>();
-    private final BooleanSupplier leavesZero;
+    private final LongSupplier rules;
     private int most;
 
-    ModelVelocities(final LedgerContext context, final UndoLog undo, final BooleanSupplier leavesZero) {
-        this.leavesZero = leavesZero;
+    ModelVelocities(final LedgerContext context, final UndoLog undo, final LongSupplier rules) {
+        this.rules = rules;
         this.most = context.velocities();
         this.undo = undo;
     }
@@ -40,14 +40,14 @@ final class ModelVelocities {
             undo.remove(limits, accountId);
             return;
         }
-        final ModelVelocity before = limits.getOrDefault(accountId, new ModelVelocity(0, 0, 0, 0, today));
+        final ModelVelocity before = limits.getOrDefault(accountId, new ModelVelocity(0, 0, 0, 0, today, 0));
         undo.put(limits, accountId, before.on(today).limited(maxAmount, maxCount));
     }
 
     /** Limit that a debit would break, or null. */
     ResultCode exceeded(final long accountId, final long amount, final int count, final int today) {
         final ModelVelocity velocity = limits.get(accountId);
-        return velocity == null ? null : velocity.on(today).exceeded(amount, count, leavesZero.getAsBoolean());
+        return velocity == null ? null : velocity.on(today).exceeded(amount, count, rules.getAsLong() >= 3);
     }
 
     /** Figures of a debit that one of the limits has declined. */
@@ -55,7 +55,7 @@ final class ModelVelocities {
         final ModelVelocity velocity = limits.get(accountId).on(today);
         final long left = velocity.maxAmount() - velocity.usedAmount();
         return code == ResultCode.EXCEEDS_VELOCITY_COUNT
-            ? new Figures(0, velocity.maxCount()) : new Figures(leavesZero.getAsBoolean() ? Math.max(0, left) : left, velocity.maxAmount());
+            ? new Figures(0, velocity.maxCount()) : new Figures(rules.getAsLong() >= 3 ? Math.max(0, left) : left, velocity.maxAmount());
     }
 
     void use(final long accountId, final long amount, final int count, final int today) {
@@ -65,11 +65,19 @@ final class ModelVelocities {
         }
     }
 
+    /** Notes a new hold. */
+    void onHold(final long accountId, final long sequence) {
+        if (limits.containsKey(accountId) && rules.getAsLong() >= 7) {
+            undo.put(limits, accountId, limits.get(accountId).held(sequence));
+        }
+    }
+
     /** Gives back the used limits of a hold, unless its book date is over. */
     void giveBack(final ModelHold hold, final long amount, final int count, final int today) {
         final long accountId = hold.record().content().debitAccountId();
         final ModelVelocity velocity = limits.get(accountId);
-        if (velocity != null && hold.record().bookDate() == today) {
+        if (velocity != null && hold.record().bookDate() == today
+            && (rules.getAsLong() < 7 || (velocity.firstHold() != 0 && hold.record().sequence() >= velocity.firstHold()))) {
             undo.put(limits, accountId, velocity.on(today).givenBack(amount, count));
         }
     }

@@ -130,7 +130,7 @@ public final class StateDigest {
     /** Hash of the velocity limits of an account. */
     public static long velocity(final long[] words, final int at) {
         return Mixing.mix(VELOCITY * K0 + words[at] * K1 + words[at + 1] * K2 + words[at + 2] * K3 + words[at + 3] * K4
-            + words[at + 4] * K5 + words[at + 5] * K6);
+            + words[at + 4] * K5 + words[at + 5] * K6 + words[at + VelocityTable.FIRST_HOLD] * K7);
     }
 
     /** Hash of a row of the fee rules, with its number. */

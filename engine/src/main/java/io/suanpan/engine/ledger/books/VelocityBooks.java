@@ -37,6 +37,7 @@ public final class VelocityBooks {
         words[at + USED_AMOUNT] = 0;
         words[at + USED_COUNT] = 0;
         words[at + BOOK_DATE] = today;
+        words[at + VelocityTable.FIRST_HOLD] = 0;
         digest.enter(StateDigest.velocity(words, at));
         return slot;
     }
@@ -57,6 +58,13 @@ public final class VelocityBooks {
         words[at + USED_AMOUNT] = used >= 0 ? used : amount > 0 ? Long.MAX_VALUE : 0;
         words[at + USED_COUNT] = Math.max(0, words[at + USED_COUNT] + count);
         digest.enter(StateDigest.velocity(words, at));
+    }
+
+    /** Notes the first hold that the limits have counted. */
+    public void firstHold(final int slot, final long sequence, final int today) {
+        final int at = open(slot, today);
+        velocities.words[at + VelocityTable.FIRST_HOLD] = sequence;
+        digest.enter(StateDigest.velocity(velocities.words, at));
     }
 
     /** Removes the limits and their used amounts. */

@@ -20,6 +20,8 @@ public final class VelocityTable {
     /** Epoch day that the use belongs to. */
     public static final int BOOK_DATE = 5;
     public static final int NEXT = 6;
+    /** Sequence of the first hold that the limits have counted; 0 = none, or only under older rules. */
+    public static final int FIRST_HOLD = 7;
 
     public long[] words;
     public StateTable state;

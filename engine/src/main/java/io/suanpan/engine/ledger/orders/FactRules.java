@@ -21,7 +21,6 @@ import io.suanpan.engine.wire.OrderFrames;
  */
 final class FactRules {
     private final Books books;
-    private final LegWalk walk;
     private final Ruling ruling;
     private final Call call;
     private final Step step;
@@ -30,12 +29,12 @@ final class FactRules {
     private final FeePlanner fees;
     private final NamedParts parts;
     /** Postings of one dispute or refund. */
-    private final Legs taken = new Legs();
+    private final Legs taken;
+    private final Takings takings;
 
     FactRules(final Books books, final LegWalk walk, final Ruling ruling, final Call call, final Order order, final Plan plan,
         final FeePlanner fees) {
         this.books = books;
-        this.walk = walk;
         this.ruling = ruling;
         this.call = call;
         this.step = call.step;
@@ -43,6 +42,8 @@ final class FactRules {
         this.plan = plan;
         this.fees = fees;
         this.parts = new NamedParts(books.accounts, step, order);
+        this.takings = new Takings(books, walk, call, order);
+        this.taken = takings.postings;
     }
 
     /** Dispute that an outcome names, or the attempt that a failure names; null = none was made. */
@@ -99,9 +100,9 @@ final class FactRules {
         if (dispute.end != null && order.changes == Order.MOST_CHANGES) {
             return ResultCode.STEPS_EXHAUSTED;
         }
-        read(dispute);
-        divide(dispute.end == null ? 0 : dispute.end.won(), dispute.amount, -1);
-        divide(step.won(), dispute.amount, 1);
+        takings.read(dispute);
+        takings.divide(dispute.end == null ? 0 : dispute.end.won(), dispute.amount, -1);
+        takings.divide(step.won(), dispute.amount, 1);
         final boolean wasReturned = dispute.end != null && (dispute.end.flags & OrderFrames.RETURN_FEE) != 0;
         for (int i = 0; i < taken.count(); i++) {
             if (taken.get(i).role == Roles.SALE) {
@@ -123,25 +124,41 @@ final class FactRules {
         }
         step.attempt = refund.attempt;
         step.amount = refund.amount;
-        read(refund);
+        takings.read(refund);
         if (taken.amount(Roles.SALE) != refund.amount) { // the ledger has forgotten some
             return ResultCode.ORDER_NEEDS_IDS;
         }
         undo();
         if (books.rules().has(RuleChange.FEES_FOLLOW_SUMS) && (refund.flags & OrderFrames.KEEP_FEES) == 0
-            && order.countStanding(OrderEvent.Kind.CAPTURE, refund.timestamp) > 0
+            && (order.countStanding(OrderEvent.Kind.CAPTURE, refund.timestamp) > 0
+                || (order.countStanding(OrderEvent.Kind.CAPTURE, 0) > 1 && fees.areByPayee()))
             && order.countStanding(OrderEvent.Kind.CANCELLATION, 0) == 0) {
             fees.failRefund(step.amount);
             if (order.holds.count() + order.legs.count() + plan.count() > Order.MOST_LEGS) { // the fact counts more than its fees
                 undo();
             }
         }
-        return step.amount == 0 ? ResultCode.REFUND_NOT_FOUND : ResultCode.OK;
+        return step.amount == 0 && refund.fee == 0 ? ResultCode.REFUND_NOT_FOUND : ResultCode.OK;
+    }
+
+    /** Fees on top that a refund by the channel can return: all that are left, if it concerns the payer who has paid them. */
+    long refundableOnTop() {
+        return weighPartsOfFirstPayer() == 0 ? 0 : order.legs.weighOnTop(false) + order.legs.weighOnTop(true);
+    }
+
+    /** Part of the channel's amount that is the share of the fees on top, without those that stay. */
+    long shareOnTop() {
+        long paid = 0;
+        for (int i = 0; i < order.legs.count() && !call.has(OrderFrames.KEEP_FEES); i++) {
+            paid += order.legs.get(i).isOnTop && !order.legs.get(i).isKept ? order.legs.get(i).amount : 0;
+        }
+        final long whole = order.captured() + paid;
+        return whole <= 0 ? 0 : Math.min(order.legs.weighOnTop(false), FeeAmounts.proportion(step.amount, paid, whole));
     }
 
     /** Gives each part the weight of what no refund has taken, and is not due. Returns the sum. */
     long weighUnrefunded() {
-        subtractDisputes();
+        takings.subtractDisputes();
         for (int i = 0; i < order.legs.count(); i++) {
             final Leg leg = order.legs.get(i);
             leg.weight = leg.left + (leg.amount - leg.weight);
@@ -194,7 +211,7 @@ final class FactRules {
         if (weighPartsOfFirstPayer() == 0 || (!isDespite && order.state() == OrderState.REFUNDED)) {
             return 0;
         }
-        subtractDisputes();
+        takings.subtractDisputes();
         long sum = 0;
         for (int i = 0; i < order.legs.count(); i++) {
             final Leg leg = order.legs.get(i);
@@ -216,7 +233,7 @@ final class FactRules {
 
     /** Gives each part the weight of what no dispute has taken, and is not due. Returns the sum. */
     private long weighUndisputed() {
-        subtractDisputes();
+        takings.subtractDisputes();
         return weighWhatIsNotDue();
     }
 
@@ -228,29 +245,6 @@ final class FactRules {
             sum += leg.weight;
         }
         return sum;
-    }
-
-    /** Gives each posting the weight of its amount, less what disputes have taken. */
-    private void subtractDisputes() {
-        for (int i = 0; i < order.legs.count(); i++) {
-            order.legs.get(i).weight = order.legs.get(i).amount;
-        }
-        for (int i = 0; i < order.stepCount; i++) {
-            if (order.steps[i].kind == OrderEvent.Kind.DISPUTE && order.steps[i].isDone()) {
-                subtract(order.steps[i]);
-            }
-        }
-    }
-
-    private void subtract(final Step dispute) {
-        read(dispute);
-        divide(dispute.end == null ? 0 : dispute.end.won(), dispute.amount, 1);
-        for (int i = 0; i < taken.count(); i++) {
-            final Leg sale = taken.get(i).role == Roles.SALE ? originalOf(taken.get(i)) : null;
-            if (sale != null) {
-                sale.weight -= taken.get(i).amount - taken.get(i).due;
-            }
-        }
     }
 
     private ResultCode chargeFee() {
@@ -275,39 +269,13 @@ final class FactRules {
         }
     }
 
-    private void read(final Step event) {
-        taken.clear();
-        for (boolean isLeg = walk.start(event.idLo, event.idHi, call.now, null); isLeg; isLeg = walk.next()) {
-            taken.add(books.records, walk.record(), books.records.role(walk.at()));
-        }
-    }
-
-    /** Divides a won amount among the postings of a dispute, and adds the parts with a sign to what is due. */
-    private void divide(final long won, final long disputed, final int sign) {
-        long rest = won;
-        long whole = disputed;
-        for (int i = 0; i < taken.count(); i++) {
-            final Leg posting = taken.get(i);
-            if (posting.role == Roles.SALE) {
-                final long part = FeeAmounts.proportion(posting.amount, rest, whole);
-                posting.due += sign * part;
-                rest -= part;
-                whole -= posting.amount;
-            }
-        }
-    }
-
     /** Gives the receiver of a posting again what another has taken. A negative amount takes it once more. */
     private void restitute(final Leg taking, final long amount) {
-        final Leg original = originalOf(taking);
+        final Leg original = takings.originalOf(taking);
         if (original != null && amount > 0) {
             plan.restitute(original, amount, taking);
         } else if (original != null && amount < 0) {
             plan.add(Move.Kind.REFUND, original, -amount);
         }
-    }
-
-    private Leg originalOf(final Leg taking) {
-        return order.legs.find(taking.referenceLo, taking.referenceHi);
     }
 }

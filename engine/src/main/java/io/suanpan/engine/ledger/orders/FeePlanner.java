@@ -2,6 +2,7 @@ package io.suanpan.engine.ledger.orders;
 
 import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.RuleChange;
+import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.FeeRules;
 import io.suanpan.engine.ledger.books.Roles;
@@ -14,6 +15,7 @@ final class FeePlanner {
     private final Order order;
     private final Plan plan;
     private final FeeAmounts fees;
+    private final PayeeFees ofPayees;
     /** Part of what each payee receives now that no fee has taken yet, by the rows of their accounts. */
     private final Side arriving = new Side();
     /** Part of all captures of each payee, also of this one, that no fee has taken. */
@@ -29,8 +31,11 @@ final class FeePlanner {
     private final int[] receivers = new int[Fee.MAX_FEES + 1];
 
     private int count;
+    /** Whether {@link #ofPayees} has the dues of the fees that payees pay, in place of {@link #dues}. */
+    private boolean isByPayee;
 
-    FeePlanner(final Books books, final Order order, final Plan plan, final FeeAmounts fees) {
+    FeePlanner(final Books books, final Order order, final Plan plan, final FeeAmounts fees, final PayeeFees ofPayees) {
+        this.ofPayees = ofPayees;
         this.books = books;
         this.order = order;
         this.plan = plan;
@@ -77,7 +82,7 @@ final class FeePlanner {
         findDues(amount, 0);
         begin(amount);
         for (int fee = 1; fee <= count; fee++) {
-            giveBack(fee, -dues[fee]);
+            returnFall(fee);
         }
         for (int fee = 1; fee <= count; fee++) {
             final Leg hold = fees.isOnTop(fee) ? order.holds.first(Roles.SALE + fee) : null;
@@ -116,6 +121,49 @@ final class FeePlanner {
         }
     }
 
+    /** Returns true if a later call can need the sums of each payee. */
+    boolean mayBeByPayee() {
+        return ofPayees.mayApply();
+    }
+
+    /** Returns true if the fees of each payee follow from its own sums. */
+    boolean areByPayee() {
+        return ofPayees.areNeeded();
+    }
+
+    /** As {@link #refund}, if the fees {@link #areByPayee}. No account lacks anything afterwards. */
+    void refundByPayee(final long amount) {
+        findDues(0, amount);
+        for (int fee = 1; fee <= count; fee++) {
+            for (int payee = 0; isOfEachPayee(fee) && payee < order.payees.count; payee++) {
+                long rest = Math.max(0, -ofPayees.due(fee, payee));
+                for (int i = order.legs.count() - 1; i >= 0; i--) {
+                    final Leg leg = order.legs.get(i);
+                    if (leg.role == Roles.SALE + fee && leg.debit == ofPayees.row(payee)) {
+                        leg.due = Math.min(rest, leg.left);
+                        rest -= leg.due;
+                    }
+                }
+            }
+            if (!fees.isKept(fee)) {
+                divide(fee, Math.max(0, -dues[fee]), false);
+            }
+        }
+    }
+
+    /** Charges what payees still owe after {@link #refundByPayee}, because older rules have let another pay it. It stops no refund. */
+    void chargeOtherPayees() {
+        for (int fee = 1; fee <= count; fee++) {
+            for (int payee = 0; isOfEachPayee(fee) && payee < order.payees.count; payee++) {
+                final long due = ofPayees.due(fee, payee);
+                if (due > 0 && order.holds.count() + order.legs.count() + plan.count() < Order.MOST_LEGS) {
+                    add(Move.Kind.TRANSFER, ofPayees.row(payee), fee, due);
+                    plan.allowDebit(ofPayees.row(payee), due);
+                }
+            }
+        }
+    }
+
     /** Corrects the fees after the plan has undone a refund, which a later capture has counted on. The payers get and pay nothing. */
     void failRefund(final long amount) {
         for (int i = 0; i < plan.count(); i++) {
@@ -130,7 +178,7 @@ final class FeePlanner {
             if (fees.isOnTop(fee) || fees.isKept(fee) || isToOwnPayer(fee)) {
                 dues[fee] = 0;
             }
-            giveBack(fee, -dues[fee]);
+            returnFall(fee);
         }
         for (int fee = 1; fee <= count; fee++) {
             charge(fee, Math.max(0, dues[fee]));
@@ -149,10 +197,23 @@ final class FeePlanner {
         final long refunded = Math.max(0, Math.min(captured, before + moreRefunded));
         calculate(captured);
         untaken[0] = captured - refunded;
+        isByPayee = areByPayee();
+        if (isByPayee) {
+            ofPayees.sum();
+        }
         for (int fee = 1; fee <= count; fee++) {
+            if (isOfEachPayee(fee)) {
+                untaken[fee] = ofPayees.divide(fee);
+                dues[fee] = 0;
+                continue;
+            }
             final Leg hold = moreRefunded == 0 ? order.holds.first(Roles.SALE + fee) : null;
             dues[fee] = total(fee, toKeep(fee, captured, refunded), hold == null ? 0 : hold.left, refunded > 0) - paid[fee];
         }
+    }
+
+    private boolean isOfEachPayee(final int fee) {
+        return isByPayee && isOfPayees(Roles.SALE + fee);
     }
 
     private boolean followsSums() {
@@ -185,7 +246,11 @@ final class FeePlanner {
     }
 
     private void charge(final int fee, final long due) {
-        if (fees.base(fee) != 0) {
+        if (isOfEachPayee(fee)) {
+            for (int payee = 0; payee < order.payees.count; payee++) {
+                add(Move.Kind.TRANSFER, ofPayees.row(payee), fee, ofPayees.due(fee, payee));
+            }
+        } else if (fees.base(fee) != 0) {
             add(Move.Kind.TRANSFER, receivers[fees.base(fee)], fee, due);
         } else if (!fees.isOnTop(fee)) {
             takeFromPayees(fee, due);
@@ -213,12 +278,20 @@ final class FeePlanner {
         return untaken[fee];
     }
 
-    /** A larger amount has reached a cheaper band. The newest postings go back first. */
-    private void giveBack(final int fee, final long amount) {
+    /** A larger amount has reached a cheaper band, or more payees share a fee. */
+    private void returnFall(final int fee) {
+        giveBack(fee, -dues[fee], AccountTable.NONE);
+        for (int payee = 0; isOfEachPayee(fee) && payee < order.payees.count; payee++) {
+            giveBack(fee, -ofPayees.due(fee, payee), ofPayees.row(payee));
+        }
+    }
+
+    /** The newest postings go back first: those of one payer, or with {@link AccountTable#NONE} those of all. */
+    private void giveBack(final int fee, final long amount, final int payer) {
         long rest = amount;
         for (int i = order.legs.count() - 1; i >= 0 && rest > 0; i--) {
             final Leg leg = order.legs.get(i);
-            if (leg.role == Roles.SALE + fee && leg.left > 0) {
+            if (leg.role == Roles.SALE + fee && leg.left > 0 && (payer == AccountTable.NONE || leg.debit == payer)) {
                 plan.add(Move.Kind.REFUND, leg, Math.min(rest, leg.left));
                 plan.force();
                 rest -= Math.min(rest, leg.left);

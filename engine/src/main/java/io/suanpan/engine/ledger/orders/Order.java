@@ -48,6 +48,8 @@ final class Order {
     int stepCount;
     int expiryCount;
     int notes;
+    /** Postings that the notes of refunds lead to. They are recalled like notes. */
+    int refundPostings;
     int openPayments;
     int openDeclineCount;
     /** The attempt that was made, or else the last declined one; null = none has arrived. */
@@ -120,6 +122,7 @@ final class Order {
         stepCount = 0;
         expiryCount = 0;
         notes = 0;
+        refundPostings = 0;
         openPayments = 0;
         openDeclineCount = 0;
         opening = null;
@@ -173,7 +176,7 @@ final class Order {
             if (step.kind == OrderEvent.Kind.CANCELLATION && step.amount > 0 && (step.idLo | step.idHi) != 0) {
                 call.readOrderNumber(step.number);
                 final Step before = findBefore(i, OrderEvent.Kind.REFUND, step.number);
-                step.attempt = before == null ? 1 : before.attempt + 1;
+                step.attempt = Math.max(step.attempt, before == null ? 1 : before.attempt + 1);
             }
         }
     }
@@ -225,6 +228,37 @@ final class Order {
             }
         }
         return null;
+    }
+
+    /** Last cancellation, in effect or not; null = there is none. */
+    Step lastCancellation() {
+        for (int i = stepCount - 1; i >= 0; i--) {
+            if (steps[i].kind == OrderEvent.Kind.CANCELLATION) {
+                return steps[i];
+            }
+        }
+        return null;
+    }
+
+    /** Attempt that no cancellation has had. The notes of older rules, and those of {@code reverse}, do not tell theirs. */
+    int nextCancellation() {
+        int next = 1;
+        for (int i = 0; i < stepCount; i++) {
+            if (steps[i].kind == OrderEvent.Kind.CANCELLATION) {
+                next = Math.max(next, steps[i].attempt) + 1;
+            }
+        }
+        return next;
+    }
+
+    /** Returns true if nothing is left of its postings, except of the fees of disputes. */
+    boolean isAllBack() {
+        for (int i = 0; i < legs.count(); i++) {
+            if (legs.get(i).role != Roles.DISPUTE_FEE && legs.get(i).left != 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Amount of the last attempt, with its raises. */
@@ -371,7 +405,7 @@ final class Order {
     /** Returns true if it has room for no further capture, raise or refund. */
     boolean isFull() {
         return count(OrderEvent.Kind.CAPTURE) + count(OrderEvent.Kind.RAISE) + count(OrderEvent.Kind.REFUND) >= MOST_STEPS
-            || notes >= MOST_NOTES;
+            || notes + refundPostings >= MOST_NOTES;
     }
 
     int count(final OrderEvent.Kind kind) {

@@ -76,7 +76,7 @@ final class OrderReader implements NamedRecords.Visitor {
         this.call = call;
         this.order = order;
         this.fees = fees;
-        this.walk = new OrderWalk(call.ids, this);
+        this.walk = new OrderWalk(call.ids, this, word -> records.words[at + word]);
     }
 
     /** Reads all of an order whose number has a {@linkplain RecordHistory#floor floor} in a history. */
@@ -177,7 +177,10 @@ final class OrderReader implements NamedRecords.Visitor {
             takeTermsOfAttempt();
             order.ledger = records.ledger(at);
         }
-        if (records.isPosting(at) || records.kind(at) == HOLD) {
+        if (event.kind == OrderEvent.Kind.REFUND) {
+            order.refundPostings++;
+        }
+        if ((records.isPosting(at) && records.role(at) != Roles.COVER) || records.kind(at) == HOLD) {
             return onLeg();
         }
         if (event.kind == OrderEvent.Kind.CAPTURE) { // it has returned a fee, which then counts as never paid

@@ -248,7 +248,7 @@ final class OrderWriter {
             }
             case LAST_CAPTURE -> {
                 post(move, -move.leg.left, move.amount);
-                velocities.giveBack(move.debit, move.leg.bookDate, move.leg.left - move.amount, 0);
+                velocities.giveBack(move.debit, move.leg.slot, move.leg.bookDate, move.leg.left - move.amount, 0);
                 books.holdBooks.end(move.leg.slot, HoldStatus.CAPTURED, books.rules());
             }
             case RELEASE -> releases.end(move.leg.slot, HoldStatus.RELEASED);
@@ -292,6 +292,7 @@ final class OrderWriter {
         books.recordFilled(records.rowAt(at), move.idHash, move.debit, move.credit);
         if (isHold) {
             books.holdBooks.place(slot, records.rowAt(at), call.now);
+            velocities.onHold(move.debit, call.sequence);
         }
     }
 

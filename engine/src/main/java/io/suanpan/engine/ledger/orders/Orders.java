@@ -76,7 +76,7 @@ public final class Orders {
         final FeeAmounts fees = new FeeAmounts(books.feeRules);
         final LegWalk walk = new LegWalk(books, idempotency);
         plan = new Plan(books, checks, velocities, confinement);
-        final FeePlanner planner = new FeePlanner(books, order, plan, fees);
+        final FeePlanner planner = new FeePlanner(books, order, plan, fees, new PayeeFees(books, walk, call, order, plan, fees));
         reader = new OrderReader(books, walk, confinement, call, order, fees, recalls);
         payments = new PaymentRules(books, confinement, call, order, plan, planner);
         facts = new FactRules(books, walk, ruling, call, order, plan, planner);
@@ -253,9 +253,26 @@ public final class Orders {
             return ResultCode.ORDER_NEEDS_IDS;
         }
         if (isCancellation) {
-            return judgeAttempt(order.failedCancellation(), Math.max(1, call.namedAttempt));
+            return judgeCancellation(Math.max(1, call.namedAttempt));
         }
         return hasAttempts() ? judgeAttempt(last, call.step.attempt) : null;
+    }
+
+    /** A fact of the channel can open a cancelled order again. Then only the next attempt cancels it, and no late copy does. */
+    private ResultCode judgeCancellation(final int attempt) {
+        final Step last = order.lastCancellation();
+        if (last == null || !books.rules().has(RuleChange.CANCELLATION_HAS_ATTEMPTS)) {
+            return judgeAttempt(order.failedCancellation(), attempt);
+        }
+        final int next = order.nextCancellation();
+        if (attempt >= next) {
+            return attempt == next ? null : ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED;
+        }
+        if (last.end == null && (order.disputed | order.chargedBack) != 0) {
+            return ResultCode.ORDER_DISPUTED;
+        }
+        repeated = last;
+        return last.end == null && order.isAllBack() ? ResultCode.EXISTS : ResultCode.REFUND_FAILED;
     }
 
     /** Null = an attempt follows the last one, which has ended or is null. */
@@ -314,7 +331,24 @@ public final class Orders {
         final ResultCode code = last.isAttemptToPay() ? payments.compare() : steps.compare(last);
         repeated = code == ResultCode.EXISTS ? last : null;
         final ResultCode lapse = repeated != null && tellsWhatHolds() ? lapse(last) : null;
+        if (lapse == null && repeated != null && asksForReturnedMoney(last)) {
+            repeated = null;
+            return ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED;
+        }
         return lapse == null ? code : lapse;
+    }
+
+    /** Returns true if the call is a higher attempt of an event whose money is no longer all in place. Its sender would act on a yes. */
+    private boolean asksForReturnedMoney(final Step done) {
+        if (call.step.attempt <= done.attempt || !books.rules().has(RuleChange.SUCCESS_HAS_MONEY)) {
+            return false;
+        }
+        return switch (done.kind) {
+            case PAYMENT, AUTHORIZATION, RAISE -> order.legs.left(Roles.SALE) + order.holds.left(Roles.SALE) < order.amount();
+            case CAPTURE -> order.legs.left(Roles.SALE) < order.legs.amount(Roles.SALE);
+            case DISPUTE -> done.end != null && done.end.won() > 0;
+            default -> false;
+        };
     }
 
     private boolean tellsWhatHolds() {
@@ -367,10 +401,14 @@ public final class Orders {
             || call.step.isOutcome()) {
             return 0;
         }
+        final boolean isOfCancellation = call.step.kind == OrderEvent.Kind.CANCELLATION
+            && (code == ResultCode.REFUND_FAILED || code == ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED);
+        if (isOfCancellation && books.rules().has(RuleChange.CANCELLATION_HAS_ATTEMPTS)) {
+            return order.nextCancellation() <= OrderFrames.MOST_ATTEMPTS ? order.nextCancellation() : 0;
+        }
         final Step last = switch (call.step.kind) {
             case AUTHORIZATION_FAILED -> order.opening;
-            case CANCELLATION -> code == ResultCode.REFUND_FAILED || code == ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED
-                ? order.failedCancellation() : order.opening; // a read counts as a cancellation
+            case CANCELLATION -> isOfCancellation ? order.failedCancellation() : order.opening; // a read counts as a cancellation
             case REFUND_FAILED -> order.findRefund(call.step.number);
             default -> last();
         };
@@ -432,6 +470,9 @@ public final class Orders {
     private void dropPlan(final Step step) {
         plan.clear();
         step.dueNs = 0;
+        if (step.kind == OrderEvent.Kind.REFUND) {
+            step.fee = 0;
+        }
         if (!step.result.isTransient()) {
             step.idLo = 0;
             step.idHi = 0;

@@ -28,8 +28,8 @@ final class Plan {
         int row;
         long debits;
         long credits;
-        /** Credits that a hold has reserved, and that need no check. */
-        long captured;
+        /** Credits that a hold has reserved, and debits that were allowed. So much of the debits needs no check. */
+        long unchecked;
         int holds;
         /** Whether the money is only reserved, so that credits pay for no debit. */
         boolean isPending;
@@ -37,7 +37,7 @@ final class Plan {
         boolean isPayee;
 
         long netDebit() {
-            return isPending ? debits : Math.max(0, Math.max(0, debits - credits) - captured);
+            return isPending ? debits : Math.max(0, Math.max(0, debits - credits) - unchecked);
         }
 
         long netCredit() {
@@ -90,6 +90,11 @@ final class Plan {
         isForced = true;
     }
 
+    /** Lets no freeze and no guard of an account stop a part of its debits. */
+    void allowDebit(final int row, final long amount) {
+        change(row).unchecked += amount;
+    }
+
     int count() {
         return count;
     }
@@ -110,7 +115,7 @@ final class Plan {
         move.referenceLo = 0;
         move.referenceHi = 0;
         if (kind == Move.Kind.CAPTURE || kind == Move.Kind.LAST_CAPTURE) {
-            change(credit).captured += amount;
+            change(credit).unchecked += amount;
         } else if (kind != Move.Kind.RELEASE && (kind != Move.Kind.INCREMENT || amount != 0)) {
             sum(move, change(debit), change(credit));
         }
@@ -284,7 +289,7 @@ final class Plan {
         change.row = row;
         change.debits = 0;
         change.credits = 0;
-        change.captured = 0;
+        change.unchecked = 0;
         change.holds = 0;
         change.isPending = false;
         change.isPayer = false;

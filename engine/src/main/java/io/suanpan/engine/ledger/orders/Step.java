@@ -26,6 +26,7 @@ final class Step {
     long amount;
     /** Amount that the call has named, or {@code CommandFrame.ALL}. */
     long asked;
+    /** Fee of a dispute, or the fees on top that a refund has returned. */
     long fee;
     long feeAccount;
     /** Most that would have been accepted, or {@link ResultFrame#NONE}. */
@@ -47,6 +48,8 @@ final class Step {
     int ledger;
     int code;
     boolean isOfOperator;
+    /** Of a refund: whether its note leads to its postings. */
+    boolean leadsToPostings;
     /** Failure of a refund or an authorization, or the last outcome of a dispute; null = there is none. */
     Step end;
     /** Last attempt to pay before it. */
@@ -76,6 +79,7 @@ final class Step {
         ledger = 0;
         code = 0;
         isOfOperator = false;
+        leadsToPostings = false;
         end = null;
         opening = null;
         if (metadata[0] != 0) {
@@ -141,6 +145,7 @@ final class Step {
         idLo = words[at + OrderNotes.FIRST_LO];
         idHi = words[at + OrderNotes.FIRST_HI];
         isOfOperator = RecordKeys.isOfOperator(records, at);
+        leadsToPostings = (records.flags(at) & TransferFlags.MORE_LEGS) != 0;
     }
 
     void readTerms(final long[] words, final int at) {
@@ -157,7 +162,7 @@ final class Step {
     void write(final long[] words, final int at, final boolean paysFees) {
         final boolean leads = isDone()
             && (kind == OrderEvent.Kind.CAPTURE || kind == OrderEvent.Kind.DISPUTE || kind == OrderEvent.Kind.RAISE || isAttemptToPay()
-                || (kind == OrderEvent.Kind.REFUND_FAILED && paysFees));
+                || (kind == OrderEvent.Kind.REFUND_FAILED && paysFees) || leadsToPostings);
         words[at + RecordTable.TERMS] = RecordTable.terms(attempt, kind.number(), flags | (leads ? TransferFlags.MORE_LEGS : 0));
         words[at + RecordTable.AMOUNT] = amount;
         words[at + RecordTable.REASON] = result.number();

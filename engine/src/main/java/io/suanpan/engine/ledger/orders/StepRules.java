@@ -48,7 +48,7 @@ final class StepRules {
         if (first.kind != step.kind || (first.flags | ignored) != (step.flags | ignored)) {
             return ResultCode.EXISTS_WITH_DIFFERENT_FLAGS;
         }
-        if ((step.asked != first.asked && step.asked != first.amount) || step.fee != first.fee || step.shares != first.shares) {
+        if (!hasSameAmount(first) || step.shares != first.shares) {
             return ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT;
         }
         if (step.payer != first.payer) {
@@ -61,6 +61,15 @@ final class StepRules {
             return ResultCode.EXISTS_WITH_DIFFERENT_TIMEOUT;
         }
         return Arrays.equals(step.metadata, first.metadata) ? ResultCode.EXISTS : ResultCode.EXISTS_WITH_DIFFERENT_METADATA;
+    }
+
+    /** The channel's notice of a refund has the fees on top too. */
+    private boolean hasSameAmount(final Step first) {
+        final boolean isSame = step.asked == first.asked || step.asked == first.amount;
+        if (step.kind == OrderEvent.Kind.REFUND) {
+            return isSame || (call.has(OrderFrames.BY_CHANNEL) && step.asked == first.amount + first.fee);
+        }
+        return isSame && step.fee == first.fee;
     }
 
     ResultCode capture() {
@@ -127,12 +136,15 @@ final class StepRules {
         step.amount = step.asked == CommandFrame.ALL ? left : step.asked;
         final boolean isFact = call.has(OrderFrames.BY_CHANNEL);
         final long most = isFact ? facts.weighUnrefunded() : left;
-        if (step.amount > most || step.amount == 0) {
-            return ruling.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, most, 0);
+        final long onTop = hasChannelsAmount() ? facts.refundableOnTop() : 0;
+        if (step.amount - most > onTop || step.amount == 0) {
+            return ruling.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, most + onTop, 0);
         }
         if (order.isFull()) {
             return ResultCode.STEPS_EXHAUSTED;
         }
+        final long ofFees = onTop == 0 ? 0 : Math.max(step.amount - most, facts.shareOnTop());
+        step.amount -= ofFees;
         parts.weighLeft(order.legs);
         order.legs.divide(Math.min(step.amount, left));
         if (isFact) {
@@ -140,10 +152,7 @@ final class StepRules {
             order.legs.divide(Math.max(0, step.amount - left));
             plan.force();
         }
-        if (!call.has(OrderFrames.KEEP_FEES)) {
-            returnFees();
-        }
-        giveBack(Move.Kind.REFUND);
+        finishRefund(ofFees, Roles.SALE);
         return ResultCode.OK;
     }
 
@@ -151,12 +160,16 @@ final class StepRules {
         if ((order.disputed | order.chargedBack) != 0) {
             return ResultCode.ORDER_DISPUTED;
         }
+        if (books.rules().has(RuleChange.CANCELLATION_HAS_ATTEMPTS)) {
+            step.attempt = Math.max(1, call.namedAttempt);
+        }
         step.amount = order.legs.left(Roles.SALE) + order.holds.left(Roles.SALE);
         for (int i = 0; i < order.legs.count(); i++) {
             final Leg leg = order.legs.get(i);
             leg.due = leg.role != Roles.DISPUTE_FEE || returnsDisputeFees ? leg.left : 0;
         }
-        giveBack(Move.Kind.REVERSAL);
+        plan.giveBack(Move.Kind.REVERSAL, order.legs);
+        fees.cover();
         plan.release(order.holds);
         return ResultCode.OK;
     }
@@ -184,11 +197,7 @@ final class StepRules {
         if (call.has(OrderFrames.BY_CHANNEL)) {
             plan.force();
         }
-        if (!call.has(OrderFrames.KEEP_FEES)) {
-            returnFees();
-        }
-        plan.giveBack(Move.Kind.REFUND, order.legs, Roles.SALE + 1);
-        fees.cover();
+        finishRefund(0, Roles.SALE + 1);
         return order.isFull() ? ResultCode.STEPS_EXHAUSTED : ResultCode.OK;
     }
 
@@ -211,9 +220,46 @@ final class StepRules {
         return expiry == 0 ? 0 : (int) Math.max(1, (expiry - call.now + Order.NS_A_SECOND - 1) / Order.NS_A_SECOND);
     }
 
+    /** Returns true if the amount of a refund is all that the payers get, fees on top included. */
+    private boolean hasChannelsAmount() {
+        return call.has(OrderFrames.BY_CHANNEL) && step.asked != CommandFrame.ALL
+            && books.rules().has(RuleChange.REFUND_HAS_CHANNELS_AMOUNT);
+    }
+
+    /**
+     * Plans a refund whose dues of the sale are set.
+     *
+     * @param onTop     part of the channel's amount that the fees on top return
+     * @param firstRole of the postings that are not planned yet
+     */
+    private void finishRefund(final long onTop, final int firstRole) {
+        final boolean returnsFees = !call.has(OrderFrames.KEEP_FEES) && step.amount > 0;
+        final boolean isByPayee = returnsFees && hasSeveralCaptures() && fees.areByPayee();
+        if (isByPayee) {
+            fees.refundByPayee(step.amount);
+        } else if (returnsFees) {
+            returnFees();
+        }
+        if (hasChannelsAmount()) {
+            order.legs.returnOnTop(onTop);
+        }
+        step.fee = books.rules().has(RuleChange.REFUND_HAS_CHANNELS_AMOUNT) ? order.legs.dueOnTop() : 0;
+        plan.giveBack(Move.Kind.REFUND, order.legs, firstRole);
+        if (isByPayee) {
+            fees.chargeOtherPayees();
+        }
+        step.leadsToPostings = plan.count(Move.Kind.TRANSFER) > 0
+            || (call.has(OrderFrames.KEEP_FEES) && step.payee == 0 && fees.mayBeByPayee());
+        fees.cover();
+    }
+
+    private boolean hasSeveralCaptures() {
+        return books.rules().has(RuleChange.FEES_FOLLOW_SUMS) && order.countStanding(OrderEvent.Kind.CAPTURE, 0) > 1;
+    }
+
     private void returnFees() {
         final long withoutFees = order.refundedWithoutFees + order.disputed + order.chargedBack;
-        if (books.rules().has(RuleChange.FEES_FOLLOW_SUMS) && order.countStanding(OrderEvent.Kind.CAPTURE, 0) > 1) {
+        if (hasSeveralCaptures()) {
             fees.refund(step.amount);
         } else if (order.hasNamedParty || step.namesParty()) {
             order.legs.returnFeesOfParts(withoutFees == 0);
@@ -223,10 +269,5 @@ final class StepRules {
             order.legs.roundUpWhereLacking(total, order.captured(), withoutFees);
         }
         order.legs.raiseWhereLacking(withoutFees);
-    }
-
-    private void giveBack(final Move.Kind kind) {
-        plan.giveBack(kind, order.legs);
-        fees.cover();
     }
 }

@@ -39,7 +39,7 @@ public final class NamedRecords {
     private final NumberFloors floors;
     private final AttemptIds attempts = new AttemptIds();
     private final OrderIds orderIds = new OrderIds();
-    private final OrderWalk walk = new OrderWalk(orderIds, this::visitWalked);
+    private final OrderWalk walk = new OrderWalk(orderIds, this::visitWalked, this::visitedWord);
 
     private Visitor visitor;
     private IntToLongFunction visited;
@@ -154,7 +154,7 @@ public final class NamedRecords {
         walk.begin(floors.of(number), floors.of(number + 1));
         if (CommandFrame.operation(buffer, call) == Operation.FAIL_REFUND.number() && number + 1 < commands.count()) {
             walk.withRefund(hasOlderRecords, buffer, commands.offset(number + 1),
-                failsCancellations && haveSameText(buffer, commands.offset(number), commands.offset(number + 1)), visited);
+                failsCancellations && haveSameText(buffer, commands.offset(number), commands.offset(number + 1)));
         } else {
             walk.all(hasOlderRecords);
         }
@@ -199,6 +199,10 @@ public final class NamedRecords {
                 NumberUse.PAYMENT.walk(walk, hasOlderRecords);
             }
         }
+    }
+
+    private long visitedWord(final int word) {
+        return visited.applyAsLong(word);
     }
 
     private int visitWalked(final long idLo, final long idHi) {

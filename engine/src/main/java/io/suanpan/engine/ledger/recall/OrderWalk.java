@@ -32,7 +32,7 @@ public final class OrderWalk {
     private long floorOfRefund;
     private long floorOfNotes;
     /** Reads the record that was visited last. */
-    private IntToLongFunction visited;
+    private final IntToLongFunction visited;
     /** Frames with the number of the refund whose postings are wanted, and its offset; null = none are. */
     private UnsafeBuffer refund;
     private int refundAt;
@@ -42,7 +42,8 @@ public final class OrderWalk {
     private long refundLo;
     private long refundHi;
 
-    public OrderWalk(final OrderIds ids, final NamedRecords.Visitor visitor) {
+    public OrderWalk(final OrderIds ids, final NamedRecords.Visitor visitor, final IntToLongFunction visited) {
+        this.visited = visited;
         this.ids = ids;
         this.visitor = visitor;
     }
@@ -83,13 +84,11 @@ public final class OrderWalk {
         }
     }
 
-    /** As {@link #all}, with the postings of the refunds whose number is in the frame at an offset. No note leads to them. */
-    void withRefund(final boolean hasGaps, final UnsafeBuffer buffer, final int frame, final boolean withCancellations,
-        final IntToLongFunction lastRecord) {
+    /** As {@link #all}, with the postings of the refunds whose number is in the frame at an offset. Few notes lead to them. */
+    void withRefund(final boolean hasGaps, final UnsafeBuffer buffer, final int frame, final boolean withCancellations) {
         wantsCancellations = withCancellations;
         refund = buffer;
         refundAt = frame;
-        visited = lastRecord;
         refundLo = 0;
         refundHi = 0;
         all(hasGaps);
@@ -143,15 +142,19 @@ public final class OrderWalk {
         form = null;
         int lead = RecordRows.LAST;
         for (int note = 1; lead != RecordRows.UNKNOWN; note++) {
+            leg = 0;
             final long lo = ids.noteLo(note);
             final long hi = ids.noteHi(note);
-            leg = 0;
             lead = visitor.visit(lo, hi);
+            final boolean isRefund = lead == RecordRows.MADE // the id of its first posting can follow from its number
+                && OrderNotes.code(visited.applyAsLong(RecordTable.TERMS)) == OrderEvent.Kind.REFUND.number();
+            final long firstLo = isRefund ? visited.applyAsLong(OrderNotes.FIRST_LO) : OrderIds.postingLo(hi, lo);
+            final long firstHi = isRefund ? visited.applyAsLong(OrderNotes.FIRST_HI) : OrderIds.postingHi(hi, lo);
             if (refund != null && lead != RecordRows.UNKNOWN) {
                 followRefund();
             }
             if (lead == RecordRows.MADE) {
-                withLegs(OrderIds.postingLo(hi, lo), OrderIds.postingHi(hi, lo));
+                withLegs(firstLo, firstHi);
             }
         }
     }

@@ -89,7 +89,7 @@ public final class CaptureRules {
             books.holdBooks.capture(slot, amount, excess);
         } else {
             if (amount < held) {
-                velocityRules.giveBack(debit, bookDate, held - amount, 0);
+                velocityRules.giveBack(debit, slot, bookDate, held - amount, 0);
             }
             books.holdBooks.end(slot, HoldStatus.CAPTURED, books.rules());
         }

@@ -140,6 +140,38 @@ public final class Legs {
         }
     }
 
+    /** Lets the fees on top return exactly an amount, the kept ones last. It is at most what is left of them. */
+    public void returnOnTop(final long amount) {
+        for (int i = 0; i < count; i++) {
+            if (legs[i].isOnTop) {
+                legs[i].due = 0;
+            }
+        }
+        final long first = Math.min(amount, weighOnTop(false));
+        divide(first);
+        weighOnTop(true);
+        divide(amount - first);
+    }
+
+    /** Gives the fees on top that are kept, or the others, the weight of what is left of them. Returns the sum. */
+    public long weighOnTop(final boolean areKept) {
+        long sum = 0;
+        for (int i = 0; i < count; i++) {
+            legs[i].weight = legs[i].isOnTop && legs[i].isKept == areKept ? legs[i].left : 0;
+            sum += legs[i].weight;
+        }
+        return sum;
+    }
+
+    /** Sum of what is due of the fees on top. */
+    public long dueOnTop() {
+        long sum = 0;
+        for (int i = 0; i < count; i++) {
+            sum += legs[i].isOnTop ? legs[i].due : 0;
+        }
+        return sum;
+    }
+
     /** Lets the fees follow a refund. It counts from the running total, so the parts of a fee add up to the fee. */
     public void returnFees(final long refunded, final long gross) {
         for (int i = 0; i < count; i++) {

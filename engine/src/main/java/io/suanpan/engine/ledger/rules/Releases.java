@@ -34,7 +34,7 @@ public final class Releases {
         if ((flags & TransferFlags.CLOSING_CREDIT) != 0) {
             books.flag(credit, AccountFlags.CLOSED, false);
         }
-        velocityRules.giveBack(debit, records.bookDate(at), remaining, books.holds.captured(slot) == 0 ? 1 : 0);
+        velocityRules.giveBack(debit, slot, records.bookDate(at), remaining, books.holds.captured(slot) == 0 ? 1 : 0);
         books.holdBooks.end(slot, status, books.rules(), books.bookDate());
     }
 

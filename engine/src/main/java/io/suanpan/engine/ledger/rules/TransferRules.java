@@ -203,6 +203,7 @@ public final class TransferRules {
         final int record = newRecord(buffer, offset, debit, credit, amount, HoldStatus.HELD.number());
         recordWriter.enter(record);
         books.holdBooks.place(slot, record, CommandFrame.timestamp(buffer, offset));
+        velocityRules.onHold(debit, CommandFrame.sequence(buffer, offset));
     }
 
     private int newRecord(

@@ -5,6 +5,7 @@ import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
+import io.suanpan.engine.ledger.books.HoldTable;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.VelocityTable;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -58,9 +59,17 @@ public final class VelocityRules {
         }
     }
 
-    /** Gives back the part of the limits that a hold used in a book date and does not need. */
-    public void giveBack(final int debit, final int bookDate, final long amount, final int count) {
-        if (accounts.has(debit, AccountTable.HAS_VELOCITY) && bookDate == books.bookDate()) {
+    /** Notes a new hold whose amount was counted. */
+    public void onHold(final int debit, final long sequence) {
+        if (accounts.has(debit, AccountTable.HAS_VELOCITY) && firstHold(debit) == 0
+            && books.rules().has(RuleChange.LIMIT_KNOWS_ITS_HOLDS)) {
+            books.velocityBooks.firstHold(slot(debit), sequence, books.bookDate());
+        }
+    }
+
+    /** Gives back the part of the limits that the live hold in a slot used in a book date, and does not need. */
+    public void giveBack(final int debit, final int hold, final int bookDate, final long amount, final int count) {
+        if (accounts.has(debit, AccountTable.HAS_VELOCITY) && bookDate == books.bookDate() && hasCounted(debit, hold)) {
             books.velocityBooks.use(slot(debit), -amount, -count, bookDate);
         }
     }
@@ -92,5 +101,14 @@ public final class VelocityRules {
 
     private int slot(final int row) {
         return (int) accounts.details[row + AccountTable.VELOCITY];
+    }
+
+    private boolean hasCounted(final int debit, final int hold) {
+        return !books.rules().has(RuleChange.LIMIT_KNOWS_ITS_HOLDS)
+            || (firstHold(debit) != 0 && firstHold(debit) <= books.holds.words[books.holds.at(hold) + HoldTable.CREATION]);
+    }
+
+    private long firstHold(final int row) {
+        return velocities.words[velocities.at(slot(row)) + VelocityTable.FIRST_HOLD];
     }
 }

@@ -1,0 +1,161 @@
+package io.suanpan.engine.ledger.orders;
+
+import io.suanpan.engine.command.AccountFlags;
+import io.suanpan.engine.command.Fee;
+import io.suanpan.engine.command.OrderEvent;
+import io.suanpan.engine.command.RuleChange;
+import io.suanpan.engine.ledger.books.Books;
+import io.suanpan.engine.ledger.books.FeeRules;
+import io.suanpan.engine.ledger.books.Roles;
+import io.suanpan.engine.ledger.rules.FeeAmounts;
+import io.suanpan.engine.ledger.rules.Leg;
+import io.suanpan.engine.ledger.rules.LegWalk;
+import io.suanpan.engine.wire.OrderFrames;
+
+/**
+ * Fees that each payee must have paid after a call, for an order that has several payees and is captured in parts. They follow from
+ * two sums of each payee, so the order of the steps does not matter. Payees count as in {@link Order#payees}. Reused.
+ */
+final class PayeeFees {
+    private final Books books;
+    private final Order order;
+    private final Plan plan;
+    private final FeeAmounts fees;
+    private final Takings takings;
+    private final int[] rows = new int[OrderFrames.MOST_PARTIES];
+    private final long[] captured = new long[OrderFrames.MOST_PARTIES];
+    /** Part of that which has gone back with its fees. */
+    private final long[] refunded = new long[OrderFrames.MOST_PARTIES];
+    /** Part of the captures that the earlier fees leave, without and with the refunds. */
+    private final long[] gross = new long[OrderFrames.MOST_PARTIES];
+    private final long[] net = new long[OrderFrames.MOST_PARTIES];
+    /** For each fee and payee, what the call must add; negative = the fee falls. */
+    private final long[][] dues = new long[Fee.MAX_FEES + 1][OrderFrames.MOST_PARTIES];
+
+    PayeeFees(final Books books, final LegWalk walk, final Call call, final Order order, final Plan plan, final FeeAmounts fees) {
+        this.books = books;
+        this.order = order;
+        this.plan = plan;
+        this.fees = fees;
+        this.takings = new Takings(books, walk, call, order);
+    }
+
+    /** Returns true for an order with a capture, whose fees can come to need this class. */
+    boolean mayApply() {
+        return order.payees.count > 1 && order.holds.count() > 0 && order.legs.count() > 0 && order.rule != FeeRules.NONE
+            && books.rules().has(RuleChange.PAYEES_PAY_OWN_FEES);
+    }
+
+    /**
+     * Returns true if they need it now. Until a refund, mere rates are in proportion without it. It cannot serve an order of which older
+     * rules have made a refund without fees, if the note does not tell from whom.
+     */
+    boolean areNeeded() {
+        if (!mayApply() || (order.refundedWithFees() == 0 && FeeAmounts.hasOnlyRates(books.feeRules, order.rule))) {
+            return false;
+        }
+        for (int i = 0; i < order.stepCount; i++) {
+            if (isWithoutFees(order.steps[i]) && order.steps[i].payee == 0 && !order.steps[i].leadsToPostings) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Finds the sums as they will be after the captures and restitutions of the plan, and the dues of the sale. */
+    void sum() {
+        for (int payee = 0; payee < order.payees.count; payee++) {
+            rows[payee] = books.accounts.find(order.payees.accounts[payee]);
+            captured[payee] = 0;
+            refunded[payee] = 0;
+        }
+        takings.subtractDisputes();
+        for (int i = 0; i < order.stepCount; i++) {
+            final Step step = order.steps[i];
+            if (isWithoutFees(step) && step.payee == 0) {
+                takings.subtract(step);
+            } else if (isWithoutFees(step)) {
+                refunded[order.payees.indexOf(step.payee)] -= step.amount;
+            }
+        }
+        for (int i = 0; i < order.legs.count(); i++) {
+            final Leg leg = order.legs.get(i);
+            if (leg.role == Roles.SALE) {
+                captured[payee(leg.credit)] += leg.amount;
+                refunded[payee(leg.credit)] += leg.weight - leg.left + leg.due;
+            }
+        }
+        sumPlan();
+        for (int payee = 0; payee < order.payees.count; payee++) {
+            refunded[payee] = Math.max(0, Math.min(captured[payee], refunded[payee]));
+            gross[payee] = captured[payee];
+            net[payee] = captured[payee] - refunded[payee];
+        }
+    }
+
+    /** Finds the dues of the next fee that payees pay, which is calculated for all captures. Returns what the order keeps of it. */
+    long divide(final int fee) {
+        long rest = fees.amount(fee);
+        long whole = 0;
+        for (int payee = 0; payee < order.payees.count; payee++) {
+            whole += gross[payee];
+        }
+        long total = 0;
+        for (int payee = 0; payee < order.payees.count; payee++) {
+            final long share = FeeAmounts.proportion(rest, gross[payee], whole);
+            rest -= share;
+            whole -= gross[payee];
+            gross[payee] -= share;
+            total += keep(fee, payee, share);
+        }
+        return total;
+    }
+
+    int row(final int payee) {
+        return rows[payee];
+    }
+
+    long due(final int fee, final int payee) {
+        return dues[fee][payee];
+    }
+
+    private void sumPlan() {
+        for (int i = 0; i < plan.count(); i++) {
+            final Move move = plan.get(i);
+            if (move.role == Roles.SALE && move.kind == Move.Kind.RESTITUTION) {
+                refunded[payee(move.credit)] -= move.amount;
+            } else if (move.role == Roles.SALE && move.kind != Move.Kind.REFUND) {
+                captured[payee(move.credit)] += move.amount;
+            }
+        }
+    }
+
+    /** A closed payee stops no step of the others, so its fees stay as they are. */
+    private long keep(final int fee, final int payee, final long share) {
+        long wanted = share;
+        if (!fees.isKept(fee)) {
+            wanted = Math.min(net[payee], share - FeeAmounts.proportion(share, refunded[payee], captured[payee]));
+            net[payee] -= wanted;
+        }
+        final long paid = order.payees.accounts[payee] == fees.receiver(fee) ? wanted : paid(fee, rows[payee]);
+        dues[fee][payee] = books.accounts.has(rows[payee], AccountFlags.CLOSED) ? 0 : wanted - paid;
+        return paid + dues[fee][payee];
+    }
+
+    private long paid(final int fee, final int row) {
+        long sum = 0;
+        for (int i = 0; i < order.legs.count(); i++) {
+            final Leg leg = order.legs.get(i);
+            sum += leg.role == Roles.SALE + fee && leg.debit == row ? leg.left : 0;
+        }
+        return sum;
+    }
+
+    private int payee(final int row) {
+        return order.payees.indexOf(books.accounts.rows[row]);
+    }
+
+    private static boolean isWithoutFees(final Step step) {
+        return step.kind == OrderEvent.Kind.REFUND && step.isDone() && step.end == null && (step.flags & OrderFrames.KEEP_FEES) != 0;
+    }
+}

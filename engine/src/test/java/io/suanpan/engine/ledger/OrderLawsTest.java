@@ -1,0 +1,380 @@
+package io.suanpan.engine.ledger;
+
+import io.suanpan.engine.check.VersionCheck;
+import io.suanpan.engine.command.AccountFlags;
+import io.suanpan.engine.command.Balances;
+import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandBuilder;
+import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.Fee;
+import io.suanpan.engine.command.FeeBand;
+import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderCall;
+import io.suanpan.engine.command.Party;
+import io.suanpan.engine.command.Result;
+import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.Rounding;
+import io.suanpan.engine.command.RuleChange;
+import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.stream.Campaign;
+import io.suanpan.engine.stream.OrderStream;
+import io.suanpan.engine.wire.OrderFrames;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/**
+ * The five laws of docs/reference/orders.md, for seeded stories of orders. It knows no rule: it reads the result of each call, and the
+ * balances before and after it. Each story has accounts of its own.
+ */
+@Tag(Campaign.SCALED)
+final class OrderLawsTest {
+    private static final int STORIES = Campaign.size(250, 2_500);
+    private static final int CALLS = 40;
+    private static final long SHARE = 12_000;
+    private static final long LIMIT = 15_000;
+    // Accounts of a story, from its first one.
+    private static final int PAYER = 0;
+    private static final int SELLERS = 3;
+    private static final int PLATFORM = 4;
+    private static final int AGENT = 5;
+    private static final int ACCOUNTS = 6;
+
+    private final Map<Law, String> broken = new EnumMap<>(Law.class);
+    private final List<Command> story = new ArrayList<>();
+    private RandomGenerator random;
+    private OrderRig rig;
+    private RulesVersion last;
+    private long first;
+    private long ids;
+
+    private enum Law {
+        SUCCESS_HAS_HAPPENED, REPEAT_MOVES_NOTHING, FACT_MOVES_ITS_AMOUNT, FEES_IGNORE_THE_ORDER, LIMIT_HOLDS
+    }
+
+    /** Books that begin with older rules are switched in the middle of each story. */
+    @ParameterizedTest
+    @EnumSource(value = RulesVersion.class, mode = EnumSource.Mode.EXCLUDE, names = {"V1", "V2", "V3"})
+    void shouldKeepAllLaws(final RulesVersion rules) {
+        OrderOracleTest.forSeeds(OrderLawsTest.class, rules == RulesVersion.NEWEST ? STORIES : STORIES / 5, seed -> {
+            tell(seed, rules, RulesVersion.NEWEST);
+            assertTrue(broken.isEmpty(), broken::toString);
+        });
+    }
+
+    @Test
+    void shouldFindEachLawBrokenByVersion6() {
+        for (int seed = 0; seed < 2_000 && broken.size() < Law.values().length; seed++) {
+            tell(seed, RulesVersion.V6, RulesVersion.V6);
+        }
+        assertEquals(EnumSet.allOf(Law.class), broken.keySet());
+    }
+
+    private void tell(final long seed, final RulesVersion from, final RulesVersion to) {
+        random = new SplittableRandom(seed);
+        last = to;
+        for (final Runnable kind : List.<Runnable>of(this::liveThroughAnOrder, this::shipInTwoSequences, this::spendUnderALimit)) {
+            rig = new OrderRig(OrderOracle.forgetting(1_024), posting -> {}, seed, 64);
+            rig.ledger().rules(from);
+            first = 1;
+            story.clear();
+            kind.run();
+        }
+    }
+
+    // Laws 1 to 3
+
+    private void liveThroughAnOrder() {
+        open(fees());
+        final List<Supplier<OrderCall>> sent = new ArrayList<>();
+        final Set<Command> answered = new HashSet<>();
+        final Map<String, Long> gotBack = new HashMap<>();
+        final int switchAt = random.nextInt(CALLS / 2);
+        for (int i = 0; i < CALLS; i++) {
+            if (i == switchAt) {
+                upgrade();
+            }
+            disturb();
+            if (i == 0 || random.nextInt(5) < 3) {
+                final long draw = random.nextLong();
+                final boolean isFirst = i == 0;
+                sent.add(() -> call(new SplittableRandom(draw), isFirst));
+                send(sent.get(sent.size() - 1).get().build(), answered, gotBack);
+                continue;
+            }
+            final OrderCall again = sent.get(random.nextInt(sent.size())).get();
+            if (again.build().operation() != Operation.CLOSE_DISPUTE && random.nextBoolean()) {
+                again.attempt(2 + random.nextInt(2));
+            }
+            send(again.build(), answered, gotBack);
+        }
+        story.stream().filter(answered::contains).distinct().toList().forEach(call -> send(call, answered, gotBack));
+    }
+
+    /**
+     * Sends a call, and checks what it has moved.
+     *
+     * @param answered calls that were done, or that stay declined
+     * @param gotBack  what the payer has got under each number of a refund or a dispute
+     */
+    private void send(final Command call, final Set<Command> answered, final Map<String, Long> gotBack) {
+        if (!isKnown(call)) {
+            return;
+        }
+        final List<Balances> before = balances();
+        final ResultCode code = apply(call).code();
+        final List<Balances> after = balances();
+        final long back = net(after.get(PAYER)) - net(before.get(PAYER));
+        final long allBack = gotBack.merge(call.order().stepNumber(), back, Long::sum);
+        if (answered.contains(call)) {
+            require(before.equals(after), Law.REPEAT_MOVES_NOTHING);
+            return;
+        }
+        final Operation operation = call.operation();
+        if (code == ResultCode.OK || (code.isTransient() && operation == Operation.PAY_ORDER)) {
+            answered.add(call);
+        }
+        final boolean isHigher = call.order().attempt() > 1 && story.stream().noneMatch(other -> answered.contains(other)
+            && other.operation() == operation && other.order().attempt() > call.order().attempt());
+        if (code == ResultCode.OK || (code == ResultCode.EXISTS && isHigher)) {
+            require(hasHappened(call, after.get(PAYER), allBack), Law.SUCCESS_HAS_HAPPENED);
+        }
+        final boolean isFact = operation == Operation.DISPUTE_ORDER
+            || (operation == Operation.REFUND_ORDER && (call.flags() & OrderFrames.BY_CHANNEL) != 0);
+        if (isFact && call.amount() > 0) {
+            final boolean isPossible = operation == Operation.REFUND_ORDER && call.order().stepPayee() == 0
+                && call.amount() <= -net(before.get(PAYER));
+            require(code == ResultCode.OK ? back == call.amount() : !isPossible || code != ResultCode.EXCEEDS_ORIGINAL_AMOUNT,
+                Law.FACT_MOVES_ITS_AMOUNT);
+        }
+    }
+
+    private static boolean hasHappened(final Command call, final Balances payer, final long allBack) {
+        return switch (call.operation()) {
+            case PAY_ORDER -> payer.debitsPending() - net(payer) >= call.amount();
+            case REFUND_ORDER, DISPUTE_ORDER -> call.order().stepNumber().equals("A") || allBack >= Math.max(1, call.amount());
+            case CANCEL_ORDER -> net(payer) == 0 && payer.debitsPending() == 0;
+            default -> true;
+        };
+    }
+
+    private OrderCall call(final RandomGenerator draw, final boolean isFirst) {
+        final int step = draw.nextInt(3);
+        final String refund = step == 0 ? "A" : "R" + step;
+        return switch (isFirst ? 0 : draw.nextInt(16)) {
+            case 0 -> {
+                final OrderCall pay = draw.nextBoolean() ? cart() : OrderCall.pay("A", first, first + 1, SHARE).rule("fees" + first);
+                yield draw.nextBoolean() ? pay.authorize(100) : pay;
+            }
+            case 1, 2 -> part(OrderCall.capture("A", "C" + step).notFinal(), draw);
+            case 3 -> part(OrderCall.capture("A", "C" + step), draw);
+            case 4 -> OrderCall.raise("A", "T" + step, 500);
+            case 5 -> part(OrderCall.refund("A", refund), draw);
+            case 6 -> part(OrderCall.refund("A", refund).keepFees(), draw);
+            case 7 -> part(OrderCall.refund("A", refund).byChannel(), draw);
+            case 8 -> OrderCall.refund("A", refund).byChannel().amount(SHARE + draw.nextInt(300));
+            case 9, 10 -> OrderCall.failRefund("A", refund);
+            case 11 -> part(OrderCall.dispute("A", "D" + step % 2).despiteRefunds().fee(15L * draw.nextInt(2), 0), draw);
+            case 12 -> OrderCall.winDispute("A", "D" + step % 2);
+            case 13 -> OrderCall.loseDispute("A", "D" + step % 2).round(1 + draw.nextInt(2));
+            case 14 -> OrderCall.fail("A");
+            default -> OrderCall.cancel("A");
+        };
+    }
+
+    private OrderCall part(final OrderCall step, final RandomGenerator draw) {
+        if (draw.nextInt(4) == 0) {
+            step.payee(first + 1 + draw.nextInt(SELLERS));
+        }
+        return draw.nextInt(3) == 0 ? step : step.amount(1 + draw.nextLong(SHARE / 2));
+    }
+
+    /** Lets time pass, or freezes or closes an account until then. */
+    private void disturb() {
+        final int kind = random.nextInt(40);
+        final long account = first + 1 + random.nextInt(ACCOUNTS - 1);
+        if (kind == 0) {
+            apply(Command.of(Operation.FREEZE).id(account).flags(AccountFlags.DEBIT_FROZEN << random.nextInt(2)).build());
+        } else if (kind == 1) {
+            apply(hold(account, first, 0).flags(TransferFlags.CLOSING_DEBIT).timeoutS(50).build());
+        } else if (kind < 4) {
+            rig.pass(60);
+        }
+    }
+
+    // Law 4
+
+    /** Each seller has its own steps. Two carts get them all, mixed in different ways. Older rules can have made all but the last. */
+    private void shipInTwoSequences() {
+        final long feesSeed = random.nextLong();
+        final long stepsSeed = random.nextLong();
+        final List<List<Balances>> ends = new ArrayList<>();
+        for (final String number : List.of("A", "B")) {
+            open(fees(new SplittableRandom(feesSeed)));
+            final RandomGenerator draw = new SplittableRandom(stepsSeed);
+            final List<List<OrderCall>> steps = new ArrayList<>();
+            IntStream.rangeClosed(1, SELLERS).forEach(seller -> steps.add(stepsOf(number, first + seller, draw)));
+            if (!rig.ledger().rules().has(RuleChange.CHANNEL_FACTS)) {
+                upgrade();
+            }
+            done(cart(number).authorize(0));
+            while (!steps.isEmpty()) {
+                done(steps.get(random.nextInt(steps.size())).remove(0));
+                steps.removeIf(List::isEmpty);
+            }
+            upgrade();
+            done(draw.nextBoolean() ? OrderCall.capture(number, "last").payee(first + 1).amount(100).notFinal()
+                : OrderCall.refund(number, "last").payee(first + 1).amount(100));
+            ends.add(balances());
+            first += ACCOUNTS;
+        }
+        require(IntStream.range(0, ACCOUNTS).allMatch(i -> Math.abs(net(ends.get(0).get(i)) - net(ends.get(1).get(i))) <= 8),
+            Law.FEES_IGNORE_THE_ORDER);
+    }
+
+    private static List<OrderCall> stepsOf(final String number, final long seller, final RandomGenerator draw) {
+        final List<OrderCall> steps = new ArrayList<>();
+        for (int parcel = draw.nextInt(2); parcel < 2; parcel++) {
+            final String step = seller + "/" + parcel;
+            final long amount = 1_000 + draw.nextLong(SHARE / 3);
+            steps.add(OrderCall.capture(number, step).payee(seller).amount(amount).notFinal());
+            final OrderCall refund = OrderCall.refund(number, step).payee(seller).amount(amount - 100 - draw.nextInt(2) * 800);
+            switch (draw.nextInt(6)) {
+                case 0, 1 -> steps.add(refund);
+                case 2 -> steps.add(refund.keepFees());
+                case 3 -> steps.addAll(List.of(refund, OrderCall.failRefund(number, step)));
+                case 4 -> steps.add(OrderCall.dispute(number, step).payee(seller).amount(amount / 2));
+                default -> { // the goods stay sold
+                }
+            }
+        }
+        return steps;
+    }
+
+    // Law 5
+
+    /** A wallet has paid one seller before it gets a limit. Afterwards it pays only another. */
+    private void spendUnderALimit() {
+        open(List.of());
+        final List<Command> ends = new ArrayList<>();
+        for (int i = 0; i < CALLS; i++) {
+            if (i == 4) {
+                apply(Command.of(Operation.SET_VELOCITY).id(first).maxDebitAmount(LIMIT).build());
+            } else if (i == 6) {
+                upgrade();
+            }
+            final long payee = first + (i < 4 ? 1 : 2);
+            final long amount = 1 + random.nextLong(LIMIT / 2);
+            final String number = "O" + i;
+            final int kind = random.nextInt(i < 6 ? 3 : 6);
+            if (kind == 0) {
+                apply(OrderCall.pay(number, first, payee, amount).build());
+            } else if (kind == 1) {
+                apply(OrderCall.pay(number, first, payee, amount).authorize(random.nextInt(2) * 100).build());
+                ends.addAll(List.of(OrderCall.cancel(number).build(), OrderCall.capture(number, "C").amount(amount / 2).build(),
+                    OrderCall.raise(number, "T", i < 4 ? 1 : 2_000).build()));
+            } else if (kind == 2) {
+                apply(hold(first, payee, amount).build());
+                ends.add(Command.of(Operation.RELEASE).reference(Id128.of(ids)).id(++ids).amount(CommandFrame.ALL).build());
+            } else if (!ends.isEmpty()) {
+                Stream.of(ends.get(random.nextInt(ends.size()))).filter(this::isKnown).forEach(this::apply);
+                rig.pass(i < 6 ? 0 : 10);
+            }
+            final Balances paid = balances().get(2);
+            require(net(paid) + paid.creditsPending() <= LIMIT, Law.LIMIT_HOLDS);
+        }
+    }
+
+    // The books
+
+    private List<Fee> fees() {
+        return fees(random);
+    }
+
+    private List<Fee> fees(final RandomGenerator draw) {
+        final int kind = draw.nextInt(5);
+        final Fee fee = new Fee(first + PLATFORM, 2, kind == 1 ? 30 : 0, 30_000, kind == 2 ? 200 : 0, kind == 3 ? 240 : 0, Rounding.HALF_UP,
+            0, kind == 4 ? List.of(new FeeBand(6_000, 0, 10_000 + 40_000 * draw.nextInt(2), 0, 0)) : List.of(), false, draw.nextInt(5) == 0,
+            0);
+        final Fee surcharge = new Fee(first + PLATFORM, 2, 0, 22_500, 0, 0, Rounding.HALF_UP, 0, List.of(), true, draw.nextInt(3) == 0, 0);
+        return List.of(fee, Fee.to(first + AGENT, 2).withRatePpm(250_000).asShareOf(1), surcharge).subList(0, 1 + draw.nextInt(3));
+    }
+
+    private void open(final List<Fee> fees) {
+        LongStream.range(first, first + ACCOUNTS).forEach(id -> apply(Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(156).code(1).build()));
+        apply(Command.of(Operation.SET_RULE).rule("fees" + first).fees(fees).build());
+    }
+
+    private OrderCall cart() {
+        return cart("A");
+    }
+
+    private OrderCall cart(final String number) {
+        return OrderCall.pay(number, List.of(new Party(first, SELLERS * SHARE)),
+            IntStream.rangeClosed(1, SELLERS).mapToObj(seller -> new Party(first + seller, SHARE)).toList()).rule("fees" + first);
+    }
+
+    private CommandBuilder hold(final long debit, final long credit, final long amount) {
+        return Command.of(Operation.HOLD).id(++ids).debitAccountId(debit).creditAccountId(credit).amount(amount).ledger(156).code(1);
+    }
+
+    private void upgrade() {
+        apply(Command.of(Operation.UPGRADE).id(last.number()).build());
+    }
+
+    private boolean isKnown(final Command call) {
+        return VersionCheck.refusal(OrderStream.frames(List.of(call)), rig.ledger().rules()) == null;
+    }
+
+    private void done(final OrderCall call) {
+        assertEquals(ResultCode.OK, apply(call.build()).code(), story::toString);
+    }
+
+    private Result apply(final Command command) {
+        story.add(command);
+        return rig.apply(List.of(command)).get(0);
+    }
+
+    private List<Balances> balances() {
+        return rig.apply(LongStream.range(first, first + ACCOUNTS).mapToObj(id -> Command.of(Operation.LOOKUP_ACCOUNT).id(id).build()).toList())
+            .stream().map(result -> result.account().balances()).toList();
+    }
+
+    private static long net(final Balances account) {
+        return account.creditsPosted() - account.debitsPosted();
+    }
+
+    /** Older rules may break a law before the switch. */
+    private void require(final boolean holds, final Law law) {
+        if (!holds && rig.ledger().rules() == last) {
+            broken.computeIfAbsent(law, any -> story.stream().map(OrderLawsTest::text).collect(Collectors.joining("\n", "\n", "\n")));
+        }
+    }
+
+    private static String text(final Command call) {
+        return call.order() == null ? call.operation() + " " + call.id().lo() + " " + call.fees()
+            : call.operation() + " " + call.order().number() + "/" + call.order().stepNumber() + " attempt " + call.order().attempt()
+                + " amount " + call.amount() + " flags " + call.flags() + " payee " + call.order().stepPayee();
+    }
+}
