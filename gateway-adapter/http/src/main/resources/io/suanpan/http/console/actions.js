@@ -128,9 +128,12 @@ function newId(node) {
 
 export const release = (node, hold) => action(node, t('Release'), () => {
   const id = newId(node); // the same for each attempt
+  const closed = [hold.flags?.includes('closing_debit') && hold.debit_account_id,
+    hold.flags?.includes('closing_credit') && hold.credit_account_id].filter(Boolean);
   return {
-    effect: () => t('Account {0} will get back {1}, and account {2} cannot capture it. You cannot undo this. Hold: {3}',
-      hold.debit_account_id, money(hold.remaining, hold.ledger), hold.credit_account_id, hold.reference ?? hold.id),
+    effect: () => [...closed.map(account => t('This hold closes account {0}. The account will be open again, and take payments.', account)),
+      t('Account {0} will get back {1}, and account {2} cannot capture it. You cannot undo this. Hold: {3}',
+        hold.debit_account_id, money(hold.remaining, hold.ledger), hold.credit_account_id, hold.reference ?? hold.id)].join(' '),
     // With the amount, the ledger declines if the hold has changed since the operator saw it.
     run: () => command(
       { op: 'release', id, hold_id: hold.id, amount: hold.remaining, reference: `console:${node.key.name}` }),

@@ -106,6 +106,8 @@ export default {
   'The standalone node became a cluster': '单机节点已转为集群',
   'The tables have grown': '表已扩容',
   'The work of a night was reported': '已上报日终处理结果',
+  'This hold closes account {0}. The account will be open again, and take payments.':
+    '这笔预留关闭了账户 {0}。释放后该账户将重新开启，并可收付款。',
   'This node has started: {0}': '本节点已启动：{0}',
   'This node keeps the newest events of each kind. The journal has every command.':
     '本节点保留每类事件的最新记录。全部命令都在日志中。',
