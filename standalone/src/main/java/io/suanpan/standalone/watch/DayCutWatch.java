@@ -9,6 +9,7 @@ import io.suanpan.engine.host.OwnCommand;
 import io.suanpan.standalone.config.DayCutSchedule;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /**
- * Cuts the day by a schedule. It remembers no cut: it compares the ledger's book date with the one that is due by the node's time. The
+ * Cuts the day by a schedule. It remembers no cut: it compares the ledger's book date with the one that is due by the clocks. The
  * ledger declines a date that it already has, so restarts, retries and a second leader cannot cut twice. Single thread, except
  * {@link #lateS}.
  */
@@ -29,6 +30,7 @@ final class DayCutWatch {
     private static final Duration RETRY_DECLINED = Duration.ofMinutes(1);
 
     private final Node node;
+    private final InstantSource machine;
     private final DayCutSchedule schedule;
     private final BooleanSupplier mayCut;
     private final Consumer<String> warnings;
@@ -40,10 +42,13 @@ final class DayCutWatch {
     /**
      * Creates a watch.
      *
-     * @param mayCut whether this node is the one that cuts now
+     * @param machine the machine's clock
+     * @param mayCut  whether this node is the one that cuts now
      */
-    DayCutWatch(final Node node, final DayCutSchedule schedule, final BooleanSupplier mayCut, final Consumer<String> warnings) {
+    DayCutWatch(final Node node, final InstantSource machine, final DayCutSchedule schedule, final BooleanSupplier mayCut,
+        final Consumer<String> warnings) {
         this.node = node;
+        this.machine = machine;
         this.schedule = schedule;
         this.mayCut = mayCut;
         this.warnings = warnings;
@@ -104,7 +109,10 @@ final class DayCutWatch {
         }
     }
 
+    /** A cut is due only by both clocks. After one start with a clock that was ahead, the node's time stays ahead for years. */
     private Instant now() {
-        return Instant.EPOCH.plusNanos(node.status().timeNs());
+        final Instant ofNode = Instant.EPOCH.plusNanos(node.status().timeNs());
+        final Instant ofMachine = machine.instant();
+        return ofMachine.isBefore(ofNode) ? ofMachine : ofNode;
     }
 }

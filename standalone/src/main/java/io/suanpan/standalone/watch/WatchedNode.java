@@ -7,6 +7,7 @@ import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.standalone.config.DayCutSchedule;
 import io.suanpan.standalone.config.DiskLimits;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +58,7 @@ public abstract class WatchedNode extends Node implements AutoCloseable {
     public final void cutDays(final DayCutSchedule schedule) {
         if (schedule != null) {
             LOG.info("The day is cut at {}", schedule);
-            dayCut = new DayCutWatch(this, schedule, this::sendsOwnCommands, LOG::warn);
+            dayCut = new DayCutWatch(this, InstantSource.system(), schedule, this::sendsOwnCommands, LOG::warn);
             if (isStandalone()) {
                 dayCut.lookAndWait();
             }

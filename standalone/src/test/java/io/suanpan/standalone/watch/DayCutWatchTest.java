@@ -39,6 +39,7 @@ class DayCutWatchTest {
     private final List<String> sent = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private volatile Instant now = Instant.parse("2011-01-01T00:00:00Z");
+    private Duration aheadOfMachine = Duration.ZERO;
     private boolean mayCut = true;
     private boolean losesAnswers;
     private final Suanpan engine = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(4).transfers(16).holds(1))
@@ -96,6 +97,19 @@ class DayCutWatchTest {
     }
 
     @Test
+    void shouldLetTheCalendarCatchUpAfterAStartWithAWrongClock() {
+        final DayCutWatch watch = watch(schedule("00:00", "UTC"));
+        watch.lookAndWait();
+        aheadOfMachine = Duration.ofDays(20);
+        for (int day = 1; day <= 21; day++) {
+            now = now.plus(Duration.ofDays(1));
+            watch.lookAndWait();
+            assertEquals(0, watch.lateS());
+        }
+        assertEquals(List.of("2011-01-02 at " + now), sent.subList(1, sent.size()));
+    }
+
+    @Test
     void shouldTryAgainAfterAnUnknownOutcome() {
         final DayCutWatch watch = watch(schedule("00:00", "UTC"));
         losesAnswers = true;
@@ -148,6 +162,6 @@ class DayCutWatchTest {
     }
 
     private DayCutWatch watch(final DayCutSchedule schedule) {
-        return new DayCutWatch(node, schedule, () -> mayCut, warnings::add);
+        return new DayCutWatch(node, () -> now.minus(aheadOfMachine), schedule, () -> mayCut, warnings::add);
     }
 }
