@@ -114,7 +114,9 @@ public enum RuleChange {
     /** The fees of each payee follow from its own sums. A refund's note leads to its postings where later calls need them. */
     PAYEES_PAY_OWN_FEES(7, "the fees of an order with several payees depend on the order of its captures and refunds"),
     /** Velocity limits keep the sequence of the first hold that they have counted. Older holds give nothing back. */
-    LIMIT_KNOWS_ITS_HOLDS(7, "the end of a hold refills a velocity limit that has never counted it");
+    LIMIT_KNOWS_ITS_HOLDS(7, "the end of a hold refills a velocity limit that has never counted it"),
+    /** A command with an id can undo a whole capture among several, with the fees that it has paid. */
+    CAPTURE_CAN_BE_UNDONE(7, "reverse and refund refuse to undo the captures of an order with a fixed or capped fee");
 
     private final int since;
     private final String fault;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.suanpan.engine.command.Balances;
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandBuilder;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.Id128;
@@ -113,6 +114,26 @@ class OrderOracleTest {
         oracle.requireSameState();
     }
 
+    /** The second capture has returned a part of the first one's fee to the other seller. */
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void shouldReturnAllFeesIfEachCaptureIsUndoneByItsId(final boolean isRefund, final boolean isLastFirst) {
+        final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.NEWEST, 0);
+        oracle.apply(List.of(Command.of(Operation.SET_RULE).rule("card").fees(List.of(Fee.to(6, 2).withFixed(30))).build()));
+        oracle.apply(OrderCall.pay("A", List.of(new Party(1, 300)), List.of(new Party(3, 100), new Party(4, 200))).rule("card").authorize(0));
+        final List<Id128> captures = Stream.of(3, 4).map(payee -> oracle.apply(OrderCall.capture("A", "C" + payee).payee(payee)).id())
+            .toList();
+        final Command part = Command.of(Operation.REFUND).id(9).reference(captures.get(0)).amount(1).flags(TransferFlags.PROPORTIONAL).build();
+        assertEquals(ResultCode.BELONGS_TO_ORDER, oracle.apply(List.of(part)).get(0).code());
+        for (final int i : isLastFirst ? List.of(1, 0) : List.of(0, 1)) {
+            final CommandBuilder undo = isRefund ? part.toBuilder().amount(CommandFrame.ALL) : Command.of(Operation.REVERSE);
+            assertEquals(ResultCode.OK, oracle.apply(List.of(undo.id(1L + i).reference(captures.get(i)).build())).get(0).code());
+            assertEquals(0, available(oracle, 3L + i));
+        }
+        assertEquals(List.of(0L, 0L), List.of(available(oracle, 1), available(oracle, 6)));
+        oracle.requireSameState();
+    }
+
     @Test
     void shouldRefundTheNamedSharesOnce() {
         final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.NEWEST, 0);
@@ -153,8 +174,8 @@ class OrderOracleTest {
     }
 
     @Test
-    void shouldLetNoCommandWithAnIdReturnTheFixedFeeOfSeveralCaptures() {
-        final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.NEWEST, 0);
+    void shouldLetNoCommandWithAnIdReturnTheFixedFeeOfSeveralCapturesInVersion6() {
+        final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.V6, 0);
         for (final int fixed : List.of(0, 10)) {
             final String name = "fixed" + fixed;
             final Fee fee = Fee.to(3, 2).withRatePpm(20_000).withFixed(fixed);

@@ -135,7 +135,8 @@ final class ModelLegs {
                 final boolean isLegByLeg = after != null && after.operation() == Operation.REVERSE
                     && after.reference().equals(LegIds.leg(command.reference(), 2));
                 final boolean isAnyOpen = legs.values().stream().anyMatch(leg -> leg.isPosting() || leg.status() == HoldStatus.HELD);
-                yield leg -> isAnyOpen && !isLegByLeg && (first.isPosting() || first.kind() == Operation.HOLD);
+                yield leg -> isAnyOpen && !isLegByLeg && (first.isPosting() || first.kind() == Operation.HOLD)
+                    && (leg.kind() != Operation.REFUND || state.rules() < 7);
             }
         };
         legs.values().removeIf(isTarget.negate());

@@ -50,7 +50,8 @@ final class ModelReturns {
         if (!original.isPosting()) {
             return stamped.decline(ResultCode.ORIGINAL_NOT_REFUNDABLE);
         }
-        if (original.sharesFees() && stamped.has(TransferFlags.PROPORTIONAL)) {
+        final boolean isPart = stamped.command().amount() != CommandFrame.ALL && stamped.command().amount() < original.refundable();
+        if (original.sharesFees() && stamped.has(TransferFlags.PROPORTIONAL) && (isPart || state.rules() < 7)) {
             return stamped.decline(ResultCode.BELONGS_TO_ORDER);
         }
         final long asked = stamped.command().amount();
@@ -73,7 +74,8 @@ final class ModelReturns {
 
     private Result reverse(final Stamped stamped, final ModelRecord original) {
         if (original != null
-            && (original.isNote() || original.sharesFees() || (original.kind() == Operation.HOLD && original.role() != 0))) {
+            && (original.isNote() || (original.sharesFees() && state.rules() < 7)
+                || (original.kind() == Operation.HOLD && original.role() != 0))) {
             return stamped.decline(ResultCode.BELONGS_TO_ORDER);
         }
         if (original != null && original.has(ModelRecord.DISPUTED)) {

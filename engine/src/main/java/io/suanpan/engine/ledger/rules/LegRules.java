@@ -133,7 +133,9 @@ public final class LegRules {
         boolean isAnyOpen = isOpen(first);
         while (walk.next()) {
             isAnyOpen |= isOpen(walk.at());
-            add(0);
+            if (records.kind(walk.at()) != REFUND || !books.rules().has(RuleChange.CAPTURE_CAN_BE_UNDONE)) { // a fee that has fallen
+                add(0);
+            }
         }
         count = isAnyOpen ? count : 1;
     }

@@ -49,12 +49,13 @@ public final class RefundRules {
         if (!records.isPosting(at)) {
             return ResultCode.ORIGINAL_NOT_REFUNDABLE;
         }
-        if (records.sharesFees(at) && (CommandFrame.flags(buffer, offset) & TransferFlags.PROPORTIONAL) != 0) {
-            return ResultCode.BELONGS_TO_ORDER;
-        }
         final long left = refundable(at);
         final long named = CommandFrame.amount(buffer, offset);
         final long amount = named == ALL ? left : named;
+        if (records.sharesFees(at) && (CommandFrame.flags(buffer, offset) & TransferFlags.PROPORTIONAL) != 0
+            && (amount < left || !books.rules().has(RuleChange.CAPTURE_CAN_BE_UNDONE))) {
+            return ResultCode.BELONGS_TO_ORDER;
+        }
         if (named == ALL && left == 0 && records.isDisputed(at) && books.rules().has(RuleChange.REFUND_HEEDS_ORDER)) {
             return ResultCode.ORDER_DISPUTED;
         }

@@ -5,6 +5,7 @@ import io.suanpan.engine.command.HoldStatus;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.Reversed;
+import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.RecordTable;
@@ -51,7 +52,8 @@ public final class ReverseRules {
             return entomb(buffer, offset, false);
         }
         final int at = records.at(original);
-        if (records.kind(at) == RecordTable.NOTE || (records.isHoldOfOrder(at) && !records.isBurnt(at)) || records.sharesFees(at)) {
+        if (records.kind(at) == RecordTable.NOTE || (records.isHoldOfOrder(at) && !records.isBurnt(at))
+            || (records.sharesFees(at) && !books.rules().has(RuleChange.CAPTURE_CAN_BE_UNDONE))) {
             return ResultCode.BELONGS_TO_ORDER;
         }
         if (records.isDisputed(at)) {
