@@ -116,7 +116,11 @@ public enum RuleChange {
     /** Velocity limits keep the sequence of the first hold that they have counted. Older holds give nothing back. */
     LIMIT_KNOWS_ITS_HOLDS(7, "the end of a hold refills a velocity limit that has never counted it"),
     /** A command with an id can undo a whole capture among several, with the fees that it has paid. */
-    CAPTURE_CAN_BE_UNDONE(7, "reverse and refund refuse to undo the captures of an order with a fixed or capped fee");
+    CAPTURE_CAN_BE_UNDONE(7, "reverse and refund refuse to undo the captures of an order with a fixed or capped fee"),
+    /** A refund leaves out the fees that a closed account has paid or received, unless they are on top. */
+    CLOSED_ACCOUNTS_KEEP_FEES(7, "a closed account that has received a fee stops all refunds of the order"),
+    /** The payees of a dispute share its fee. */
+    PAYEES_SHARE_DISPUTE_FEE(7, "the first payee of an order pays the whole fee of a dispute");
 
     private final int since;
     private final String fault;

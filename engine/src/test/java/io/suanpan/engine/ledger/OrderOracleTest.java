@@ -134,6 +134,18 @@ class OrderOracleTest {
         oracle.requireSameState();
     }
 
+    @ParameterizedTest
+    @CsvSource({"V6, -15, 0", "V7, -5, -10"})
+    void shouldDivideTheFeeOfADisputeAmongItsPayees(final RulesVersion rules, final long first, final long second) {
+        final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), rules, 0);
+        oracle.apply(OrderCall.pay("A", List.of(new Party(1, 300)), List.of(new Party(3, 100), new Party(4, 200))));
+        oracle.apply(OrderCall.dispute("A", "D").fee(15, 6));
+        assertEquals(List.of(first, second), List.of(available(oracle, 3), available(oracle, 4)));
+        oracle.apply(OrderCall.winDispute("A", "D").returnFee());
+        assertEquals(List.of(100L, 200L), List.of(available(oracle, 3), available(oracle, 4)));
+        oracle.requireSameState();
+    }
+
     @Test
     void shouldRefundTheNamedSharesOnce() {
         final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.NEWEST, 0);

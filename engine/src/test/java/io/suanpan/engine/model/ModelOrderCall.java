@@ -18,6 +18,8 @@ import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.wire.OrderFrames;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -318,15 +320,27 @@ final class ModelOrderCall {
         if (isFull() || terms.fee() == 0) {
             return when(isFull(), ResultCode.STEPS_EXHAUSTED);
         }
+        return planFeeOfDispute();
+    }
+
+    private ResultCode planFeeOfDispute() {
         final long payee = order.postings().stream().filter(leg -> leg.isNamedBy(command)).findFirst().orElseThrow().credit();
         final ModelAccount receiver = state.account(
             command.creditAccountId() != 0 ? command.creditAccountId() : fees().findFirst().map(Fee::creditAccountId).orElse(0L));
         if (receiver == null) {
             return ResultCode.ACCOUNT_NOT_FOUND;
         }
-        moves.add(new ModelMove(Operation.TRANSFER, ModelMove.DISPUTE_FEE, payee, receiver.id(), terms.fee(),
-            fees().findFirst().map(Fee::code).orElse(order.code()), null));
-        return ModelChecks.first(when(receiver.id() == payee, ResultCode.ACCOUNTS_MUST_BE_DIFFERENT),
+        final Map<Long, Long> taken = new LinkedHashMap<>();
+        moves.stream().filter(move -> move.debit() != receiver.id()).forEach(move -> taken.merge(move.debit(), move.amount(), Long::sum));
+        if (state.rules() < 7 || taken.isEmpty()
+            || (taken.size() > 1 && order.holds().size() + order.postings().size() + taken.size() > MOST_LEGS)) {
+            taken.clear();
+            taken.put(payee, 1L);
+        }
+        final Iterator<Long> shares = ModelMove.divide(terms.fee(), List.copyOf(taken.values())).iterator();
+        taken.keySet().stream().map(payer -> new ModelMove(Operation.TRANSFER, ModelMove.DISPUTE_FEE, payer, receiver.id(), shares.next(),
+            fees().findFirst().map(Fee::code).orElse(order.code()), null)).filter(move -> move.amount() > 0).forEachOrdered(moves::add);
+        return ModelChecks.first(when(taken.containsKey(receiver.id()), ResultCode.ACCOUNTS_MUST_BE_DIFFERENT),
             when(receiver.ledger() != ledger(), ResultCode.ACCOUNTS_MUST_HAVE_THE_SAME_LEDGER));
     }
 

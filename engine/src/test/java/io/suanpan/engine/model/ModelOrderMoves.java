@@ -157,11 +157,13 @@ final class ModelOrderMoves {
         }
         order.postings().stream().map(leg -> leg.back(Operation.REFUND, set.getOrDefault(leg.target().id(), refund.due(leg))))
             .filter(move -> move.amount() > 0).forEach(moves::add);
+        moves.removeIf(move -> state.rules() >= 7 && move.isFee() && move.role() != ModelMove.PASSED_ON && !facts.isOnTop(move)
+            && (isClosed(move.debit()) || isClosed(move.credit())));
         final List<Long> named = shares.stream().map(Party::account).toList();
         moves.sort(Comparator.comparingInt(move -> move.isSale() ? named.indexOf(move.debit()) : 0));
         moves.sort(Comparator.comparingInt(ModelMove::role));
         changesOfPayees.forEach((number, changes) -> changes.forEach((payee, change) -> addFee(Operation.TRANSFER, number, payee,
-            order.holds().size() + order.postings().size() + moves.size() < 220 ? change : 0)));
+            order.holds().size() + order.postings().size() + moves.size() < 220 && !isClosed(fee(number).creditAccountId()) ? change : 0)));
         cover();
         return moves;
     }
@@ -208,7 +210,7 @@ final class ModelOrderMoves {
                 net.set(i, net.get(i) - (rule.keeps(number) ? 0 : wanted));
                 final long paid = payee == fee(number).creditAccountId() ? wanted
                     : postingsOf(order, number).stream().filter(leg -> leg.debit() == payee).mapToLong(this::left).sum();
-                final long change = state.account(payee).has(AccountFlags.CLOSED) ? 0 : wanted - paid;
+                final long change = isClosed(payee) ? 0 : wanted - paid;
                 changesOfPayees.computeIfAbsent(number, any -> new LinkedHashMap<>()).put(payee, change);
                 kept.merge(number, paid + change, Long::sum);
             }
@@ -405,6 +407,10 @@ final class ModelOrderMoves {
         if (amount > 0 && payer != fee(number).creditAccountId()) {
             moves.add(new ModelMove(kind, ModelMove.SALE + number, payer, fee(number).creditAccountId(), amount, fee(number).code(), null));
         }
+    }
+
+    private boolean isClosed(final long account) {
+        return state.account(account).has(AccountFlags.CLOSED);
     }
 
     private Fee fee(final int number) {

@@ -31,6 +31,8 @@ final class FactRules {
     /** Postings of one dispute or refund. */
     private final Legs taken;
     private final Takings takings;
+    /** Payees that share the fee of a dispute, by the rows of their accounts, with what it takes from each. */
+    private final Side sharers = new Side();
 
     FactRules(final Books books, final LegWalk walk, final Ruling ruling, final Call call, final Order order, final Plan plan,
         final FeePlanner fees) {
@@ -254,11 +256,37 @@ final class FactRules {
         if (receiver == AccountTable.NONE) {
             return ResultCode.ACCOUNT_NOT_FOUND;
         }
-        if (receiver == payee) {
+        long whole = findSharers(receiver);
+        if (whole == 0 && receiver == payee) {
             return ResultCode.ACCOUNTS_MUST_BE_DIFFERENT;
         }
-        plan.add(Move.Kind.TRANSFER, payee, receiver, step.fee, Roles.DISPUTE_FEE, fees.firstCode());
+        if (whole == 0) {
+            plan.add(Move.Kind.TRANSFER, payee, receiver, step.fee, Roles.DISPUTE_FEE, fees.firstCode());
+        }
+        long rest = step.fee;
+        for (int i = 0; i < sharers.count && whole > 0; i++) {
+            final long share = FeeAmounts.proportion(rest, sharers.amounts[i], whole);
+            if (share > 0) {
+                plan.add(Move.Kind.TRANSFER, (int) sharers.accounts[i], receiver, share, Roles.DISPUTE_FEE, fees.firstCode());
+            }
+            rest -= share;
+            whole -= sharers.amounts[i];
+        }
         return books.ledger(receiver) == order.ledger ? ResultCode.OK : ResultCode.ACCOUNTS_MUST_HAVE_THE_SAME_LEDGER;
+    }
+
+    /** Fills {@link #sharers} from the plan. Returns their sum; 0 = the first payee pays alone, as the order has no room for more. */
+    private long findSharers(final int receiver) {
+        sharers.count = 0;
+        long sum = 0;
+        for (int i = 0; i < plan.count(); i++) {
+            if (plan.get(i).debit != receiver) {
+                sharers.add(plan.get(i).debit, plan.get(i).amount);
+                sum += plan.get(i).amount;
+            }
+        }
+        final boolean hasRoom = sharers.count == 1 || order.holds.count() + order.legs.count() + sharers.count <= Order.MOST_LEGS;
+        return hasRoom && books.rules().has(RuleChange.PAYEES_SHARE_DISPUTE_FEE) ? sum : 0;
     }
 
     /** A cancellation or a refund by id can have given the fee back. */

@@ -1,5 +1,6 @@
 package io.suanpan.engine.ledger.orders;
 
+import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.ledger.books.AccountTable;
@@ -156,7 +157,8 @@ final class FeePlanner {
         for (int fee = 1; fee <= count; fee++) {
             for (int payee = 0; isOfEachPayee(fee) && payee < order.payees.count; payee++) {
                 final long due = ofPayees.due(fee, payee);
-                if (due > 0 && order.holds.count() + order.legs.count() + plan.count() < Order.MOST_LEGS) {
+                if (due > 0 && !books.accounts.has(receivers[fee], AccountFlags.CLOSED)
+                    && order.holds.count() + order.legs.count() + plan.count() < Order.MOST_LEGS) {
                     add(Move.Kind.TRANSFER, ofPayees.row(payee), fee, due);
                     plan.allowDebit(ofPayees.row(payee), due);
                 }

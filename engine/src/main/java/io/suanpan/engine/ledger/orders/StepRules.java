@@ -1,5 +1,6 @@
 package io.suanpan.engine.ledger.orders;
 
+import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.OrderState;
@@ -240,6 +241,9 @@ final class StepRules {
         } else if (returnsFees) {
             returnFees();
         }
+        if (books.rules().has(RuleChange.CLOSED_ACCOUNTS_KEEP_FEES)) {
+            leaveOutClosedAccounts();
+        }
         if (hasChannelsAmount()) {
             order.legs.returnOnTop(onTop);
         }
@@ -251,6 +255,17 @@ final class StepRules {
         step.leadsToPostings = plan.count(Move.Kind.TRANSFER) > 0
             || (call.has(OrderFrames.KEEP_FEES) && step.payee == 0 && fees.mayBeByPayee());
         fees.cover();
+    }
+
+    /** The payer must get all that is due, so a fee on top is never left out. */
+    private void leaveOutClosedAccounts() {
+        for (int i = 0; i < order.legs.count(); i++) {
+            final Leg leg = order.legs.get(i);
+            final boolean isClosed = books.accounts.has(leg.debit, AccountFlags.CLOSED) || books.accounts.has(leg.credit, AccountFlags.CLOSED);
+            if (isClosed && Roles.isFee(leg.role) && !leg.isOnTop) {
+                leg.due = 0;
+            }
+        }
     }
 
     private boolean hasSeveralCaptures() {
