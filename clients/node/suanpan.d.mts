@@ -252,17 +252,21 @@ export interface PayOrder extends OfOrder, Change {
     timeout_s?: number;
     /** Texts of the caller about an order or a step. */
     metadata?: {[key: string]: string};
+    /** True = the channel has already moved the money, so the call can overdraw. */
+    by_channel?: boolean;
 }
 
 export interface CaptureOrder extends OfStep {
     /** False = the rest stays reserved. */
     final?: boolean;
+    /** True = the channel has already moved the money, so the call can overdraw. */
+    by_channel?: boolean;
 }
 
 export interface RefundOrder extends OfStep {
     /** With none, no fees go back. The default is proportional. */
     fees?: "proportional" | "none";
-    /** True = the channel has already given the money back, so the refund can overdraw. */
+    /** True = the channel has already moved the money, so the call can overdraw. */
     by_channel?: boolean;
     /** In place of payee. Their amounts add up to the amount. */
     payees?: Party[];
@@ -337,7 +341,7 @@ export interface OrderEvent {
     number?: string;
     attempt: number;
     amount: bigint;
-    /** Fee of a dispute, minor units. */
+    /** Fee of a dispute, or the fees on top that a refund has returned, minor units. */
     fee?: bigint;
     /** Of its first posting, or of a declined payment. */
     id?: string;
@@ -355,6 +359,8 @@ export interface OrderEvent {
     timeout_s?: number;
     /** Texts of the caller about the step. */
     metadata?: {[key: string]: string};
+    /** Whether a payment, authorization or capture was booked as a fact of the channel. */
+    by_channel?: boolean;
 }
 
 export interface Order {

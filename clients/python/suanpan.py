@@ -356,18 +356,22 @@ class PayOrder(_PayOrder, total=False):
     """Seconds after which a hold or an authorization expires; 0 = never."""
     metadata: Dict[str, str]
     """Texts of the caller about an order or a step."""
+    by_channel: bool
+    """True = the channel has already moved the money, so the call can overdraw."""
 
 
 class CaptureOrder(OfStep, total=False):
     final: bool
     """False = the rest stays reserved."""
+    by_channel: bool
+    """True = the channel has already moved the money, so the call can overdraw."""
 
 
 class RefundOrder(OfStep, total=False):
     fees: Literal["proportional", "none"]
     """With none, no fees go back. The default is proportional."""
     by_channel: bool
-    """True = the channel has already given the money back, so the refund can overdraw."""
+    """True = the channel has already moved the money, so the call can overdraw."""
     payees: List[Party]
     """In place of payee. Their amounts add up to the amount."""
 
@@ -457,7 +461,7 @@ class OrderEvent(_OrderEvent, total=False):
     number: str
     """Of a step."""
     fee: int
-    """Fee of a dispute, minor units."""
+    """Fee of a dispute, or the fees on top that a refund has returned, minor units."""
     id: str
     """Of its first posting, or of a declined payment."""
     payer: int
@@ -472,6 +476,8 @@ class OrderEvent(_OrderEvent, total=False):
     """New timeout of a raise, in unsigned seconds."""
     metadata: Dict[str, str]
     """Texts of the caller about the step."""
+    by_channel: bool
+    """Whether a payment, authorization or capture was booked as a fact of the channel."""
 
 
 class _Order(TypedDict):

@@ -69,7 +69,8 @@ public final class Shoppers {
             OrderCall.capture(held, "2").amount(200).payee(5).notFinal(), OrderCall.failRefund(held, "R").attempt(1).metadata(note),
             OrderCall.refund(held, "S").amount(200), OrderCall.capture(held, "3").amount(450).payee(4).notFinal(),
             OrderCall.failRefund(held, "S"), OrderCall.refund(held, "U").payees(List.of(new Party(5, 20), new Party(4, 30))),
-            OrderCall.pay(paid, 1, 4, 1_000).rule(RULE), OrderCall.cancel(paid).attempt(1),
+            OrderCall.capture(held, "4").amount(400).byChannel(), OrderCall.capture(held, "5").amount(90).byChannel(),
+            OrderCall.pay(paid, 1, 4, 1_000).rule(RULE).byChannel(), OrderCall.cancel(paid).attempt(1),
             OrderCall.failRefund(paid, paid), OrderCall.refund(paid, "R").amount(100),
             ofParties(OrderCall.dispute(paid, "D").amount(1_007).despiteRefunds().fee(15, 6), note),
             ofParties(OrderCall.refund(paid, "S").amount(50).keepFees().byChannel(), note), OrderCall.loseDispute(paid, "D"),
@@ -105,7 +106,7 @@ public final class Shoppers {
     }
 
     private OrderCall call(final String number, final String step) {
-        return switch (random.nextInt(31)) {
+        return switch (random.nextInt(34)) {
             case 0 -> OrderCall.capture(number, step).amount(part());
             case 1, 2 -> OrderCall.capture(number, step).amount(part()).notFinal();
             case 3 -> OrderCall.refund(number, step).attempt(attempt());
@@ -128,6 +129,9 @@ public final class Shoppers {
             case 28 -> OrderCall.dispute(number, "E").amount(1_007).despiteRefunds();
             case 29 -> OrderCall.capture(number, "P-" + part()).amount(part() / 4).payee(4).notFinal();
             case 30 -> OrderCall.raise(number, step, part()).attempt(2);
+            case 31 -> OrderCall.capture(number, "L-" + step).amount(2L * part()).byChannel();
+            case 32 -> OrderCall.capture(number, "L-" + step).byChannel();
+            case 33 -> payment(number).byChannel();
             default -> payment(number);
         };
     }

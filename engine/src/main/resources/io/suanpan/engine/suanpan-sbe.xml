@@ -340,7 +340,7 @@
         <field name="timeoutS" id="17" type="uint32" offset="108" description="Of a transfer or capture: the version of its fee rule"/>
         <field name="ledger" id="18" type="uint32" offset="112"/>
         <field name="code" id="19" type="uint16" offset="116"/>
-        <field name="flags" id="20" type="uint16" offset="118" description="Bits 10 to 13: kind of the event of an order, as in OrderEventRow; 0: none"/>
+        <field name="flags" id="20" type="uint16" offset="118" description="Bits 10 to 13: kind of the event of an order, as in OrderEventRow; 0: none. With a kind, bit 8: taken by the channel"/>
         <field name="kind" id="21" type="uint8" offset="120" description="Operation that made the record"/>
         <field name="status" id="22" type="uint8" offset="121" description="HoldStatus; 0 where the record is no hold"/>
         <field name="overcaptureBps" id="23" type="uint16" offset="122" description="Of another record than a hold, with a reason: number of the key that sent the command"/>
@@ -457,6 +457,7 @@
         <field name="resultCode" id="2" type="uint16" offset="2"/>
         <field name="attempt" id="3" type="uint16" offset="4"/>
         <field name="feeReturned" id="12" type="uint8" offset="6" description="1: with this outcome, the fee of the dispute is returned"/>
+        <field name="byChannel" id="15" type="uint8" offset="7" description="1: the payment, authorization or capture is a fact of the channel"/>
         <field name="timestamp" id="4" type="int64" offset="8"/>
         <field name="amount" id="5" type="int64" offset="16"/>
         <field name="fee" id="6" type="int64" offset="24"/>

@@ -65,6 +65,9 @@ public final class VersionCheck {
             || (!rules.has(RuleChange.CHANNEL_FACTS) && OrderCheck.needsFacts(operation, buffer, offset))) {
             return false;
         }
+        if ((operation == Operation.PAY_ORDER || operation == Operation.CAPTURE_ORDER) && Field.BY_CHANNEL.lo(buffer, offset) != 0) {
+            return rules.has(RuleChange.CHANNEL_TAKES_MONEY);
+        }
         if (operation == Operation.REFUND_ORDER && Field.PAYEES.lo(buffer, offset) != 0) {
             return rules.has(RuleChange.REFUND_IN_SHARES);
         }

@@ -151,7 +151,7 @@ public enum Field {
     ADDED_AMOUNT(AMOUNT, FieldType.U63),
     /** Seconds from now until the order expires. By default, its time stays. */
     NEW_TIMEOUT_S(TIMEOUT_S, FieldType.U32),
-    /** True = the channel has already given the money back, so the refund can overdraw. */
+    /** True = the channel has already moved the money, so the call can overdraw. */
     BY_CHANNEL(FieldType.IF_TRUE, OrderFrames.BY_CHANNEL),
     /** Needed only after the channel has failed a cancellation: the next_attempt of the answer. */
     CANCEL_ATTEMPT(ATTEMPT, FieldType.U16, OrderFrames.ATTEMPT),

@@ -94,10 +94,10 @@ public enum Operation {
     /** Pays or authorizes an order, see {@link OrderCall}. */
     PAY_ORDER(32, OperationKind.BOOKING, Layout.ORDER,
         Fields.OF_ORDER.and(Field.ORDER_ATTEMPT, Field.PAYER, Field.PAYEE, Field.PAYERS, Field.PAYEES).needs(Field.AMOUNT)
-            .and(Field.RULE, Field.CODE, Field.CAPTURE, Field.TIMEOUT_S, Field.METADATA)),
+            .and(Field.RULE, Field.CODE, Field.CAPTURE, Field.TIMEOUT_S, Field.METADATA, Field.BY_CHANNEL)),
     /** Pays all or part of an authorized order. */
     CAPTURE_ORDER(33, OperationKind.BOOKING, Layout.ORDER,
-        Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.AMOUNT, Field.FINAL).and(Fields.OF_PARTY)),
+        Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.AMOUNT, Field.FINAL).and(Fields.OF_PARTY).and(Field.BY_CHANNEL)),
     /** Gives back all or part of an order. */
     REFUND_ORDER(34, OperationKind.BOOKING, Layout.ORDER,
         Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.AMOUNT, Field.KEPT_FEES, Field.BY_CHANNEL).and(Fields.OF_PARTY).and(Field.PAYEES)),

@@ -218,7 +218,7 @@ public final class OrderCall {
         return with(Field.DESPITE_REFUNDS);
     }
 
-    /** Records a refund that the channel has already made, or a capture that it has failed later. It can overdraw. */
+    /** Records a payment, capture or refund that the channel has already made. It can overdraw. */
     public OrderCall byChannel() {
         flags |= OrderFrames.BY_CHANNEL;
         return with(Field.BY_CHANNEL);

@@ -231,6 +231,6 @@ public final class OrderCodec {
         return new OrderEvent(OrderEvent.Kind.ofNumber(row.kind()), ResultCode.ofNumber(row.resultCode()),
             buffer.getStringWithoutLengthUtf8(text, ReferenceFrames.length(buffer, text, PART)), row.attempt(), row.amount(), row.fee(),
             new Id128(row.idHi(), row.idLo()), row.timestamp(), row.bookDate(), row.payer(), row.payee(), row.round(),
-            row.feeReturned() != 0, timeoutS, metadata(metadata));
+            row.feeReturned() != 0, timeoutS, metadata(metadata), row.byChannel() != 0);
     }
 }

@@ -10,7 +10,7 @@ import java.util.Map;
  * @param number      of a step; otherwise empty
  * @param attempt     from 1; of a failure, the attempt that has failed
  * @param amount      minor units; of a won dispute, the part that is won
- * @param fee         fee of a dispute, minor units
+ * @param fee         fee of a dispute, or the fees on top that a refund has returned, minor units
  * @param id          of its first posting, or of a declined payment; zero = it has none
  * @param timestamp   nanoseconds since 1970
  * @param bookDate    book date; an epoch day, or 0 before the first day-cut
@@ -20,10 +20,19 @@ import java.util.Map;
  * @param feeReturned whether the outcome returns the fee of the dispute
  * @param timeoutS    new timeout of a raise, in unsigned seconds; 0 = none
  * @param metadata    texts of the caller about the step
+ * @param byChannel   whether a payment, authorization or capture was booked as a fact of the channel
  */
 public record OrderEvent(
     Kind kind, ResultCode result, String number, int attempt, long amount, long fee, Id128 id, long timestamp, int bookDate, long payer,
-    long payee, int round, boolean feeReturned, int timeoutS, Map<String, String> metadata) {
+    long payee, int round, boolean feeReturned, int timeoutS, Map<String, String> metadata, boolean byChannel) {
+    /** Creates an event without the component that came with version 7 of the rules. */
+    public OrderEvent(final Kind kind, final ResultCode result, final String number, final int attempt, final long amount, final long fee,
+        final Id128 id, final long timestamp, final int bookDate, final long payer, final long payee, final int round,
+        final boolean feeReturned, final int timeoutS, final Map<String, String> metadata) {
+        this(kind, result, number, attempt, amount, fee, id, timestamp, bookDate, payer, payee, round, feeReturned, timeoutS, metadata,
+            false);
+    }
+
     /** Creates an event without the components that came with version 5 of the rules. */
     public OrderEvent(final Kind kind, final ResultCode result, final String number, final int attempt, final long amount, final long fee,
         final Id128 id, final long timestamp, final int bookDate) {

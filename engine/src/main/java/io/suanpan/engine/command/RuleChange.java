@@ -120,7 +120,9 @@ public enum RuleChange {
     /** A refund leaves out the fees that a closed account has paid or received, unless they are on top. */
     CLOSED_ACCOUNTS_KEEP_FEES(7, "a closed account that has received a fee stops all refunds of the order"),
     /** The payees of a dispute share its fee. */
-    PAYEES_SHARE_DISPUTE_FEE(7, "the first payee of an order pays the whole fee of a dispute");
+    PAYEES_SHARE_DISPUTE_FEE(7, "the first payee of an order pays the whole fee of a dispute"),
+    /** A payment and a capture can be facts of the channel. */
+    CHANNEL_TAKES_MONEY(7, "a capture after the expiry or above the authorization, or a payment to a frozen account, cannot be booked");
 
     private final int since;
     private final String fault;

@@ -24,7 +24,7 @@ public final class OrderFrames {
     public static final int DESPITE_REFUNDS = 1 << 8;
     /** Flag of an outcome: the fee of the dispute comes back. */
     public static final int RETURN_FEE = 1 << 8;
-    /** Flag of a refund: the channel has already made it. */
+    /** Flag of a payment, capture or refund: the channel has already made it. The records that take its money have it too. */
     public static final int BY_CHANNEL = 1 << 8;
 
     public static final int STEP_PAYEE = FrameMemory.HEADER + OrderCommandEncoder.stepPayeeEncodingOffset();
@@ -67,6 +67,11 @@ public final class OrderFrames {
     /** Number of the kind of event that has made a record; 0 = no call on an order has. */
     public static int step(final TransferResultDecoder record) {
         return record.flags() >>> STEP_SHIFT & STEPS;
+    }
+
+    /** Returns true if a record is one by which the channel has taken money. */
+    public static boolean isByChannel(final TransferResultDecoder record) {
+        return step(record) != 0 && (record.flags() & BY_CHANNEL) != 0;
     }
 
     /** Returns true if the records of a step have the scope, from {@code referenceHi} to {@code userData64}. */

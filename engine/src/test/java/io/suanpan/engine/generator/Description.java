@@ -21,7 +21,7 @@ final class Description {
         "OrderRecord.payees", "OrderRecord.metadata", "OrderRecord.timeline", "OrderRecord.eventsOmitted", "OrderEvent.number",
         "OrderEvent.fee", "OrderEvent.id", "OrderRecord.kept", "OrderRecord.nextAttempt", "OrderEvent.payer", "OrderEvent.payee",
         "OrderEvent.round",
-        "OrderEvent.feeReturned", "OrderEvent.timeoutS", "OrderEvent.metadata");
+        "OrderEvent.feeReturned", "OrderEvent.timeoutS", "OrderEvent.metadata", "OrderEvent.byChannel");
 
     private Description() {}
 

@@ -174,7 +174,7 @@ enum ScriptParts {
             case "payer", "payee" -> pick("int", "number | string");
             case "payers", "payees" -> list(pick("Party", "{account: number | string; amount: bigint}"));
             case "metadata" -> type(Operation.PAY_ORDER, Field.METADATA);
-            case "feeReturned" -> pick("bool", "boolean");
+            case "feeReturned", "byChannel" -> pick("bool", "boolean");
             case "timeline" -> list("OrderEvent");
             case "bookDate" -> pick("Optional[str]", "string | null");
             default -> member.getType().isPrimitive() ? pick("int", member.getType() == long.class ? "bigint" : "number")

@@ -182,12 +182,13 @@ final class OrderLawsTest {
     private OrderCall call(final RandomGenerator draw, final boolean isFirst) {
         final int step = draw.nextInt(3);
         final String refund = step == 0 ? "A" : "R" + step;
-        return switch (isFirst ? 0 : draw.nextInt(16)) {
+        return switch (isFirst ? 0 : draw.nextInt(17)) {
             case 0 -> {
                 final OrderCall pay = draw.nextBoolean() ? cart() : OrderCall.pay("A", first, first + 1, SHARE).rule("fees" + first);
                 yield draw.nextBoolean() ? pay.authorize(100) : pay;
             }
             case 1, 2 -> part(OrderCall.capture("A", "C" + step).notFinal(), draw);
+            case 15 -> part(OrderCall.capture("A", "C" + step).byChannel(), draw);
             case 3 -> part(OrderCall.capture("A", "C" + step), draw);
             case 4 -> OrderCall.raise("A", "T" + step, 500);
             case 5 -> part(OrderCall.refund("A", refund), draw);

@@ -22,7 +22,13 @@ final class ModelNetChecks {
     ModelNetChecks(final ModelState state, final List<ModelMove> moves) {
         this.state = state;
         all = moves.stream().filter(move -> move.kind() != Operation.RELEASE).toList();
-        this.moves = all.stream().filter(move -> move.kind() != Operation.INCREMENT || move.amount() > 0).toList();
+        this.moves = all.stream().filter(move -> move.kind() != Operation.INCREMENT || move.amount() > 0).flatMap(this::withExcess).toList();
+    }
+
+    /** What a capture takes beyond its hold is checked like a transfer. */
+    private Stream<ModelMove> withExcess(final ModelMove move) {
+        final long excess = move.kind() == Operation.CAPTURE ? move.amount() - state.reserved(move.target()) : 0;
+        return excess > 0 ? Stream.of(move.again(Operation.TRANSFER, excess), move) : Stream.of(move);
     }
 
     /** First decline, with its figures; null = there is none. */

@@ -17,6 +17,7 @@ import java.nio.LongBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
@@ -37,7 +38,13 @@ record ModelNote(OrderEvent event, Command call, Figures figures, int ledger, lo
     static ModelNote of(final OrderEvent.Kind kind, final ModelRecord record, final int attempt, final long amount) {
         final boolean isBurnt = record.has(ModelRecord.BURNT);
         return new ModelNote(new OrderEvent(kind, isBurnt ? record.reason() : ResultCode.OK, "", attempt, amount, 0, record.id(),
-            record.timestamp(), record.bookDate()), null, isBurnt ? record.declined().figures() : null);
+            record.timestamp(), record.bookDate(), 0, 0, 0, false, 0, Map.of(), record.role() != 0 && record.hasFlag(OrderFrames.BY_CHANNEL)),
+            null, isBurnt ? record.declined().figures() : null);
+    }
+
+    /** Returns true for the events that take a payer's money. */
+    static boolean takes(final OrderEvent.Kind kind) {
+        return kind == OrderEvent.Kind.PAYMENT || kind == OrderEvent.Kind.AUTHORIZATION || kind == OrderEvent.Kind.CAPTURE;
     }
 
     /** The same cancellation, as an attempt of the refund with a number. */
@@ -97,13 +104,14 @@ record ModelNote(OrderEvent event, Command call, Figures figures, int ledger, lo
 
     /** Its row of a timeline. */
     OrderEvent shown(final boolean hasRounds) {
+        final boolean isByChannel = call == null ? event.byChannel() : isDone() && takes(event.kind()) && has(OrderFrames.BY_CHANNEL);
         if (isAttemptToPay()) {
-            return event;
+            return new OrderEvent(event.kind(), event.result(), event.number(), event.attempt(), event.amount(), event.fee(), event.id(),
+                event.timestamp(), event.bookDate(), 0, 0, 0, false, 0, Map.of(), isByChannel);
         }
         return new OrderEvent(event.kind(), event.result(), event.number(), isOutcome() ? 1 : event.attempt(), event.amount(), event.fee(),
             event.id(), event.timestamp(), event.bookDate(), call.debitAccountId(), call.order().stepPayee(),
-            isOutcome() && hasRounds ? event.attempt() : 0, isOutcome() && has(OrderFrames.RETURN_FEE), call.timeoutS(),
-            call.order().metadata());
+            isOutcome() && hasRounds ? event.attempt() : 0, isOutcome() && has(OrderFrames.RETURN_FEE), call.timeoutS(), call.order().metadata(), isByChannel);
     }
 
     /** Content of its record, as docs/reference/state-digest.md describes it. */

@@ -252,6 +252,12 @@ final class ModelOrder {
             : leg.target().status() == HoldStatus.HELD ? state.records().live(leg.target().id()).remaining() : 0;
     }
 
+    /** Part of a hold that is neither reserved nor captured. */
+    long freed(final ModelMove hold) {
+        return Math.max(0, hold.amount() + raised(hold) - left(hold)
+            - sales(postings, leg -> leg.target().content().reference().equals(hold.target().id()) ? leg.amount() : 0));
+    }
+
     long refunded() {
         return sales(postings, leg -> leg.target().settled()) - takenByDisputes();
     }
@@ -365,7 +371,8 @@ final class ModelOrder {
         final long dueNs = raisedDueNs != 0 ? raisedDueNs : ModelHold.dueNs(first.timestamp() + holds.size() - 1, timeoutS);
         final long amount = state.rules() < 5 || needsIds() ? Math.max(0, opening.event().amount() - captured())
             : sales(holds, hold -> hold.target().status() != HoldStatus.EXPIRED ? 0 : hold.target().settled()
-                - sales(postings, leg -> leg.target().content().reference().equals(hold.target().id()) ? leg.amount() : 0));
+                - sales(postings, leg -> leg.target().content().reference().equals(hold.target().id())
+                    && leg.target().hasFlag(TransferFlags.NOT_FINAL) ? leg.amount() : 0));
         return Stream.concat(expiries.stream(), Stream.of(new OrderEvent(Kind.EXPIRY, ResultCode.OK, "",
             state.rules() < 5 ? 1 : opening.event().attempt(), amount, 0, Id128.ZERO, dueNs,
             holds.stream().mapToInt(hold -> state.expiryDate(hold.target())).max().orElseThrow()))).toList();

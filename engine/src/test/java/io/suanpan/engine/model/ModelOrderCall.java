@@ -187,7 +187,7 @@ final class ModelOrderCall {
                 && command.amount() == first.event().amount() + first.event().fee());
         return ModelChecks.first(
             when(kind() != first.event().kind()
-                || ((command.flags() ^ first.call().flags()) & ~(kind() == Kind.REFUND ? OrderFrames.BY_CHANNEL : 0)) != 0,
+                || ((command.flags() ^ first.call().flags()) & ~(kind() == Kind.REFUND || kind() == Kind.CAPTURE ? OrderFrames.BY_CHANNEL : 0)) != 0,
                 ResultCode.EXISTS_WITH_DIFFERENT_FLAGS),
             when(!isSameAmount || terms.fee() != first.call().order().fee()
                 || !shares(terms.payees()).equals(shares(first.call().order().payees())), ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT),
@@ -235,6 +235,7 @@ final class ModelOrderCall {
             return wrong;
         }
         moves = planner.pay(paymentKind(), payers(), payees(), Math.max(1, command.code()));
+        isForced = stamped.has(OrderFrames.BY_CHANNEL);
         return ModelChecks.first(
             when(Stream.concat(accounts(parties).stream(), fees().map(Fee::creditAccountId))
                 .anyMatch(id -> state.account(id).ledger() != ledger()), ResultCode.ACCOUNTS_MUST_HAVE_THE_SAME_LEDGER),
@@ -243,12 +244,21 @@ final class ModelOrderCall {
 
     private ResultCode planCapture(final ModelOrderMoves planner) {
         final long reserved = order.holds().stream().filter(hold -> hold.isNamedBy(command)).mapToLong(order::left).sum();
-        amount = command.amount() == CommandFrame.ALL ? reserved : amount;
-        if (amount > reserved) {
+        final boolean isFact = stamped.has(OrderFrames.BY_CHANNEL);
+        final List<ModelMove> named = order.holds().stream().filter(hold -> hold.isNamedBy(command)).toList();
+        final boolean isLate = isFact && named.stream().noneMatch(order.openHolds()::contains);
+        amount = command.amount() != CommandFrame.ALL ? amount : isLate ? named.stream().mapToLong(order::freed).sum() : reserved;
+        if (isFact && order.captured() + order.reserved() + Math.max(0, amount - reserved) < 0) {
+            return ResultCode.OVERFLOWS_DEBITS;
+        }
+        if (isFact && named.isEmpty()) {
+            return ResultCode.ORDER_NOT_AUTHORIZED;
+        }
+        if (amount > reserved && !isFact) {
             return exceeds(ResultCode.EXCEEDS_HOLD_AMOUNT, reserved);
         }
-        moves = planner.capture(order, command, amount, !stamped.has(TransferFlags.NOT_FINAL) || amount == reserved);
-        isForced = moves.stream().anyMatch(move -> move.kind() == Operation.REFUND);
+        moves = planner.capture(order, command, amount, !stamped.has(TransferFlags.NOT_FINAL) || amount >= reserved);
+        isForced = isFact || moves.stream().anyMatch(move -> move.kind() == Operation.REFUND);
         return ModelChecks.first(when(moves.stream().noneMatch(ModelMove::isSale), ResultCode.ORDER_NOT_AUTHORIZED),
             when(isFull() || order.holds().size() + order.postings().size() + moves.size() > MOST_LEGS, ResultCode.STEPS_EXHAUSTED));
     }

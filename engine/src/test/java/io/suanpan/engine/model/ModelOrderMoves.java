@@ -35,6 +35,7 @@ final class ModelOrderMoves {
     private final Map<Long, Long> moreRefundedOf = new HashMap<>();
     /** For each fee that follows the sums of the payees: what each of them must pay in addition. */
     private final Map<Integer, Map<Long, Long>> changesOfPayees = new LinkedHashMap<>();
+    private boolean isByChannel;
 
     ModelOrderMoves(final ModelState state, final ModelFeeRules.Version rule) {
         this.state = state;
@@ -69,8 +70,20 @@ final class ModelOrderMoves {
 
     List<ModelMove> capture(final ModelOrder order, final Command call, final long amount, final boolean endsNamed) {
         final List<ModelMove> holds = order.openHolds().stream().filter(hold -> hold.isNamedBy(call)).toList();
-        final Iterator<Long> parts = ModelMove.divide(amount, holds.stream().map(order::left).toList()).iterator();
-        holds.forEach(hold -> moves.add(hold.capture(parts.next(), endsNamed)));
+        final List<ModelMove> named = order.holds().stream().filter(hold -> hold.isNamedBy(call)).toList();
+        final long reserved = Math.min(amount, holds.stream().mapToLong(order::left).sum());
+        final long freed = Math.min(amount - reserved, named.stream().mapToLong(order::freed).sum());
+        final List<Long> first = ModelMove.divide(reserved, named.stream().map(order::left).toList());
+        final List<Long> second = ModelMove.divide(freed, named.stream().map(order::freed).toList());
+        final List<Long> third = ModelMove.divide(amount - reserved - freed,
+            named.stream().map(hold -> Math.max(1, hold.amount() + order.raised(hold))).toList());
+        for (int i = 0; i < named.size(); i++) {
+            final long part = first.get(i) + second.get(i) + third.get(i);
+            if (part > 0 || holds.contains(named.get(i))) {
+                moves.add(named.get(i).capture(part, endsNamed));
+            }
+        }
+        isByChannel = (call.flags() & OrderFrames.BY_CHANNEL) != 0;
         final boolean isLast = endsNamed && order.openHolds().stream().filter(ModelMove::isSale).count() == holds.size();
         if (state.rules() >= 5) {
             payWholeFees(order, amount, isLast);
@@ -279,7 +292,7 @@ final class ModelOrderMoves {
             final long reserved = order.openHolds().stream().filter(leg -> leg.role() == role && moreRefunded == 0).mapToLong(order::left)
                 .sum();
             final boolean isOfBase = !fee.onTop() && (refunded == 0 || !fee.kept() || (fee.of() != 0 && rule.keeps(fee.of())));
-            final long most = isOfBase ? leftOfBases.get(fee.of()) : fee.onTop() && !isToPayer(order, fee) ? paid + reserved
+            final long most = isOfBase ? leftOfBases.get(fee.of()) : fee.onTop() && !isToPayer(order, fee) && !isByChannel ? paid + reserved
                 : Long.MAX_VALUE;
             final long total = Math.min(most, keeps(number, captured, refunded));
             leftOfBases.set(fee.of(), leftOfBases.get(fee.of()) - (isOfBase ? total : 0));
@@ -324,8 +337,11 @@ final class ModelOrderMoves {
         for (int number = 1; number <= fees.size(); number++) {
             final int role = ModelMove.SALE + number;
             final long rise = Math.max(0, changes.get(number - 1));
-            order.openHolds().stream().filter(leg -> leg.role() == role && (isLast || rise > 0)).findFirst()
-                .ifPresent(leg -> moves.add(leg.capture(rise, isLast)));
+            final Optional<ModelMove> hold = order.openHolds().stream().filter(leg -> leg.role() == role && (isLast || rise > 0)).findFirst();
+            hold.ifPresent(leg -> moves.add(leg.capture(rise, isLast)));
+            if (hold.isEmpty() && isByChannel && fee(number).onTop()) {
+                addFee(Operation.TRANSFER, number, order.holds().get(0).debit(), rise);
+            }
             if (changesOfPayees.containsKey(number)) {
                 chargePayees(number);
             } else if (fee(number).of() != 0) {

@@ -123,7 +123,8 @@ final class ModelOrderRecords {
                 .reference(move.target() == null ? Id128.ZERO : move.target().id()).ledger(state.account(move.debit()).ledger())
                 .order(call.command().order())
                 .code(move.code()).flags(TransferFlags.HAS_REFERENCE | (leg < moves.size() ? TransferFlags.MORE_LEGS : 0)
-                    | (move.kind() == Operation.CAPTURE && !move.endsHold() ? TransferFlags.NOT_FINAL : 0));
+                    | (move.kind() == Operation.CAPTURE && !move.endsHold() ? TransferFlags.NOT_FINAL : 0)
+                    | (ModelNote.takes(step) && move.kind() != Operation.REFUND ? call.command().flags() & OrderFrames.BY_CHANNEL : 0));
             final int marks = move.role() << ModelRecord.ROLE_SHIFT
                 | (move.role() == ModelMove.DISPUTE_FEE && call.command().operation() == Operation.CLOSE_DISPUTE ? Kind.DISPUTE_FEE : step)
                     .number() << ModelRecord.STEP_SHIFT
@@ -148,7 +149,17 @@ final class ModelOrderRecords {
         switch (move.kind()) {
             case HOLD -> state.books().move(move.debit(), move.credit(), move.amount(), 0);
             case RELEASE -> state.giveBack(hold, HoldStatus.RELEASED);
-            case CAPTURE -> state.capture(hold, move.amount(), move.endsHold());
+            case CAPTURE -> {
+                final long excess = move.amount() - state.reserved(move.target());
+                if (excess > 0) {
+                    state.velocities().use(move.debit(), excess, 0, state.bookDate());
+                }
+                if (move.target().status() == HoldStatus.HELD) {
+                    state.capture(hold, move.amount(), move.endsHold());
+                } else {
+                    state.books().move(move.debit(), move.credit(), 0, move.amount());
+                }
+            }
             case INCREMENT -> {
                 state.books().move(move.debit(), move.credit(), move.amount(), 0);
                 state.records().keep(

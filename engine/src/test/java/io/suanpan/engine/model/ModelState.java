@@ -169,6 +169,11 @@ final class ModelState {
 
     // Holds
 
+    /** Amount that the hold of a record reserves now. */
+    long reserved(final ModelRecord hold) {
+        return hold.status() == HoldStatus.HELD ? records.live(hold.id()).remaining() : 0;
+    }
+
     /** Posts an amount of a hold, which can be more than that reserves. */
     void capture(final ModelHold hold, final long amount, final boolean isFinal) {
         final Command content = hold.record().content();

@@ -28,6 +28,10 @@ final class ModelStateTable {
             return order.state() == null ? ResultCode.ORDER_NOT_FOUND
                 : order.state() == OrderState.CANCELLED && !isKnown ? ResultCode.ORDER_CANCELLED : null;
         }
+        if (call == Operation.CAPTURE_ORDER && (command.flags() & OrderFrames.BY_CHANNEL) != 0 && order.state() != null
+            && order.state() != OrderState.CANCELLED) {
+            return order.isMade() && !order.holds().isEmpty() ? null : ResultCode.ORDER_NOT_AUTHORIZED;
+        }
         if (call == Operation.CAPTURE_ORDER && isOfDispute && order.number().state().rules() < 5) {
             return ResultCode.ORDER_NOT_AUTHORIZED;
         }

@@ -29,6 +29,7 @@ final class CallMaker {
 
     private boolean hasFacts;
     private boolean hasAllFacts;
+    private boolean takesMoney;
 
     private record Name(String scope, String number) {}
 
@@ -41,6 +42,7 @@ final class CallMaker {
     List<Command> run(final RulesVersion rules) {
         hasFacts = rules.has(RuleChange.CHANNEL_FACTS);
         hasAllFacts = rules.has(RuleChange.ALL_FACTS);
+        takesMoney = rules.has(RuleChange.CHANNEL_TAKES_MONEY);
         if (!sent.isEmpty() && stream.chance(25)) {
             return List.of(stream.recent(sent), stream.recent(sent));
         }
@@ -124,6 +126,7 @@ final class CallMaker {
         sometimes(80, () -> call.rule(stream.rule()));
         sometimes(35, () -> call.authorize(random.nextInt(3)));
         sometimes(10, () -> call.code(3));
+        sometimes(takesMoney ? 8 : 0, call::byChannel);
         sometimes(15, () -> call.metadata(Map.of("cart", "茶".repeat(random.nextInt(60)), "a", "")));
         return call;
     }
@@ -146,6 +149,12 @@ final class CallMaker {
             return withParties(kind < 50 ? OrderCall.refund(number, step).amount(1 + stream.amount(3_000)).byChannel()
                 : kind < 75 ? OrderCall.dispute(number, step).amount(1 + random.nextInt(30))
                 : OrderCall.raise(number, step, 500).attempt(2));
+        }
+        if (takesMoney && stream.chance(12)) {
+            final OrderCall capture = OrderCall.capture(number, step).byChannel();
+            sometimes(70, () -> capture.amount(stream.amount(12_000)));
+            sometimes(30, capture::notFinal);
+            return withParties(capture);
         }
         if (hasAllFacts && stream.chance(8)) {
             return refundInShares(number, step);

@@ -201,7 +201,7 @@ public final class OrderCommand extends Request<Outcome> {
         return flag(Layout.DESPITE_REFUNDS);
     }
 
-    /** Records a refund that the channel has already made, or a capture that it has failed later. It can overdraw. */
+    /** Records a payment, capture or refund that the channel has already made. It can overdraw. */
     public OrderCommand byChannel() {
         require(Member.BY_CHANNEL);
         return flag(Layout.BY_CHANNEL);
@@ -332,8 +332,8 @@ public final class OrderCommand extends Request<Outcome> {
     /** Returns true if a lack of money can decline it. */
     @Internal
     public boolean needsMoney() {
-        return operation == Operation.PAY_ORDER || operation == Operation.RAISE_ORDER || isCancellation()
-            || (operation == Operation.REFUND_ORDER && (flags & Layout.BY_CHANNEL) == 0);
+        return operation == Operation.RAISE_ORDER || isCancellation()
+            || ((operation == Operation.PAY_ORDER || operation == Operation.REFUND_ORDER) && (flags & Layout.BY_CHANNEL) == 0);
     }
 
     /** Returns true if it reserves or takes the money of payers. */

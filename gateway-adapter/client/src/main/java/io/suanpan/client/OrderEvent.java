@@ -103,6 +103,11 @@ public final class OrderEvent {
         return frame.get(Layout.EVENT_FEE_RETURNED) != 0;
     }
 
+    /** Returns true if a payment, authorization or capture was booked as a fact of the channel. */
+    public boolean isByChannel() {
+        return frame.get(Layout.EVENT_BY_CHANNEL) != 0;
+    }
+
     /** New timeout of a raise, in unsigned seconds; 0 = none. */
     public int timeoutS() {
         return more.isEmpty() ? 0 : more.get(0).getInt(Layout.STEP_TIMEOUT_S);

@@ -111,6 +111,9 @@ final class OrderWriter {
         if (event.feeReturned()) {
             out.name("fee_returned").bool(true);
         }
+        if (event.byChannel()) {
+            out.name("by_channel").bool(true);
+        }
         if (!event.metadata().isEmpty()) {
             writeMetadata(event.metadata(), out);
         }

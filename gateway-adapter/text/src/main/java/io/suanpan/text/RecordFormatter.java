@@ -88,6 +88,9 @@ final class RecordFormatter {
             out.name("step").text(OrderEvent.Kind.ofNumber(step).text());
             OrderWriter.unlessEmpty(Field.SCOPE, hasScope ? OrderFrames.scope(transfer) : "", out);
         }
+        if (OrderFrames.isByChannel(transfer)) {
+            out.name("by_channel").bool(true);
+        }
         out.name("user_data_128").id(hasScope ? 0 : transfer.userData128Hi(), hasScope ? 0 : transfer.userData128Lo())
             .name("user_data_64").unsigned(hasScope ? 0 : transfer.userData64())
             .name("user_data_32").plain(transfer.userData32());

@@ -75,12 +75,12 @@ final class FeePlanner {
     }
 
     /** Lets the order have paid exactly the fees of all its captures. So fixed parts, caps and bands count once for the order. */
-    void capture(final Move.Kind kind, final long amount) {
+    void capture(final Move.Kind kind, final long amount, final boolean isByChannel) {
         if (!books.rules().has(RuleChange.CAPTURES_PAY_SAME_FEE)) {
             captureByOlderRules(kind, amount);
             return;
         }
-        findDues(amount, 0);
+        findDues(amount, 0, isByChannel);
         begin(amount);
         for (int fee = 1; fee <= count; fee++) {
             returnFall(fee);
@@ -90,6 +90,8 @@ final class FeePlanner {
             final long due = Math.max(0, dues[fee]);
             if (hold != null && hold.slot >= 0 && (due > 0 || kind == Move.Kind.LAST_CAPTURE)) {
                 plan.add(kind, hold, due);
+            } else if (isByChannel && fees.isOnTop(fee)) {
+                add(Move.Kind.TRANSFER, order.holds.get(0).debit, fee, due);
             }
             charge(fee, due);
         }
@@ -110,7 +112,7 @@ final class FeePlanner {
 
     /** Sets what is due of the fees of an order with several captures. The dues of the sale are set. */
     void refund(final long amount) {
-        findDues(0, amount);
+        findDues(0, amount, false);
         final boolean isLast = order.refundedWithFees() + amount >= order.captured();
         for (int fee = 1; fee <= count; fee++) {
             if (fees.isKept(fee)) {
@@ -134,7 +136,7 @@ final class FeePlanner {
 
     /** As {@link #refund}, if the fees {@link #areByPayee}. No account lacks anything afterwards. */
     void refundByPayee(final long amount) {
-        findDues(0, amount);
+        findDues(0, amount, false);
         for (int fee = 1; fee <= count; fee++) {
             for (int payee = 0; isOfEachPayee(fee) && payee < order.payees.count; payee++) {
                 long rest = Math.max(0, -ofPayees.due(fee, payee));
@@ -173,7 +175,7 @@ final class FeePlanner {
                 plan.get(i).leg.left += plan.get(i).amount;
             }
         }
-        findDues(0, -amount);
+        findDues(0, -amount, false);
         left[0] = 0;
         arriving.count = 0;
         for (int fee = 1; fee <= count; fee++) {
@@ -187,8 +189,12 @@ final class FeePlanner {
         }
     }
 
-    /** Fills {@link #dues} for a call that adds to what is captured, or to what is refunded with fees. Version 5 ignores refunds. */
-    private void findDues(final long moreCaptured, final long moreRefunded) {
+    /**
+     * Fills {@link #dues} for a call that adds to what is captured, or to what is refunded with fees. Version 5 ignores refunds.
+     *
+     * @param isByChannel whether fees on top can pass what is reserved for them
+     */
+    private void findDues(final long moreCaptured, final long moreRefunded, final boolean isByChannel) {
         final long before = followsSums() ? order.refundedWithFees() : 0;
         calculate(order.captured());
         for (int fee = 1; fee <= count; fee++) {
@@ -210,7 +216,9 @@ final class FeePlanner {
                 continue;
             }
             final Leg hold = moreRefunded == 0 ? order.holds.first(Roles.SALE + fee) : null;
-            dues[fee] = total(fee, toKeep(fee, captured, refunded), hold == null ? 0 : hold.left, refunded > 0) - paid[fee];
+            final long reserved = hold == null ? 0 : hold.left;
+            dues[fee] = total(fee, toKeep(fee, captured, refunded), isByChannel ? Long.MAX_VALUE - paid[fee] : reserved, refunded > 0)
+                - paid[fee];
         }
     }
 

@@ -15,7 +15,7 @@ final class Move {
         INCREMENT(Operation.INCREMENT, 0),
         /** Takes a part of a hold. */
         CAPTURE(Operation.CAPTURE, 0),
-        /** Takes a part of a hold, and frees the rest. */
+        /** Takes a part of a hold, and frees the rest. The channel's captures can take more, also of a hold that has ended. */
         LAST_CAPTURE(Operation.CAPTURE, 0),
         /** Frees a hold. */
         RELEASE(Operation.REVERSE, Reversed.HOLD.number()),

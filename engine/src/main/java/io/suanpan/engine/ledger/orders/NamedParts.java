@@ -59,6 +59,29 @@ final class NamedParts {
         return sum;
     }
 
+    /** Gives the hold of each part the weight of what was authorized, and is neither captured nor reserved. Returns the sum. */
+    long weighFreed() {
+        long sum = 0;
+        for (int i = 0; i < order.holds.count(); i++) {
+            final Leg hold = order.holds.get(i);
+            final long captured = order.legs.amount(Roles.SALE, hold.debit, hold.credit);
+            hold.weight = has(hold) ? Math.max(0, hold.amount + hold.raised - hold.left - captured) : 0;
+            sum += hold.weight;
+        }
+        return sum;
+    }
+
+    /** Gives the hold of each part the weight of what was authorized, and at least 1. Returns false if there is no such part. */
+    boolean weighAuthorized() {
+        boolean isAny = false;
+        for (int i = 0; i < order.holds.count(); i++) {
+            final Leg hold = order.holds.get(i);
+            hold.weight = has(hold) ? Math.max(1, hold.amount + hold.raised) : 0;
+            isAny |= has(hold);
+        }
+        return isAny;
+    }
+
     /** First posting; null = there is none. */
     Leg firstPosting() {
         for (int i = 0; i < order.legs.count(); i++) {

@@ -468,9 +468,19 @@ final class Order {
         for (int i = 0; i < holds.count(); i++) {
             final Leg hold = holds.get(i);
             if (hold.role == Roles.SALE && hold.hasExpired) {
-                amount += hold.amount + hold.raised - legs.amount(Roles.SALE, hold.debit, hold.credit);
+                amount += hold.amount + hold.raised - capturedWhileOpen(hold);
             }
         }
         return amount;
+    }
+
+    /** The final captures of an expired hold are those that the channel has made afterwards. */
+    private long capturedWhileOpen(final Leg hold) {
+        long sum = 0;
+        for (int i = 0; i < legs.count(); i++) {
+            final Leg leg = legs.get(i);
+            sum += leg.role == Roles.SALE && leg.isNotFinal && leg.debit == hold.debit && leg.credit == hold.credit ? leg.amount : 0;
+        }
+        return sum;
     }
 }

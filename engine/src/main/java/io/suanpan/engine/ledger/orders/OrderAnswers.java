@@ -194,8 +194,7 @@ final class OrderAnswers {
     private void addEvent(final Step step, final RowMemory rows) {
         event.wrapAndApplyHeader(rows.buffer(), nextRow(rows), header).kind((short) step.kind.number()).resultCode(step.result.number())
             .attempt(step.isOutcome() ? 1 : step.attempt).timestamp(step.timestamp).amount(step.amount).fee(step.fee).idLo(step.idLo)
-            .idHi(step.idHi)
-            .bookDate(step.bookDate);
+            .idHi(step.idHi).bookDate(step.bookDate).byChannel((short) (step.isDone() && step.isTakenByChannel() ? 1 : 0));
         putText(step.number, 0, rows.buffer(), event.offset() + OrderEventRowEncoder.textEncodingOffset());
         if (step.isOutcome() && books.rules().has(RuleChange.CHANNEL_FACTS)) {
             event.round((short) step.attempt).feeReturned((short) ((step.flags & OrderFrames.RETURN_FEE) == 0 ? 0 : 1));

@@ -12,6 +12,7 @@ import io.suanpan.engine.ids.OrderIds;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.FeeRules;
+import io.suanpan.engine.ledger.books.OrderMarks;
 import io.suanpan.engine.ledger.books.OrderNotes;
 import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.ledger.books.RecordRows;
@@ -260,6 +261,7 @@ final class OrderReader implements NamedRecords.Visitor {
         order.opening = order.steps[order.stepCount++]
             .readPosting(records.kind(at) == HOLD ? OrderEvent.Kind.AUTHORIZATION : OrderEvent.Kind.PAYMENT, records, at);
         order.opening.attempt = walk.attempt();
+        order.opening.flags = OrderMarks.step(records, at) == 0 ? 0 : records.flags(at) & OrderFrames.BY_CHANNEL;
         order.opening.amount = Math.max(0, order.opening.amount);
         order.ledger = records.ledger(at);
         order.code = records.code(at);

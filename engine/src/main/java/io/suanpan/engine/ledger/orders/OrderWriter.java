@@ -19,6 +19,7 @@ import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.Roles;
 import io.suanpan.engine.ledger.rules.FeeAmounts;
 import io.suanpan.engine.ledger.rules.Idempotency;
+import io.suanpan.engine.ledger.rules.Leg;
 import io.suanpan.engine.ledger.rules.Releases;
 import io.suanpan.engine.ledger.rules.Ruling;
 import io.suanpan.engine.ledger.rules.VelocityRules;
@@ -242,17 +243,26 @@ final class OrderWriter {
                     books.holdBooks.restart(move.leg.slot, call.timeoutS, call.now);
                 }
             }
-            case CAPTURE -> {
-                post(move, -move.amount, move.amount);
-                books.holdBooks.capture(move.leg.slot, move.amount, 0);
-            }
-            case LAST_CAPTURE -> {
-                post(move, -move.leg.left, move.amount);
-                velocities.giveBack(move.debit, move.leg.slot, move.leg.bookDate, move.leg.left - move.amount, 0);
-                books.holdBooks.end(move.leg.slot, HoldStatus.CAPTURED, books.rules());
-            }
+            case CAPTURE, LAST_CAPTURE -> capture(move, move.leg);
             case RELEASE -> releases.end(move.leg.slot, HoldStatus.RELEASED);
             default -> books.transfer(move.debit, move.credit, move.amount);
+        }
+    }
+
+    private void capture(final Move move, final Leg hold) {
+        final long excess = Math.max(0, move.amount - hold.left);
+        if (excess > 0) {
+            velocities.count(move.debit, excess, 0);
+        }
+        if (move.kind == Move.Kind.CAPTURE) {
+            post(move, excess - move.amount, move.amount);
+            books.holdBooks.capture(hold.slot, move.amount, excess);
+            return;
+        }
+        post(move, -hold.left, move.amount);
+        if (hold.slot >= 0) {
+            velocities.giveBack(move.debit, hold.slot, hold.bookDate, hold.left + excess - move.amount, 0);
+            books.holdBooks.end(hold.slot, HoldStatus.CAPTURED, books.rules());
         }
     }
 
@@ -278,7 +288,8 @@ final class OrderWriter {
         words[at + RecordTable.USER_DATA_32_TIMEOUT] = RecordTable.pair(0,
             isHold || move.kind == Move.Kind.INCREMENT ? call.timeoutS : leg == 1 && records.isPosting(at) ? order.rule : FeeRules.NONE);
         words[at + RecordTable.TERMS] = RecordTable.terms(order.ledger, move.code, TransferFlags.HAS_REFERENCE
-            | (leg < plan.count() ? TransferFlags.MORE_LEGS : 0) | (move.kind == Move.Kind.CAPTURE ? TransferFlags.NOT_FINAL : 0));
+            | (leg < plan.count() ? TransferFlags.MORE_LEGS : 0) | (move.kind == Move.Kind.CAPTURE ? TransferFlags.NOT_FINAL : 0)
+            | (call.step.isTakenByChannel() && move.kind != Move.Kind.REFUND ? OrderFrames.BY_CHANNEL : 0));
         if ((order.disputed | order.chargedBack) != 0 && move.role == Roles.SALE && records.isPosting(at)
             && books.rules().has(RuleChange.REFUND_HEEDS_ORDER)) {
             words[at + RecordTable.KIND] |= RecordTable.DISPUTED_BIT;

@@ -83,6 +83,9 @@ final class PaymentRules {
         if (Order.dueNs(call.now, call.timeoutS) < 0) {
             return ResultCode.OVERFLOWS_TIMEOUT;
         }
+        if (call.step.isTakenByChannel()) {
+            plan.force();
+        }
         if (!call.has(OrderFrames.AUTHORIZE)) {
             planSale(Move.Kind.TRANSFER);
             fees.pay(call.step.amount);

@@ -85,7 +85,7 @@ final class Plan {
         isForced = false;
     }
 
-    /** Lets no freeze and no guard stop these moves. */
+    /** Lets no freeze, guard or limit stop these moves. */
     void force() {
         isForced = true;
     }
@@ -124,6 +124,10 @@ final class Plan {
 
     /** Adds a move that changes a hold or a posting. */
     Move add(final Move.Kind kind, final Leg leg, final long amount) {
+        if ((kind == Move.Kind.CAPTURE || kind == Move.Kind.LAST_CAPTURE) && amount > leg.left) { // no hold has checked the excess
+            change(leg.debit).debits = plus(change(leg.debit).debits, amount - leg.left);
+            change(leg.credit).credits = plus(change(leg.credit).credits, amount - leg.left);
+        }
         final boolean isBack = kind == Move.Kind.REFUND || kind == Move.Kind.REVERSAL;
         final Move move = add(kind, isBack ? leg.credit : leg.debit, isBack ? leg.debit : leg.credit, amount, leg.role, leg.code);
         move.leg = leg;
@@ -207,7 +211,7 @@ final class Plan {
             code = change.isDebited() && !mayDebit ? checks.judgeDebit(change.row, change.netDebit()) : code;
             code = code == ResultCode.OK && change.isCredited() ? checks.judgeCredit(change.row, change.netCredit()) : code;
         }
-        for (int i = 0; i < accountCount && code == ResultCode.OK; i++) {
+        for (int i = 0; i < accountCount && code == ResultCode.OK && !isForced; i++) {
             code = changes[i].isPayer ? velocities.judge(changes[i].row, changes[i].netDebit(), changes[i].times()) : code;
         }
         return code == ResultCode.OK && books.holds.slots.size() + count(Move.Kind.HOLD) > books.sizes().of(LedgerTable.HOLDS)

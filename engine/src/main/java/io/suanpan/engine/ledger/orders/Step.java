@@ -7,6 +7,7 @@ import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.OrderNotes;
 import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.ledger.books.RecordTable;
+import io.suanpan.engine.wire.OrderFrames;
 import java.util.Arrays;
 
 /** Event of an order. The first attempts to pay are read from their own records, and all later events from {@link OrderNotes}. Reused. */
@@ -99,6 +100,11 @@ final class Step {
     /** Returns true if it has a kind and a number. A cancellation with a number counts as a refund. */
     boolean is(final OrderEvent.Kind of, final long[] named) {
         return (kind == of || (kind == OrderEvent.Kind.CANCELLATION && of == OrderEvent.Kind.REFUND)) && Arrays.equals(number, named);
+    }
+
+    /** Returns true if it records money that the channel has taken. */
+    boolean isTakenByChannel() {
+        return (isAttemptToPay() || kind == OrderEvent.Kind.CAPTURE) && (flags & OrderFrames.BY_CHANNEL) != 0;
     }
 
     boolean isOutcome() {

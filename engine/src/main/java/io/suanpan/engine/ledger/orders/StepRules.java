@@ -43,9 +43,9 @@ final class StepRules {
         this.parts = new NamedParts(books.accounts, step, order);
     }
 
-    /** Compares the call with the event that has its number, and was done. */
+    /** Compares the call with the event that has its number, and was done. A channel reports our own steps too. */
     ResultCode compare(final Step first) {
-        final int ignored = step.kind == OrderEvent.Kind.REFUND ? OrderFrames.BY_CHANNEL : 0; // a channel reports our refunds too
+        final int ignored = step.kind == OrderEvent.Kind.REFUND || step.kind == OrderEvent.Kind.CAPTURE ? OrderFrames.BY_CHANNEL : 0;
         if (first.kind != step.kind || (first.flags | ignored) != (step.flags | ignored)) {
             return ResultCode.EXISTS_WITH_DIFFERENT_FLAGS;
         }
@@ -74,6 +74,9 @@ final class StepRules {
     }
 
     ResultCode capture() {
+        if (step.isTakenByChannel()) {
+            return captureByChannel();
+        }
         final ResultCode code = judgeReserving();
         if (code != ResultCode.OK) {
             return code;
@@ -83,18 +86,50 @@ final class StepRules {
         if (step.amount > reserved) {
             return ruling.declined(ResultCode.EXCEEDS_HOLD_AMOUNT, step.amount, reserved, 0);
         }
+        order.holds.divide(step.amount);
+        return planCapture(reserved);
+    }
+
+    /** It takes what is reserved, then what was authorized and is no longer, and then more of each part. */
+    private ResultCode captureByChannel() {
+        if (!order.isMade() || order.holds.count() == 0) {
+            return ResultCode.ORDER_NOT_AUTHORIZED;
+        }
+        if (!parts.exist()) {
+            return ResultCode.PARTY_NOT_FOUND;
+        }
+        final boolean isOpen = parts.firstOpenHold() != null;
+        final long freed = parts.weighFreed();
+        final long reserved = parts.weighLeft(order.holds);
+        step.amount = step.asked != CommandFrame.ALL ? step.asked : isOpen ? reserved : freed;
+        if (order.captured() + order.holds.left(Roles.SALE) + Math.max(0, step.amount - reserved) < 0) {
+            return ResultCode.OVERFLOWS_DEBITS;
+        }
+        order.holds.divide(Math.min(step.amount, reserved));
+        final long excess = Math.max(0, step.amount - reserved);
+        parts.weighFreed();
+        order.holds.divide(Math.min(excess, freed));
+        if (!parts.weighAuthorized() || (step.amount == 0 && !isOpen)) {
+            return ResultCode.ORDER_NOT_AUTHORIZED;
+        }
+        order.holds.divide(Math.max(0, excess - freed));
+        plan.force();
+        return planCapture(reserved);
+    }
+
+    /** Plans a capture whose dues are set. */
+    private ResultCode planCapture(final long reserved) {
         final Move.Kind kind = call.has(TransferFlags.NOT_FINAL) && step.amount < reserved ? Move.Kind.CAPTURE : Move.Kind.LAST_CAPTURE;
         boolean areOthersOpen = false;
-        order.holds.divide(step.amount);
         for (int i = 0; i < order.holds.count(); i++) {
             final Leg hold = order.holds.get(i);
-            if (hold.slot >= 0 && parts.has(hold)) {
+            if ((hold.slot >= 0 || hold.due > 0) && parts.has(hold)) {
                 plan.add(kind, hold, hold.due);
             } else {
                 areOthersOpen |= hold.slot >= 0 && hold.role == Roles.SALE;
             }
         }
-        fees.capture(areOthersOpen ? Move.Kind.CAPTURE : kind, step.amount);
+        fees.capture(areOthersOpen ? Move.Kind.CAPTURE : kind, step.amount, step.isTakenByChannel());
         return order.isFull() || order.holds.count() + order.legs.count() + plan.count() > Order.MOST_LEGS ? ResultCode.STEPS_EXHAUSTED
             : ResultCode.OK;
     }

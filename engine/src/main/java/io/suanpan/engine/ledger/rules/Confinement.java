@@ -252,17 +252,17 @@ public final class Confinement {
         return passes(Bound.SCOPES, RuleNames.key(buffer, offset + OrderFrames.SCOPE)) && allowsRule(buffer, offset)
             && (buffer.getByte(offset + OrderFrames.SCOPE) != 0 || lacks(Bound.NEEDS_SCOPE))
             && (call != Operation.PAY_ORDER || CommandFrame.ruleKey(buffer, offset) != 0 || lacks(Bound.NEEDS_RULE))
-            && (call == Operation.PAY_ORDER || allowsFact(call, buffer, offset));
+            && allowsFact(call, buffer, offset);
     }
 
     /** A fact can overdraw any account. */
     private boolean allowsFact(final Operation call, final UnsafeBuffer buffer, final int offset) {
         final boolean isOfDispute = call == Operation.DISPUTE_ORDER || call == Operation.CLOSE_DISPUTE;
-        final boolean undoes = call == Operation.FAIL_REFUND || (call == Operation.REFUND_ORDER && Field.BY_CHANNEL.lo(buffer, offset) != 0)
+        final boolean isOfChannel = call == Operation.FAIL_REFUND || (!isOfDispute && Field.BY_CHANNEL.lo(buffer, offset) != 0)
             || (call == Operation.CLOSE_DISPUTE && OrderFrames.attempt(buffer, offset) > 1);
-        final boolean needsRight = undoes
+        final boolean needsRight = isOfChannel
             || (CommandFrame.flags(buffer, offset) & (OrderFrames.DESPITE_REFUNDS | OrderFrames.RETURN_FEE)) != 0;
-        return (!isOfDispute || lacks(Bound.NO_DISPUTES)) && (!(undoes || call == Operation.DISPUTE_ORDER) || lacks(Bound.GUARDED_ONLY))
+        return (!isOfDispute || lacks(Bound.NO_DISPUTES)) && (!(isOfChannel || call == Operation.DISPUTE_ORDER) || lacks(Bound.GUARDED_ONLY))
             && (!needsRight || keeps(Bound.CHANNEL_FACTS, bounds.has(Bound.CHANNEL_FACTS)));
     }
 

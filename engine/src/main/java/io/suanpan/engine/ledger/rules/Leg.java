@@ -32,6 +32,8 @@ public final class Leg {
     /** Whether it is a hold that a call has made. */
     public boolean isOfOrder;
     public boolean hasExpired;
+    /** Whether it is a capture that has left its hold open. */
+    public boolean isNotFinal;
     /** Whether refunds leave it where it is. */
     public boolean isKept;
     /** Whether it is a fee that a payer pays. */

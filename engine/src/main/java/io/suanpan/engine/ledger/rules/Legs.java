@@ -1,6 +1,7 @@
 package io.suanpan.engine.ledger.rules;
 
 import io.suanpan.engine.command.Payment;
+import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.Roles;
 import java.util.Arrays;
@@ -51,6 +52,7 @@ public final class Legs {
         leg.raised = 0;
         leg.isOfOrder = records.isHoldOfOrder(at);
         leg.hasExpired = false;
+        leg.isNotFinal = (records.flags(at) & TransferFlags.NOT_FINAL) != 0;
         leg.due = 0;
         leg.isKept = role == Roles.DISPUTE_FEE;
         leg.isOnTop = false;

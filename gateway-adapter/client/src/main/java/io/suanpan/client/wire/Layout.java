@@ -134,6 +134,7 @@ public final class Layout {
     public static final int EVENT_RESULT_CODE = 10; // in OrderEventRow
     public static final int EVENT_ATTEMPT = 12; // in OrderEventRow
     public static final int EVENT_FEE_RETURNED = 14; // in OrderEventRow
+    public static final int EVENT_BY_CHANNEL = 15; // in OrderEventRow
     public static final int EVENT_TIMESTAMP = 16; // in OrderEventRow
     public static final int EVENT_AMOUNT = 24; // in OrderEventRow
     public static final int EVENT_FEE = 32; // in OrderEventRow
