@@ -158,6 +158,17 @@ class CallFramesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"ledgers=1, false", "guarded-only, false", "channel-facts, true"})
+    void shouldLetOnlyAKeyForFactsBookWhatTheChannelHasTaken(final String bounds, final boolean isAllowed) {
+        apply(batch(List.of(OrderCall.pay("T", 1, 2, 1).authorize(0).build())));
+        for (final OrderCall call : List.of(OrderCall.pay("U", 1, 2, 1), OrderCall.capture("T", "C").amount(2))) {
+            final Command fact = call.byChannel().build();
+            assertEquals(isAllowed ? "ok paid" : "out_of_bounds", send(bounds, fact));
+            assertTrue(isAccepted(batch(List.of(fact)), RulesVersion.V7) && !isAccepted(batch(List.of(fact)), RulesVersion.V6));
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         // bounds | an order without scope | one without rule | a failed refund | a chargeback despite refunds
         "ledgers=1                            | ok paid       | ok paid       | out_of_bounds | out_of_bounds",

@@ -323,7 +323,8 @@ final class OrderLawsTest {
     }
 
     private void open(final List<Fee> fees) {
-        LongStream.range(first, first + ACCOUNTS).forEach(id -> apply(Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(156).code(1).build()));
+        LongStream.range(first, first + ACCOUNTS)
+            .forEach(id -> apply(Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(156).code(1).build()));
         apply(Command.of(Operation.SET_RULE).rule("fees" + first).fees(fees).build());
     }
 
@@ -358,7 +359,8 @@ final class OrderLawsTest {
     }
 
     private List<Balances> balances() {
-        return rig.apply(LongStream.range(first, first + ACCOUNTS).mapToObj(id -> Command.of(Operation.LOOKUP_ACCOUNT).id(id).build()).toList())
+        return rig
+            .apply(LongStream.range(first, first + ACCOUNTS).mapToObj(id -> Command.of(Operation.LOOKUP_ACCOUNT).id(id).build()).toList())
             .stream().map(result -> result.account().balances()).toList();
     }
 

@@ -120,10 +120,12 @@ class OrderOracleTest {
     void shouldReturnAllFeesIfEachCaptureIsUndoneByItsId(final boolean isRefund, final boolean isLastFirst) {
         final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.NEWEST, 0);
         oracle.apply(List.of(Command.of(Operation.SET_RULE).rule("card").fees(List.of(Fee.to(6, 2).withFixed(30))).build()));
-        oracle.apply(OrderCall.pay("A", List.of(new Party(1, 300)), List.of(new Party(3, 100), new Party(4, 200))).rule("card").authorize(0));
+        oracle
+            .apply(OrderCall.pay("A", List.of(new Party(1, 300)), List.of(new Party(3, 100), new Party(4, 200))).rule("card").authorize(0));
         final List<Id128> captures = Stream.of(3, 4).map(payee -> oracle.apply(OrderCall.capture("A", "C" + payee).payee(payee)).id())
             .toList();
-        final Command part = Command.of(Operation.REFUND).id(9).reference(captures.get(0)).amount(1).flags(TransferFlags.PROPORTIONAL).build();
+        final Command part = Command.of(Operation.REFUND).id(9).reference(captures.get(0)).amount(1).flags(TransferFlags.PROPORTIONAL)
+            .build();
         assertEquals(ResultCode.BELONGS_TO_ORDER, oracle.apply(List.of(part)).get(0).code());
         for (final int i : isLastFirst ? List.of(1, 0) : List.of(0, 1)) {
             final CommandBuilder undo = isRefund ? part.toBuilder().amount(CommandFrame.ALL) : Command.of(Operation.REVERSE);
@@ -266,7 +268,8 @@ class OrderOracleTest {
     }
 
     private static long available(final OrderOracle oracle, final long account) {
-        final Balances balances = oracle.apply(List.of(Command.of(Operation.LOOKUP_ACCOUNT).id(account).build())).get(0).account().balances();
+        final Balances balances = oracle.apply(List.of(Command.of(Operation.LOOKUP_ACCOUNT).id(account).build())).get(0).account()
+            .balances();
         return balances.creditsPosted() - balances.debitsPosted();
     }
 

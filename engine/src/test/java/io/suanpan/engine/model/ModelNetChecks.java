@@ -22,7 +22,8 @@ final class ModelNetChecks {
     ModelNetChecks(final ModelState state, final List<ModelMove> moves) {
         this.state = state;
         all = moves.stream().filter(move -> move.kind() != Operation.RELEASE).toList();
-        this.moves = all.stream().filter(move -> move.kind() != Operation.INCREMENT || move.amount() > 0).flatMap(this::withExcess).toList();
+        this.moves = all.stream().filter(move -> move.kind() != Operation.INCREMENT || move.amount() > 0).flatMap(this::withExcess)
+            .toList();
     }
 
     /** What a capture takes beyond its hold is checked like a transfer. */

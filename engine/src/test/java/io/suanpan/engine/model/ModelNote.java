@@ -38,7 +38,8 @@ record ModelNote(OrderEvent event, Command call, Figures figures, int ledger, lo
     static ModelNote of(final OrderEvent.Kind kind, final ModelRecord record, final int attempt, final long amount) {
         final boolean isBurnt = record.has(ModelRecord.BURNT);
         return new ModelNote(new OrderEvent(kind, isBurnt ? record.reason() : ResultCode.OK, "", attempt, amount, 0, record.id(),
-            record.timestamp(), record.bookDate(), 0, 0, 0, false, 0, Map.of(), record.role() != 0 && record.hasFlag(OrderFrames.BY_CHANNEL)),
+            record.timestamp(), record.bookDate(), 0, 0, 0, false, 0, Map.of(),
+            record.role() != 0 && record.hasFlag(OrderFrames.BY_CHANNEL)),
             null, isBurnt ? record.declined().figures() : null);
     }
 
@@ -111,7 +112,8 @@ record ModelNote(OrderEvent event, Command call, Figures figures, int ledger, lo
         }
         return new OrderEvent(event.kind(), event.result(), event.number(), isOutcome() ? 1 : event.attempt(), event.amount(), event.fee(),
             event.id(), event.timestamp(), event.bookDate(), call.debitAccountId(), call.order().stepPayee(),
-            isOutcome() && hasRounds ? event.attempt() : 0, isOutcome() && has(OrderFrames.RETURN_FEE), call.timeoutS(), call.order().metadata(), isByChannel);
+            isOutcome() && hasRounds ? event.attempt() : 0, isOutcome() && has(OrderFrames.RETURN_FEE), call.timeoutS(),
+            call.order().metadata(), isByChannel);
     }
 
     /** Content of its record, as docs/reference/state-digest.md describes it. */

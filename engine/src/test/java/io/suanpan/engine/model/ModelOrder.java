@@ -544,9 +544,11 @@ final class ModelOrder {
         final boolean isRefund = state.rules() >= 6 && note.isDone(Kind.CANCELLATION) && !postings.isEmpty() && note.event().amount() > 0
             && !note.event().id().equals(Id128.ZERO);
         final ModelNote earlier = isRefund ? last(number.text(), Kind.REFUND, Kind.CANCELLATION) : null;
-        events.add(isRefund ? note.asAttempt(number.text(), Math.max(note.event().attempt(), earlier == null ? 1 : earlier.event().attempt() + 1)) : note);
+        events.add(isRefund
+            ? note.asAttempt(number.text(), Math.max(note.event().attempt(), earlier == null ? 1 : earlier.event().attempt() + 1)) : note);
         raisedDueNs = note.dueNs() == 0 ? raisedDueNs : note.dueNs();
-        add(legs.stream().filter(leg -> (leg.isPosting() && leg.role() != ModelMove.COVER) || leg.kind() == Operation.HOLD).toList(), first);
+        add(legs.stream().filter(leg -> (leg.isPosting() && leg.role() != ModelMove.COVER) || leg.kind() == Operation.HOLD).toList(),
+            first);
         legs.stream().filter(leg -> note.isDone(Kind.CAPTURE) && leg.kind() == Operation.REFUND).forEach(back -> postings.replaceAll(
             fee -> fee.target().id().equals(back.content().reference()) ? fee.again(fee.kind(), fee.amount() - back.content().amount())
                 : fee));

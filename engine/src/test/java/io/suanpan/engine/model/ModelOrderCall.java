@@ -187,7 +187,8 @@ final class ModelOrderCall {
                 && command.amount() == first.event().amount() + first.event().fee());
         return ModelChecks.first(
             when(kind() != first.event().kind()
-                || ((command.flags() ^ first.call().flags()) & ~(kind() == Kind.REFUND || kind() == Kind.CAPTURE ? OrderFrames.BY_CHANNEL : 0)) != 0,
+                || ((command.flags() ^ first.call().flags())
+                    & ~(kind() == Kind.REFUND || kind() == Kind.CAPTURE ? OrderFrames.BY_CHANNEL : 0)) != 0,
                 ResultCode.EXISTS_WITH_DIFFERENT_FLAGS),
             when(!isSameAmount || terms.fee() != first.call().order().fee()
                 || !shares(terms.payees()).equals(shares(first.call().order().payees())), ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT),

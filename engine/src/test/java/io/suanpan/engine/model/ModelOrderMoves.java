@@ -210,7 +210,8 @@ final class ModelOrderMoves {
             .filter(leg -> leg.isSale() && leg.credit() == payee).mapToLong(ModelMove::amount).sum()).toList();
         final List<Long> gross = new ArrayList<>(captured);
         final List<Long> sold = IntStream.range(0, payees.size()).mapToObj(i -> Math.max(0, captured.get(i)
-            - Math.max(0, new ModelFacts(order).refundedWithFees(payees.get(i)) + moreRefundedOf.getOrDefault(payees.get(i), 0L)))).toList();
+            - Math.max(0, new ModelFacts(order).refundedWithFees(payees.get(i)) + moreRefundedOf.getOrDefault(payees.get(i), 0L))))
+            .toList();
         final List<Long> net = new ArrayList<>(sold);
         final Map<Integer, Long> kept = new HashMap<>();
         IntStream.rangeClosed(1, fees.size()).filter(number -> fee(number).of() == 0 && !fee(number).onTop()).forEach(number -> {
@@ -337,7 +338,8 @@ final class ModelOrderMoves {
         for (int number = 1; number <= fees.size(); number++) {
             final int role = ModelMove.SALE + number;
             final long rise = Math.max(0, changes.get(number - 1));
-            final Optional<ModelMove> hold = order.openHolds().stream().filter(leg -> leg.role() == role && (isLast || rise > 0)).findFirst();
+            final Optional<ModelMove> hold = order.openHolds().stream().filter(leg -> leg.role() == role && (isLast || rise > 0))
+                .findFirst();
             hold.ifPresent(leg -> moves.add(leg.capture(rise, isLast)));
             if (hold.isEmpty() && isByChannel && fee(number).onTop()) {
                 addFee(Operation.TRANSFER, number, order.holds().get(0).debit(), rise);

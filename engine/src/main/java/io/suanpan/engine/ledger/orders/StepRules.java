@@ -296,7 +296,8 @@ final class StepRules {
     private void leaveOutClosedAccounts() {
         for (int i = 0; i < order.legs.count(); i++) {
             final Leg leg = order.legs.get(i);
-            final boolean isClosed = books.accounts.has(leg.debit, AccountFlags.CLOSED) || books.accounts.has(leg.credit, AccountFlags.CLOSED);
+            final boolean isClosed = books.accounts.has(leg.debit, AccountFlags.CLOSED)
+                || books.accounts.has(leg.credit, AccountFlags.CLOSED);
             if (isClosed && Roles.isFee(leg.role) && !leg.isOnTop) {
                 leg.due = 0;
             }

@@ -262,7 +262,8 @@ public final class Confinement {
             || (call == Operation.CLOSE_DISPUTE && OrderFrames.attempt(buffer, offset) > 1);
         final boolean needsRight = isOfChannel
             || (CommandFrame.flags(buffer, offset) & (OrderFrames.DESPITE_REFUNDS | OrderFrames.RETURN_FEE)) != 0;
-        return (!isOfDispute || lacks(Bound.NO_DISPUTES)) && (!(isOfChannel || call == Operation.DISPUTE_ORDER) || lacks(Bound.GUARDED_ONLY))
+        return (!isOfDispute || lacks(Bound.NO_DISPUTES))
+            && (!(isOfChannel || call == Operation.DISPUTE_ORDER) || lacks(Bound.GUARDED_ONLY))
             && (!needsRight || keeps(Bound.CHANNEL_FACTS, bounds.has(Bound.CHANNEL_FACTS)));
     }
 
