@@ -138,8 +138,8 @@ final class Facts {
             switch (step.kind()) {
                 case DISPUTE -> moves.add(new Move(step, Fact.CHARGEBACK, step.amount()));
                 case REFUND_FAILED -> moves.add(new Move(step, Fact.FAILED_REFUND, step.amount()));
-                case REFUND, CANCELLATION ->
-                    moves.add(new Move(step, Movement.FAILED_SALE.equals(step.number()) ? Fact.FAILED_SALE : Fact.REFUND, step.amount()));
+                case REFUND, CANCELLATION -> moves.add(Movement.FAILED_SALE.equals(step.number())
+                    ? new Move(step, Fact.FAILED_SALE, step.amount()) : new Move(step, Fact.REFUND, step.amount() + step.fee()));
                 case DISPUTE_WON, DISPUTE_LOST -> {
                     final long more = won(step) - Objects.requireNonNullElse(won.put(step.number(), won(step)), 0L);
                     moves.add(new Move(step, more > 0 ? Fact.CHARGEBACK_REVERSAL : Fact.CHARGEBACK, Math.abs(more)));
@@ -176,8 +176,11 @@ final class Facts {
     /** Null = a person must decide: the row is not the whole sale, or some of it has gone back. */
     private static OrderCommand failedSale(final OpenItem item, final BillOrders.Found found) {
         final OrderRecord order = found.order();
-        return item.ourAmount() == order.net() + order.fee() && order.refunded() + order.disputed() + order.chargedBack() == 0
-            ? OrderCommand.refund(found.number(), Movement.FAILED_SALE).amount(order.captured()).byChannel() : null;
+        if (item.ourAmount() != order.net() + order.fee() || order.refunded() + order.disputed() + order.chargedBack() != 0) {
+            return null;
+        }
+        final OrderCommand all = OrderCommand.refund(found.number(), Movement.FAILED_SALE).byChannel();
+        return item.ourAmount() == order.captured() ? all.amount(order.captured()) : all; // only newer rules count fees on top in it
     }
 
     /** Null = a person must decide: a dispute with that amount can be the same one under another number. */

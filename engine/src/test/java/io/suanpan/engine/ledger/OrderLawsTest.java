@@ -260,7 +260,7 @@ final class OrderLawsTest {
             final String step = seller + "/" + parcel;
             final long amount = 1_000 + draw.nextLong(SHARE / 3);
             steps.add(OrderCall.capture(number, step).payee(seller).amount(amount).notFinal());
-            final OrderCall refund = OrderCall.refund(number, step).payee(seller).amount(amount - 100 - draw.nextInt(2) * 800);
+            final OrderCall refund = OrderCall.refund(number, step).payee(seller).amount(amount - 100 - draw.nextInt(2) * 800L);
             switch (draw.nextInt(6)) {
                 case 0, 1 -> steps.add(refund);
                 case 2 -> steps.add(refund.keepFees());

@@ -107,7 +107,7 @@ function event({ kind, result, number, attempt, amount: minor, fee, timestamp, b
     result !== 'ok' && h('p.effect', h('b', term(result)), ' ', h('code', result)),
     note([number && h('bdi', number), attempt > 1 && t('Attempt {0}', attempt), fee && `${t('Fees')} ${money(fee, ledger)}`,
       more.payer && [t('Payer'), ' ', accountLink(more.payer)], more.payee && [t('Payee'), ' ', accountLink(more.payee)],
-      more.round > 1 && t('Round {0}', more.round), more.fee_returned && t('Fees given back'),
+      more.round > 1 && t('Round {0}', more.round), more.fee_returned && t('Fees given back'), more.by_channel && t('Taken by the channel'),
       ...Object.entries(more.metadata ?? {}).map(pair => h('bdi', pair.join(': '))),
       date && `${t('Book date')} ${date}`].filter(Boolean).map((part, i) => [i > 0 && ' · ', part])));
 }

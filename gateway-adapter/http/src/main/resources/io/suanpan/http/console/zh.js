@@ -333,6 +333,7 @@ export default {
   'Still held: {0}': '仍预留：{0}',
   'Suspense accounts that are not zero': '余额不为零的挂账账户',
   'Take a snapshot': '生成快照',
+  'Taken by the channel': '渠道已扣款',
   'The book date is already this date or later': '账务日期已是该日或更晚',
   'The book date will change from {0} to {1}. Daily limits start again. You cannot undo this.':
     '账务日期将从 {0} 改为 {1}，日限额重新计算。此操作不可撤销。',
