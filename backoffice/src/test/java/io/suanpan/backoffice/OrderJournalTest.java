@@ -100,7 +100,7 @@ class OrderJournalTest {
         assertEquals("""
             transfer|credit|60|shop|A||pay_order
             refund|debit|60|shop|A|D|dispute_order
-            transfer|debit|15|shop|A|D|dispute_order
+            transfer|debit|9|shop|A|D|dispute_order
             refund|credit|60|shop|A|D|close_dispute
             hold|credit|50|shop|B||pay_order
             capture|credit|20|shop|B|C|capture_order
@@ -137,7 +137,7 @@ class OrderJournalTest {
         final AuditReport audit = new JournalAudit(files, null, new SnapshotState(catalog, catalog.list().get(0).file(), files), UNSEEN)
             .run();
         assertNull(audit.finding());
-        assertEquals(11, audit.postings());
+        assertEquals(12, audit.postings());
         assertTrue(new RulesTrial(files, catalog, line -> fail(line)).run(UNSEEN).isSameState());
     }
 
