@@ -1,11 +1,11 @@
 package io.suanpan.engine.model;
 
-import io.suanpan.engine.command.OrderEvent.Kind;
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderEvent.Kind;
 import io.suanpan.engine.command.Party;
 import io.suanpan.engine.wire.OrderFrames;
 import java.math.BigInteger;
@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -33,8 +34,8 @@ final class ModelOrderMoves {
     private final Map<Id128, Long> restored = new HashMap<>();
     /** Amount that the call adds to the refunds of each payee. */
     private final Map<Long, Long> moreRefundedOf = new HashMap<>();
-    /** For each fee that follows the sums of the payees: what each of them must pay in addition. */
-    private final Map<Integer, Map<Long, Long>> changesOfPayees = new LinkedHashMap<>();
+    /** For each fee that follows the sums of the payees: what each payer must pay in addition. */
+    private final Map<Integer, Map<Long, Long>> changesOfPayees = new TreeMap<>();
     private boolean isByChannel;
 
     ModelOrderMoves(final ModelState state, final ModelFeeRules.Version rule) {
@@ -175,8 +176,9 @@ final class ModelOrderMoves {
         final List<Long> named = shares.stream().map(Party::account).toList();
         moves.sort(Comparator.comparingInt(move -> move.isSale() ? named.indexOf(move.debit()) : 0));
         moves.sort(Comparator.comparingInt(ModelMove::role));
-        changesOfPayees.forEach((number, changes) -> changes.forEach((payee, change) -> addFee(Operation.TRANSFER, number, payee,
-            order.holds().size() + order.postings().size() + moves.size() < 220 && !isClosed(fee(number).creditAccountId()) ? change : 0)));
+        changesOfPayees.forEach((number, changes) -> changes.forEach((payer, change) -> addFee(Operation.TRANSFER, number, payer,
+            order.holds().size() + order.postings().size() + moves.size() < 220 && !isClosed(payer)
+                && !isClosed(fee(number).creditAccountId()) ? change : 0)));
         cover();
         return moves;
     }
@@ -189,6 +191,9 @@ final class ModelOrderMoves {
                 returnFall(order, number, 0);
             } else if (!rule.keeps(number)) {
                 spread(Math.max(0, -changes.get(number - 1)), postingsOf(order, number), set);
+            }
+            if (fee(number).of() != 0) {
+                changesOfPayees.put(number, Map.of(fee(fee(number).of()).creditAccountId(), changes.get(number - 1)));
             }
         }
         moves.forEach(move -> set.put(move.target().id(), move.amount()));

@@ -154,16 +154,14 @@ final class FeePlanner {
         }
     }
 
-    /** Charges what payees still owe after {@link #refundByPayee}, because older rules have let another pay it. It stops no refund. */
-    void chargeOtherPayees() {
+    /** Charges what is still owed after {@link #refundByPayee}, because older rules have divided it otherwise. It stops no refund. */
+    void chargeArrears() {
         for (int fee = 1; fee <= count; fee++) {
             for (int payee = 0; isOfEachPayee(fee) && payee < order.payees.count; payee++) {
-                final long due = ofPayees.due(fee, payee);
-                if (due > 0 && !books.accounts.has(receivers[fee], AccountFlags.CLOSED)
-                    && order.holds.count() + order.legs.count() + plan.count() < Order.MOST_LEGS) {
-                    add(Move.Kind.TRANSFER, ofPayees.row(payee), fee, due);
-                    plan.allowDebit(ofPayees.row(payee), due);
-                }
+                chargeArrear(ofPayees.row(payee), fee, ofPayees.due(fee, payee));
+            }
+            if (fees.base(fee) != 0) {
+                chargeArrear(receivers[fees.base(fee)], fee, dues[fee]);
             }
         }
     }
@@ -219,6 +217,14 @@ final class FeePlanner {
             final long reserved = hold == null ? 0 : hold.left;
             dues[fee] = total(fee, toKeep(fee, captured, refunded), isByChannel ? Long.MAX_VALUE - paid[fee] : reserved, refunded > 0)
                 - paid[fee];
+        }
+    }
+
+    private void chargeArrear(final int payer, final int fee, final long due) {
+        final boolean isClosed = books.accounts.has(payer, AccountFlags.CLOSED) || books.accounts.has(receivers[fee], AccountFlags.CLOSED);
+        if (due > 0 && payer != receivers[fee] && !isClosed && order.holds.count() + order.legs.count() + plan.count() < Order.MOST_LEGS) {
+            add(Move.Kind.TRANSFER, payer, fee, due);
+            plan.allowDebit(payer, due);
         }
     }
 

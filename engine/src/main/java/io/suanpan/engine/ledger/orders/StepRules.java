@@ -285,7 +285,7 @@ final class StepRules {
         step.fee = books.rules().has(RuleChange.REFUND_HAS_CHANNELS_AMOUNT) ? order.legs.dueOnTop() : 0;
         plan.giveBack(Move.Kind.REFUND, order.legs, firstRole);
         if (isByPayee) {
-            fees.chargeOtherPayees();
+            fees.chargeArrears();
         }
         step.leadsToPostings = plan.count(Move.Kind.TRANSFER) > 0
             || (call.has(OrderFrames.KEEP_FEES) && step.payee == 0 && fees.mayBeByPayee());
