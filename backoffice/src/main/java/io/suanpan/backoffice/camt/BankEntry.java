@@ -1,7 +1,6 @@
 package io.suanpan.backoffice.camt;
 
 import java.time.LocalDate;
-import java.util.regex.Pattern;
 
 /**
  * Movement on a bank account: one transaction of an entry, or an entry without transactions. The booked movements of a
@@ -23,7 +22,6 @@ import java.util.regex.Pattern;
  */
 public record BankEntry(String account, String currency, long amount, boolean hasAmount, boolean booked, boolean reversal, LocalDate date,
     String endToEndId, String reference, String bankReference, String batchId, long line, Mark mark) {
-    static final Pattern INTEREST = Pattern.compile("(?i)\\binterest\\b|利息|结息");
 
     /** Kind of a movement, by the bank's code. */
     public enum Mark {
@@ -39,7 +37,7 @@ public record BankEntry(String account, String currency, long amount, boolean ha
     }
 
     public boolean isInterest() {
-        return mark == Mark.INTEREST || INTEREST.matcher(reference).find();
+        return mark == Mark.INTEREST;
     }
 
     public BankEntry withoutMark() {

@@ -152,8 +152,7 @@ final class CamtEntry {
         if (codes.stream().anyMatch(CHARGE.asMatchPredicate())) {
             return BankEntry.Mark.CHARGE;
         }
-        return codes.contains("INTR") || (transaction == null && BankEntry.INTEREST.matcher(text("AddtlNtryInf")).find())
-            ? BankEntry.Mark.INTEREST : BankEntry.Mark.NONE;
+        return codes.contains("INTR") ? BankEntry.Mark.INTEREST : BankEntry.Mark.NONE;
     }
 
     long amount() {

@@ -8,6 +8,7 @@ import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.client.Command;
 import io.suanpan.client.Reason;
 import io.suanpan.client.StatementRow;
+import io.suanpan.client.Transfer;
 import io.suanpan.engine.acts.NightNote;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -18,10 +19,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * Books charges, interest and remittances from a bank's statements. Each kind and day is one transfer. If a statement or a bill is
@@ -90,14 +95,20 @@ final class BankBookings {
         }
     }
 
-    /** Reports the first bill of each channel whose money is overdue. Returns the oldest one's date, or the last of all dates. */
-    LocalDate overdue(final LocalDate last, final NightReport report) throws IOException {
-        final LocalDate first = Collections.max(List.of(rules.from(), directory.accepted().plusDays(1)));
+    /**
+     * Reports the first bill of each channel whose money is overdue. Returns the oldest one's date, or the last of all dates.
+     *
+     * @param proved newest date with a proof. It vouches for the bills that were overdue long before
+     */
+    LocalDate overdue(final LocalDate last, final LocalDate proved, final NightReport report) throws IOException {
+        final LocalDate first = Collections.max(List.of(rules.from(), proved.minusDays(2L * BankProof.MOST_DAYS)));
         final List<Credit> credits = channels.isEmpty() ? List.of() : credits(first, last);
         LocalDate oldest = LocalDate.MAX;
         for (final ChannelNights nights : channels) {
-            final Map.Entry<LocalDate, Long> late = unpaid(nights, first, last.minusDays(BankProof.patienceDays(bank)), credits).entrySet()
-                .stream().filter(bill -> bill.getValue() > 0).findFirst().orElse(null);
+            final NavigableMap<LocalDate, Long> bills = unpaid(nights, first, last.minusDays(BankProof.patienceDays(bank)), credits);
+            bills.values().removeIf(amount -> amount <= 0);
+            takeAccepted(nights.channel(), bills, credits);
+            final Map.Entry<LocalDate, Long> late = bills.firstEntry();
             if (late != null) {
                 oldest = Collections.min(List.of(oldest, late.getKey()));
                 report.stop(NightNote.Step.PROVED, late.getKey());
@@ -107,6 +118,51 @@ final class BankBookings {
             }
         }
         return oldest;
+    }
+
+    /**
+     * Removes the accepted bills for which a person has booked a remittance of another amount. One transfer pays the oldest such bill,
+     * and the next ones while its rest is half of theirs. A file keeps that, so that the mirror is read only once.
+     */
+    private void takeAccepted(final Channel channel, final NavigableMap<LocalDate, Long> bills, final List<Credit> credits)
+        throws IOException {
+        final Set<String> used = credits.stream().map(Credit::byHand).collect(Collectors.toCollection(HashSet::new));
+        final NavigableMap<LocalDate, Long> accepted = bills.headMap(directory.accepted(), true);
+        for (final LocalDate date : List.copyOf(accepted.keySet())) {
+            final String id = Files.exists(remitted(channel, date)) ? Files.readString(remitted(channel, date)).strip() : "";
+            if (id.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}") && isStanding(books.record(UUID.fromString(id)))) {
+                used.add(id);
+                accepted.remove(date);
+            }
+        }
+        for (final StatementRow row : accepted.isEmpty() ? List.<StatementRow>of() : readByHand(accepted.firstKey(), LocalDate.MAX)) {
+            long rest = row.creditAccountId() == channel.account() && !used.contains(row.id().toString()) ? row.amount() : 0;
+            for (boolean isFirst = true; rest > 0 && !accepted.isEmpty() && !accepted.firstKey().isAfter(row.bookDate())
+                && (isFirst || rest >= accepted.firstEntry().getValue() / 2); isFirst = false) {
+                NightDirectory.write(remitted(channel, accepted.firstKey()), row.id() + "\n");
+                rest -= accepted.pollFirstEntry().getValue();
+            }
+        }
+    }
+
+    private Path remitted(final Channel channel, final LocalDate date) {
+        return directory.file(date, "remitted-" + channel.name() + ".txt");
+    }
+
+    private static boolean isStanding(final Transfer transfer) {
+        return transfer.result() == Reason.OK && transfer.refunded() == 0;
+    }
+
+    /** Transfers to the mirror that a person has booked on some dates. */
+    private List<StatementRow> readByHand(final LocalDate first, final LocalDate last) throws IOException {
+        final List<StatementRow> rows = new ArrayList<>();
+        new AccountRows(books, rules.mirror()).read(first, last, row -> {
+            if (row.debitAccountId() == rules.mirror() && row.kind().equals("transfer") && row.amount() > 0 && row.refunded() == 0
+                && !row.userData128().equals(BankRules.MARK)) {
+                rows.add(row);
+            }
+        });
+        return rows;
     }
 
     /** A bank's own reference can look like the short id of a payout. */
@@ -133,7 +189,9 @@ final class BankBookings {
         expected.sort(
             Comparator.comparing((final Credit credit) -> credit.last.plusDays(1).isBefore(rules.from())).thenComparing(Credit::last));
         // Money that has come stays booked, also if its bill is replaced.
-        credits(bank, directory, day).stream().filter(credit -> !credit.source.equals(INTEREST)).forEach(expected::add);
+        credits(bank, directory, day).stream()
+            .filter(credit -> !credit.source.equals(INTEREST) || expected.stream().noneMatch(bill -> bill.amount == credit.amount))
+            .toList().forEach(expected::add);
         return expected;
     }
 
@@ -149,7 +207,7 @@ final class BankBookings {
         return bills;
     }
 
-    /** The amount of a bill beats a word. An amount that two channels owe is left to a person. */
+    /** The amount of a bill beats the bank's code. An amount that two channels owe is left to a person. */
     private Optional<Credit> take(final BankEntry line, final LocalDate day, final List<Credit> expected) {
         final List<Credit> fitting = expected.stream().filter(credit -> credit.amount == line.amount()).toList();
         if (fitting.isEmpty() && line.isInterest() && rules.interest() != 0) {
@@ -159,7 +217,9 @@ final class BankBookings {
             return Optional.empty();
         }
         final Credit paid = fitting.get(0);
-        expected.removeIf(other -> other.source.equals(paid.source) && !other.first.isAfter(paid.last) && !other.last.isBefore(paid.first));
+        expected.remove(paid);
+        expected.removeIf(other -> !paid.source.equals(INTEREST) && other.source.equals(paid.source) && !other.first.isAfter(paid.last)
+            && !other.last.isBefore(paid.first));
         return Optional.of(paid);
     }
 
@@ -179,22 +239,17 @@ final class BankBookings {
         NightDirectory.write(file(bank, directory, day), lines.toString());
     }
 
-    /** Returns the id of a person's transfer for a credit; empty = there is none. */
+    /** Returns the id of a person's transfer for a credit; empty = there is none. It can be ahead of the bank, but not of the bill. */
     private String takeByHand(final Credit credit, final LocalDate day, final List<Credit> earlier) throws IOException {
+        final LocalDate earliest = Collections.max(List.of(rules.from(), day.minusDays(bank.transitDays())));
         if (byHand == null) {
-            final List<StatementRow> rows = new ArrayList<>();
-            new AccountRows(books, rules.mirror()).read(day, day.plusDays(2L * BankProof.MOST_DAYS), row -> {
-                if (row.debitAccountId() == rules.mirror() && row.kind().equals("transfer") && row.amount() > 0 && row.refunded() == 0
-                    && !row.userData128().equals(BankRules.MARK)) {
-                    rows.add(row);
-                }
-            });
-            byHand = rows;
+            byHand = readByHand(earliest, day.plusDays(2L * BankProof.MOST_DAYS));
         }
+        final LocalDate first = credit.source.equals(INTEREST) ? earliest : Collections.max(List.of(earliest, credit.first));
         final long account = rules.channels().stream().filter(channel -> channel.name().equals(credit.source)).map(Channel::account)
             .findAny().orElse(rules.interest());
         final StatementRow own = byHand.stream().filter(row -> row.creditAccountId() == account && row.amount() == credit.amount
-            && !row.bookDate().isBefore(day) && earlier.stream().noneMatch(other -> other.byHand.equals(row.id().toString())))
+            && !row.bookDate().isBefore(first) && earlier.stream().noneMatch(other -> other.byHand.equals(row.id().toString())))
             .findFirst().orElse(null);
         return byHand.remove(own) ? own.id().toString() : "";
     }

@@ -257,12 +257,12 @@ final class ChannelNights {
             final CarryOver carryOver = new CarryOver(settings, channel.rules().booked(date), earlier, open::add)
                 .knowing((parts, number, amount) -> orders.hasRefund(parts, number, amount, date));
             final Supplier<Bill> format = () -> channel.format().bill(channel.money().currency(), channel.isDated() ? date : null);
-            final List<BillFile> files = bill.files().stream().map(file -> new BillFile(format.get(), file)).toList();
+            final List<BillFile> files = bill.distinct(origin.bill()).stream().map(file -> new BillFile(format.get(), file)).toList();
             final Repeats repeats = new Repeats(channel, books, date);
             final Summary summary = new Reconciliation(settings, progress).carryOver(carryOver)
                 .only(channel.shops() == null ? BillShare.ALL : BillShare.read(channel.shops(), channel.cluster()))
                 .run(new ChannelRows(books, channel, date, days, repeats, progress), format.get(), files);
-            requireWhole(files, date);
+            requireWhole(files, bill.isNoPart(), date);
             channel.rules().book(books, channel, date, summary.sums());
             new BillSheet(channel, directory, date).write(summary);
             new Doubts(channel, books, directory).write(date, files, repeats);
@@ -275,8 +275,8 @@ final class ChannelNights {
         }
     }
 
-    private void requireWhole(final List<BillFile> files, final LocalDate date) throws IOException {
-        if (!BillFile.cover(files, Kind.PAYMENT) || !BillFile.cover(files, Kind.REFUND)) {
+    private void requireWhole(final List<BillFile> files, final boolean isNoPart, final LocalDate date) throws IOException {
+        if (!isNoPart && (!BillFile.cover(files, Kind.PAYMENT) || !BillFile.cover(files, Kind.REFUND))) {
             throw new BadInputException(files.get(0).path() + ": has only payments or only refunds. Download the bill of type ALL");
         }
         for (final BillFile file : files) {

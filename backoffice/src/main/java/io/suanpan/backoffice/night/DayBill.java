@@ -11,21 +11,24 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Files of a channel's bill for one date.
  *
- * @param files   none = that day has no bill
- * @param missing first file that has not come; null = all have
+ * @param files    those that have come; none = that day has no bill
+ * @param missing  first file that has not come; null = all have
+ * @param isNoPart whether a person has said that a part of the bill does not exist
  */
-record DayBill(List<Path> files, Path missing) {
+record DayBill(List<Path> files, Path missing, boolean isNoPart) {
     /** Ending of the empty file that says that a day has no bill. */
     static final String NONE = "none";
 
     /** Looks for the files. A directory stands for all files in it, once it has some and no download is under way. */
     static DayBill of(final Channel channel, final LocalDate date) throws IOException {
         final Set<Path> files = new LinkedHashSet<>();
+        boolean isNoPart = false;
         for (final DatedPath name : channel.bill()) {
             final Path path = name.of(date);
             final List<Path> own;
@@ -36,11 +39,12 @@ record DayBill(List<Path> files, Path missing) {
             }
             if (own.isEmpty() ? !Files.exists(none(path))
                 : own.stream().anyMatch(file -> !file.equals(path) && file.toString().endsWith(".part"))) {
-                return new DayBill(List.of(), path);
+                return new DayBill(List.of(), path, false);
             }
+            isNoPart |= own.isEmpty();
             files.addAll(own);
         }
-        return new DayBill(List.copyOf(files), null);
+        return new DayBill(List.copyOf(files), null, isNoPart);
     }
 
     /** Looks at each place in which {@link #of} searches. */
@@ -64,6 +68,12 @@ record DayBill(List<Path> files, Path missing) {
 
     String hash() throws IOException {
         return joined(part -> ChannelNights.hash(files.get(part)));
+    }
+
+    /** The files without those that have the bytes of an earlier one, given their {@link #hash}. A repeated download leaves such copies. */
+    List<Path> distinct(final String hash) {
+        final List<String> hashes = List.of(hash.split("\\+", -1));
+        return IntStream.range(0, files.size()).filter(i -> hashes.indexOf(hashes.get(i)) == i).mapToObj(files::get).toList();
     }
 
     /** One file has its own word, as in the results of earlier releases. */

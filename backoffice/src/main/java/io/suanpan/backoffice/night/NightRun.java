@@ -275,7 +275,7 @@ public final class NightRun {
             }
         }
         attempt("proof", Step.PROVED, report::newest, () -> {
-            final LocalDate overdue = bookings == null ? LocalDate.MAX : bookings.overdue(last, report);
+            final LocalDate overdue = bookings == null ? LocalDate.MAX : bookings.overdue(last, proof.newest(), report);
             directory.forgetProofs(ledger, overdue, report.today());
             proof.run(last, isChecked ? Collections.min(List.of(open, overdue)) : plan.firstDate(),
                 payouts.stream().anyMatch(each -> each.plan().ledger() == ledger && each.hasUnusualPayouts()));

@@ -141,7 +141,8 @@ public final class Reconciliation {
             openItems.onSums(sums);
         }
         final Set<Kind> covered = EnumSet.allOf(Kind.class);
-        covered.removeIf(kind -> !BillFile.cover(files, kind));
+        // With open items, a kind that the bill lacks confirms nothing.
+        covered.removeIf(kind -> !BillFile.cover(files, kind) && (openItems == null || (kind != Kind.PAYMENT && kind != Kind.REFUND)));
         final Partitions.Counts counts = rows.match(covered::contains, progress, match -> {
             for (final Match.Listener listener : listeners) {
                 listener.onMatch(match);

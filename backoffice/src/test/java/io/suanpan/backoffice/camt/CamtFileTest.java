@@ -63,7 +63,7 @@ class CamtFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"INTR, INT, '', true", "OTHR, TRF, Credit interest, true", "OTHR, TRF, Pinterest, false", "CHRG, CHG, '', false"})
+    @CsvSource({"INTR, INT, '', true", "OTHR, TRF, Credit interest, false", "OTHR, TRF, Pinterest, false", "CHRG, CHG, '', false"})
     void shouldKnowInterestInBothFormats(final String code, final String type, final String text, final boolean isInterest)
         throws IOException {
         read(STATEMENT.replace("<RvslInd>true</RvslInd><Sts>BOOK</Sts>", "<Sts>BOOK</Sts><BkTxCd><Domn><Cd>ACMT</Cd><Fmly><Cd>MCOP</Cd>"

@@ -44,7 +44,7 @@ class OrdinaryMonthTest {
             unit = minor, refunds = negative, statuses { ok = success, no = failed }
             kinds { P = payment, R = refund, U = failed_refund, C = chargeback, F = fee }
             """);
-        shop.write("bank.conf", "columns { time = 日期, debit = 支出, credit = 收入, balance = 余额, reference = 用途 }");
+        shop.write("bank.conf", "columns { time = 日期, debit = 支出, credit = 收入, balance = 余额, reference = 用途, code = 用途 }");
     }
 
     @AfterEach
@@ -79,6 +79,39 @@ class OrdinaryMonthTest {
         }
         assertEquals("stopped:1 waiting:1 waiting:1 waiting:1 waiting:1", proved(night("")));
         assertEquals("done done done done done done", proved(night("", "1000")));
+    }
+
+    @Test
+    void shouldLetAnAcceptedDateHideNoMissingRemittance() throws IOException {
+        shop.plan(PLAN + REMITS);
+        night(sale("A", 1_000));
+        night(sale("B", 2_000));
+        shop.night(run -> run.accepting(Shop.day(1)));
+        night("");
+        night("");
+        assertEquals("stopped:1 waiting:1 waiting:1 waiting:1 waiting:1", proved(night("")));
+
+        shop.move(Shop.BANK, Shop.CHANNEL, 990, 20); // another amount has come for the first bill
+        assertEquals("done stopped:1 waiting:1 waiting:1 waiting:1 waiting:1", proved(night("", "990")));
+        assertEquals("done done done done done done done", proved(night("", "2000")));
+    }
+
+    @Test
+    void shouldCountARemittanceOnceThatAPersonHasBookedEarly() throws IOException {
+        shop.plan(PLAN + REMITS);
+        shop.move(Shop.BANK, Shop.CHANNEL, 1_000, 20);
+        night(sale("A", 1_000));
+        night("", "1000");
+
+        assertEquals(0, shop.ledger.balance(Shop.CHANNEL));
+    }
+
+    @Test
+    void shouldBookNoCreditByAWordInItsText() throws IOException {
+        night("");
+
+        assertEquals("done waiting:1", proved(night("", "900 - RETURN Point of Interest Tours", "5 - 退 利息")));
+        assertEquals(100_000, shop.ledger.balance(INCOME));
     }
 
     @Test

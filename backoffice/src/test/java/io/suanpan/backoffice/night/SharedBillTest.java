@@ -84,6 +84,40 @@ class SharedBillTest {
         }
     }
 
+    @Test
+    void shouldCountACopyOfAFileOnce(@TempDir final Path home) throws IOException {
+        try (Shop shop = shop(home, "bill = \"bill-{date}\"")) {
+            sell(shop, "tea", "1", 100);
+            shop.cut();
+            Files.createDirectory(home.resolve("bill-2020-01-06"));
+            shop.write("bill-2020-01-06/card.csv", HEADER + "tea,sale,1,100,1\n");
+            shop.write("bill-2020-01-06/card (1).csv", HEADER + "tea,sale,1,100,1\n");
+            shop.night();
+
+            assertEquals(List.of(List.of(), 100L, -1L), List.of(shop.items(), shop.held(), shop.ledger.balance(Shop.COSTS)));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 100", "false, 0"})
+    void shouldConfirmNothingByAPartThatDoesNotExist(final boolean hasSales, final long paid, @TempDir final Path home) throws IOException {
+        final String order = "交易时间,微信订单号,商户订单号,交易状态,货币种类,应结订单金额,手续费";
+        final String bill = hasSales
+            ? order + "\n`2020-01-06 10:00:00,`42,`A,`SUCCESS,`CNY,`1.00,`0\n总交易单数,应结订单总金额,手续费总金额\n`1,`1.00,`0\n"
+            : order + ",退款申请时间,微信退款单号,商户退款单号,退款金额,退款状态\n总交易单数,应结订单总金额,退款总金额,手续费总金额\n`0,`0,`0,`0\n";
+        try (Shop shop = shop(home, "format = wechat, bill = [\"one-{date}.csv\", \"other-{date}.csv\"], bill-date = any")) {
+            shop.write("map.conf", "");
+            shop.send(OrderCommand.pay("A", Shop.CHANNEL, Shop.MERCHANT, 100));
+            shop.cut();
+            shop.write("one-2020-01-06.csv", bill);
+            shop.write("other-2020-01-06.csv.none", "");
+
+            final NightReport report = shop.night();
+
+            assertEquals(List.of(NightReport.Outcome.DONE, paid), List.of(report.outcome(), shop.held()), report::json);
+        }
+    }
+
     /** Scripts of the releases run {@code settle} after a night that lacks a bill. */
     @Test
     void shouldPayByTheBooksOnRequestIfTheNightHasFoundNoBill(@TempDir final Path home) throws IOException {

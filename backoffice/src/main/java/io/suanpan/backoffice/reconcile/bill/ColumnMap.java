@@ -36,10 +36,11 @@ public final class ColumnMap {
     static final String SCOPE = "scope";
     static final String BALANCE = "balance";
     static final String REFERENCE = "reference";
+    static final String CODE = "code";
 
     private static final int MOST_DECIMALS = 8;
     private static final List<String> COLUMNS = List.of(MERCHANT_NO, REFUND_NO, CHANNEL_NO, AMOUNT, DEBIT, CREDIT, SIDE, KIND, STATUS, TIME,
-        CURRENCY, FEE, FEE_SIDE, FEE_CURRENCY, NET, NET_DEBIT, NET_CREDIT, DISPUTE_NO, DISPUTED_NO, SCOPE, BALANCE, REFERENCE);
+        CURRENCY, FEE, FEE_SIDE, FEE_CURRENCY, NET, NET_DEBIT, NET_CREDIT, DISPUTE_NO, DISPUTED_NO, SCOPE, BALANCE, REFERENCE, CODE);
     /** Meanings that can have several columns, and those that can be optional. */
     private static final List<String> LISTS = List.of(MERCHANT_NO, REFUND_NO, CHANNEL_NO, TIME, FEE, REFERENCE);
     private static final List<String> OPTIONAL = List.of(REFUND_NO, CHANNEL_NO, TIME, FEE, FEE_CURRENCY, NET, NET_DEBIT, NET_CREDIT,
@@ -59,6 +60,8 @@ public final class ColumnMap {
     final boolean hasUniqueNumbers;
     /** Words by which the text of a statement's line says that it is a charge of the bank. */
     final List<String> charges;
+    /** Values of the column with the bank's own code that mean interest. */
+    final List<String> interest;
     final boolean isNewestFirst;
     final Unit unit;
     /** Digits of the ledger's minor unit; -1 = those of the currency. */
@@ -92,7 +95,7 @@ public final class ColumnMap {
     /** Reads a map that must have some columns. */
     ColumnMap(final MapSettings settings, final String... needed) {
         table = TableForm.of(settings, "columns", "optional", "unit", "decimals", "refunds", "fees", "sides", "signs", "kinds", "statuses",
-            "footers", "other-currencies", "other-signs", "order", "scope", "scopes", "unique-numbers", "charges");
+            "footers", "other-currencies", "other-signs", "order", "scope", "scopes", "unique-numbers", "charges", "interest");
         settings.require(settings.has("columns"), "columns is missing");
         settings.allow("columns", COLUMNS);
         for (final String what : COLUMNS) {
@@ -111,6 +114,7 @@ public final class ColumnMap {
         shops = Shops.of(settings);
         hasUniqueNumbers = settings.flag("unique-numbers");
         charges = settings.has("charges") ? settings.texts("charges") : List.of("手续费", "服务费", "bank charge", "bank fee");
+        interest = settings.has("interest") ? settings.texts("interest") : List.of("interest", "利息", "结息");
         isNewestFirst = settings.choice("order", "oldest-first", "newest-first").equals("newest-first");
         unit = Unit.valueOf(settings.choice("unit", "major", "minor", "hundredths").toUpperCase(Locale.ROOT));
         decimals = settings.number("decimals", -1);

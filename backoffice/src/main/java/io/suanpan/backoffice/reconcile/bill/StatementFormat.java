@@ -83,7 +83,15 @@ public record StatementFormat(BankFiles files, ColumnMap table, String essence) 
         }
         final String reference = IntStream.of(columns.all(ColumnMap.REFERENCE)).mapToObj(cells::label).collect(Collectors.joining(" "));
         return new BankEntry(account, currency, columns.amount(cells, columns.amountColumn(cells)), true, true, false, day, "", reference,
-            "", "", cells.line(), table.charges.stream().anyMatch(word -> Cells.fold(reference).contains(Cells.fold(word)))
-                ? BankEntry.Mark.CHARGE_BY_WORD : BankEntry.Mark.NONE);
+            "", "", cells.line(), mark(columns.text(cells, ColumnMap.CODE), reference));
+    }
+
+    /** A payer writes the reference, and only the bank writes the code. */
+    private BankEntry.Mark mark(final String code, final String reference) {
+        if (table.interest.stream().anyMatch(word -> Cells.fold(code).equals(Cells.fold(word)))) {
+            return BankEntry.Mark.INTEREST;
+        }
+        return table.charges.stream().anyMatch(word -> Cells.fold(reference).contains(Cells.fold(word))) ? BankEntry.Mark.CHARGE_BY_WORD
+            : BankEntry.Mark.NONE;
     }
 }

@@ -60,10 +60,7 @@ public final class RankedLines implements Consumer<BankEntry> {
         if (line.amount() < 0) {
             return amount < paid || amount - paid > paid / FEE_PART;
         }
-        if (number == null || number.isFile()) {
-            return line.mark() == BankEntry.Mark.CHARGE;
-        }
-        return amount < paid - amount;
+        return line.mark() == BankEntry.Mark.CHARGE && (number == null || number.isFile() || amount < paid - amount);
     }
 
     /** 0 = the ledger has no such payout or file. */
