@@ -3,6 +3,8 @@ package io.suanpan.backoffice.night;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.Standing;
+import io.suanpan.client.Account;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import java.io.IOException;
@@ -66,6 +68,13 @@ final class AccountRows {
             progress.onProgress("reading the channel's statement", rows[0], rows[0], (long) (rows[0] / share));
             listener.onRow(row);
         });
+    }
+
+    /** Balances at the beginning of a date; null = the node has forgotten them. */
+    Standing before(final LocalDate date) {
+        final Account earlier = books.accounts(account).get(0);
+        final StatementRow first = first(Statement.of(account).fromNs(beginNs(date)));
+        return Standing.of(earlier, page(Standing.request(account, first == null ? Long.MAX_VALUE : first.timestampNs())));
     }
 
     /** Time after the last known row of an earlier date, by bisection. */

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.night;
 
+import io.suanpan.backoffice.reconcile.Movement;
 import io.suanpan.backoffice.reconcile.bill.KeyParts;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.OrderEvent;
@@ -11,6 +12,7 @@ import io.suanpan.engine.wire.ReferenceFrames;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Orders that the rows of a channel's bill name. A row that can mean several names none. */
@@ -78,7 +80,21 @@ final class BillOrders {
             : null;
     }
 
-    /** Answers {@code CarryOver.Refunds}. A refund with several attempts is left out, because the row does not say which has failed. */
+    /** Returns true if an earlier date has a sale that a row can mean, and its failure is not booked up to this date. */
+    boolean hasSale(final KeyParts parts, final String number, final LocalDate date) {
+        final Predicate<LocalDate> isEarlier = day -> day == null || day.isBefore(date);
+        final Found found = only(parts, number);
+        if (found == null) {
+            return payments(parts, number).stream().anyMatch(payment -> isEarlier.test(payment.bookDate()) && payment.amount() > 0
+                && (payment.kind().equals("hold") ? payment.status().equals("captured")
+                    : List.of("transfer", "capture").contains(payment.kind())));
+        }
+        return Stream.of(OrderEvent.Kind.PAYMENT, OrderEvent.Kind.CAPTURE).flatMap(found::done)
+            .anyMatch(step -> isEarlier.test(step.bookDate()))
+            && found.done(OrderEvent.Kind.REFUND, Movement.FAILED_SALE).allMatch(step -> step.bookDate().isAfter(date));
+    }
+
+    /** The same for a refund. One with several attempts is left out, because the row does not say which has failed. */
     boolean hasRefund(final KeyParts parts, final String number, final long amount, final LocalDate date) {
         final Found found = order(parts, parts.order().isEmpty() ? number : parts.order());
         final List<OrderEvent> made = found == null ? List.of() : found.refunds(number);

@@ -193,7 +193,7 @@ final class ChannelNights {
             }
             try {
                 compare(bill, days, progress);
-            } catch (final DayPostings.Unserved e) {
+            } catch (final DayPostings.Unserved | ChannelTotal.Unexplained e) {
                 report.add(NightReport.Outcome.DONE, next + " " + channel.name() + ": reads the account's statement: " + e.getMessage());
                 compare(bill, null, progress);
             }
@@ -254,15 +254,21 @@ final class ChannelNights {
         try (WorkDirectory work = new WorkDirectory(directory.work()); Backlog earlier = backlog();
             ItemFile.Output open = new ItemFile.Output(file(date), origin)) {
             final ReconcileSettings settings = channel.settings(date, work.path());
-            final CarryOver carryOver = new CarryOver(settings, channel.rules().booked(date), earlier, open::add)
-                .knowing((parts, number, amount) -> orders.hasRefund(parts, number, amount, date));
+            final ChannelTotal total = new ChannelTotal(books, channel, date);
+            final CarryOver carryOver = new CarryOver(settings, channel.rules().booked(date), () -> total.onEarlier(earlier.next()),
+                item -> {
+                    total.onOpen(item);
+                    open.add(item);
+                }).knowing((kind, parts, number, amount) -> kind == Kind.PAYMENT ? orders.hasSale(parts, number, date)
+                    : orders.hasRefund(parts, number, amount, date));
             final Supplier<Bill> format = () -> channel.format().bill(channel.money().currency(), channel.isDated() ? date : null);
             final List<BillFile> files = bill.distinct(origin.bill()).stream().map(file -> new BillFile(format.get(), file)).toList();
             final Repeats repeats = new Repeats(channel, books, date);
             final Summary summary = new Reconciliation(settings, progress).carryOver(carryOver)
                 .only(channel.shops() == null ? BillShare.ALL : BillShare.read(channel.shops(), channel.cluster()))
-                .run(new ChannelRows(books, channel, date, days, repeats, progress), format.get(), files);
+                .run(new ChannelRows(books, channel, date, days, repeats, total, progress), format.get(), files);
             requireWhole(files, bill.isNoPart(), date);
+            total.require(summary.sums());
             channel.rules().book(books, channel, date, summary.sums());
             new BillSheet(channel, directory, date).write(summary);
             new Doubts(channel, books, directory).write(date, files, repeats);

@@ -4,9 +4,12 @@ import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.reconcile.Movement;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
+import io.suanpan.backoffice.reconcile.ReconcileSettings;
+import io.suanpan.backoffice.reconcile.bill.Bill;
 import io.suanpan.backoffice.settle.plan.Codes;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.OrderSteps;
+import io.suanpan.backoffice.settle.stored.Standing;
 import io.suanpan.client.OrderEvent;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Statement;
@@ -25,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /** Movements of a channel's account on one book date, each with its order number. For one use. */
 final class ChannelRows implements Movement.Source {
@@ -37,13 +41,19 @@ final class ChannelRows implements Movement.Source {
     private final DayPostings days;
     private final Repeats repeats;
     private final ReconcileProgress progress;
+    private final ChannelTotal total;
+    private final Predicate<Movement> isCompared;
     /** References of the newest holds. */
     private final Map<UUID, String> holds = new HashMap<>();
     private Movement.Listener listener;
 
     /** Without {@code days}, it reads the account's statement. */
     ChannelRows(final Books books, final Channel channel, final LocalDate date, final DayPostings days, final Repeats repeats,
-        final ReconcileProgress progress) {
+        final ChannelTotal total, final ReconcileProgress progress) {
+        final ReconcileSettings settings = channel.settings(date, null);
+        final Bill bill = channel.format().bill(channel.money().currency(), null);
+        this.isCompared = movement -> movement.isComparedMoney(settings, bill);
+        this.total = total;
         this.books = books;
         this.channel = channel;
         this.account = channel.account();
@@ -85,12 +95,20 @@ final class ChannelRows implements Movement.Source {
     }
 
     private void pass(final StatementRow row, final String reference, final OrderName order) throws IOException {
-        if (!isOfNight(row)) {
-            final String kind = Movement.kind(Codes.role(row), row.step() == OrderEvent.Kind.REFUND_FAILED, row.kind());
-            listener.onMovement(new Movement(Id128.of(row.id()), kind, row.debitAccountId() == account, row.code(), row.amount(),
-                Id128.of(row.userData128()), row.userData64(), reference, OrderSteps.disputeNumber(books, row, order), row.timestampNs(),
-                row.sequence(), order));
+        if (isOfNight(row)) {
+            total.onBeside(row);
+            return;
         }
+        final String kind = Movement.kind(Codes.role(row), row.step() == OrderEvent.Kind.REFUND_FAILED, row.kind());
+        final Movement movement = new Movement(Id128.of(row.id()), kind, row.debitAccountId() == account, row.code(), row.amount(),
+            Id128.of(row.userData128()), row.userData64(), reference, OrderSteps.disputeNumber(books, row, order), row.timestampNs(),
+            row.sequence(), order);
+        if (!isCompared.test(movement)) {
+            total.onBeside(row);
+        } else if (!Standing.isPosting(row)) {
+            return; // the reversal of a hold in the channel's favour is no refund
+        }
+        listener.onMovement(movement);
     }
 
     /** Finds the reference of a row, or that of its hold, and searches for its repeats. The rows must come in their order. */

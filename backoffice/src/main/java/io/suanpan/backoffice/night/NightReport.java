@@ -53,6 +53,9 @@ public final class NightReport {
             if (fault instanceof BadInputException) {
                 return BAD_INPUT;
             }
+            if (fault instanceof ChannelTotal.Unexplained) {
+                return STOPPED;
+            }
             if (fault instanceof RuntimeException defect && !(fault instanceof SettleException || fault instanceof UncheckedIOException)) {
                 throw defect;
             }

@@ -17,6 +17,7 @@ public final class BillSums {
     private final long[] ours = new long[rows.length];
     private final long[] matched = new long[rows.length];
     private BigInteger net = BigInteger.ZERO;
+    private long moved;
 
     BillSums() {
         Arrays.fill(theirs, BigInteger.ZERO);
@@ -44,6 +45,11 @@ public final class BillSums {
         return net.subtract(theirs(Kind.FEE));
     }
 
+    /** Change of what the channel owes by the rows of this shard that become items, modulo 2^64. */
+    public long moved() {
+        return moved;
+    }
+
     /** Number of rows that the map leaves out. */
     public long leftOut(final BillTotals totals) {
         return totals.rows() + totals.ignored() - LongStream.of(rows).sum();
@@ -66,6 +72,15 @@ public final class BillSums {
         rows[row.kind().ordinal()]++;
         theirs[row.kind().ordinal()] = theirs(row.kind()).add(BigInteger.valueOf(row.amount()));
         onDue(row);
+        moved += row.status() == Status.SUCCESS && !row.kind().isSummed() ? row.kind().sign() * row.amount() : 0;
+    }
+
+    /** Counts a row that undoes a movement. Only the other rows of its order tell whether a failed row does. */
+    void onUndoing(final Row row) {
+        moved += row.moved();
+        if (row.kind() == Kind.PAYMENT) {
+            net = net.add(BigInteger.valueOf(row.moved()));
+        }
     }
 
     /** Counts a row only for what the channel will remit. */
@@ -82,6 +97,7 @@ public final class BillSums {
         Arrays.setAll(rows, kind -> rows[kind] + file.rows[kind]);
         Arrays.setAll(theirs, kind -> theirs[kind].add(file.theirs[kind]));
         net = net.add(file.net);
+        moved += file.moved;
     }
 
     void onTotals(final BillTotals totals, final int decimals) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.ListIterator;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Compares the differences of a book date with the items that earlier dates have left open, and passes on what is open afterwards. Both
@@ -25,7 +26,7 @@ public final class CarryOver implements Match.Listener {
     private final Set<Kind> booked;
     /** Items of the kinds whose sums are compared, oldest first: at most one for each date and kind. */
     private final List<OpenItem> summed = new ArrayList<>();
-    private Refunds refunds = (parts, number, amount) -> false;
+    private Earlier books = (kind, parts, number, amount) -> false;
     private BillSums sums;
     private OpenItem next;
     private long arrived;
@@ -37,12 +38,12 @@ public final class CarryOver implements Match.Listener {
         OpenItem next() throws IOException;
     }
 
-    /** Refunds in the books. */
+    /** Sales and refunds in the books. */
     @FunctionalInterface
-    public interface Refunds {
+    public interface Earlier {
 
-        /** Returns true if an earlier book date has made a refund, and it has not failed up to this one. */
-        boolean stands(KeyParts parts, String number, long amount);
+        /** Returns true if an earlier book date has made a sale or a refund, and it has not failed up to this one. */
+        boolean stands(Kind kind, KeyParts parts, String number, long amount);
     }
 
     /** Receiver of open items. */
@@ -62,9 +63,9 @@ public final class CarryOver implements Match.Listener {
         next = advance();
     }
 
-    /** Lets the failure of a refund count, although an earlier bill has confirmed that refund. */
-    public CarryOver knowing(final Refunds earlierRefunds) {
-        refunds = earlierRefunds;
+    /** Lets a failure count, although an earlier bill has confirmed its sale or refund. */
+    public CarryOver knowing(final Earlier movements) {
+        books = movements;
         return this;
     }
 
@@ -156,11 +157,15 @@ public final class CarryOver implements Match.Listener {
                 open.onItem(next);
             }
         }
-        matches.removeIf(match -> (Match.has(match.ours(), Status.UNDONE) && endsItsRefund(match.ours())) || !match.isDifference());
+        matches.removeIf(match -> Match.has(match.ours(), Status.UNDONE) && endsItsRefund(match.ours()));
+        matches.stream().filter(match -> Match.has(match.theirs(), Status.UNDONE)).forEach(match -> sums.onUndoing(match.theirs()));
+        matches.removeIf(match -> !match.isDifference());
         final List<KeyParts> differing = matches.stream().filter(match -> match.outcome() != MatchOutcome.EQUAL).map(Match::parts).toList();
         // The others of its order show the duplicate.
         matches.removeIf(match -> match.outcome() == MatchOutcome.EQUAL && differing.stream().anyMatch(match.parts()::fits));
-        matches.replaceAll(this::asFailure);
+        for (int i = 0; i < matches.size(); i++) {
+            matches.set(i, asFailure(matches.get(i)));
+        }
         matches.removeIf(this::endsAnItem);
         matches.removeAll(List.copyOf(matches).stream().filter(this::changesItsItem).toList());
         matches.forEach(match -> items.add(new OpenItem(CorrectionFile.id(context, match), context.bookDate(), context.bookDate(), match)));
@@ -177,14 +182,25 @@ public final class CarryOver implements Match.Listener {
         return end(items.stream().filter(item -> item.isUndoneBy(failure)).toList());
     }
 
-    /** A failed refund that only the bill has moves money back, if the books have that refund or its failure from an earlier date. */
+    /** A failed row that only the bill has moves money back, if the books have its movement or its failure from an earlier date. */
     private Match asFailure(final Match match) {
         final Row row = match.theirs();
-        if (match.ours() != null || match.kind() != Kind.REFUND || row.status() != Status.FAILED || !awaiting(match).isEmpty()) {
+        if (match.ours() != null || match.kind().isDispute() || row.status() != Status.FAILED || !awaiting(match).isEmpty()) {
             return match;
         }
         final Match undone = new Match(match.outcome(), null, row.withStatus(Status.UNDONE), match.duplicate(), match.place());
-        return !awaiting(undone).isEmpty() || refunds.stands(row.parts(), row.number(), row.amount()) ? undone : match;
+        if (awaiting(undone).isEmpty() && (isFailedAgain(row) || !books.stands(match.kind(), row.parts(), row.number(), row.amount()))) {
+            return match;
+        }
+        sums.onUndoing(undone.theirs());
+        return undone;
+    }
+
+    /** A sale fails only once. */
+    private boolean isFailedAgain(final Row row) {
+        return row.kind() == Kind.PAYMENT && (row.amount() == 0
+            || Stream.concat(items.stream().map(OpenItem::match), matches.stream()).map(Match::theirs)
+                .anyMatch(other -> Match.has(other, Status.UNDONE) && other.amount() == row.amount() && other.parts().fits(row.parts())));
     }
 
     private boolean endsAnItem(final Match match) {

@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.reconcile;
 
 import io.suanpan.backoffice.reconcile.bill.KeyParts;
+import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -180,6 +181,9 @@ final class Matcher {
     private void matchStates(final Group group, final boolean isDoubtful) throws IOException {
         final boolean areSteps = !group.ours.isEmpty() && group.ours.stream().allMatch(Row::isOfCall)
             && group.theirs.stream().map(Row::parts).distinct().count() <= 1;
+        if (!isDoubtful) {
+            undoFailedSales(group.theirs);
+        }
         final Group back = isDoubtful ? new Group() : failures(group);
         final boolean isDuplicate = isDoubtful || group.size() > 1;
         if (!isDoubtful && group.ours.size() == 1 && group.theirs.size() == 1) {
@@ -188,6 +192,19 @@ final class Matcher {
             pair(group, isDuplicate, isDoubtful || (isDuplicate && !areSteps));
         }
         pair(back, false, false);
+    }
+
+    /** A failure that follows its sale takes the money back. One before it, or with another number of the channel, is another attempt. */
+    private static void undoFailedSales(final List<Row> bill) {
+        if (bill.size() < 2 || bill.stream().noneMatch(row -> row.kind() == Kind.PAYMENT && row.status() == Status.FAILED)) {
+            return;
+        }
+        for (final Row sale : bill.stream().filter(row -> row.status() == Status.SUCCESS).toList()) {
+            bill.stream()
+                .filter(row -> row.status() == Status.FAILED && row.amount() == sale.amount() && row.reference().equals(sale.reference())
+                    && (row.time().equals(sale.time()) ? row.place() > sale.place() : row.time().compareTo(sale.time()) > 0))
+                .findFirst().ifPresent(failure -> bill.set(bill.indexOf(failure), failure.withStatus(Status.UNDONE)));
+        }
     }
 
     private void pair(final Group group, final boolean areSinglesDuplicates, final boolean arePairsDuplicates) throws IOException {

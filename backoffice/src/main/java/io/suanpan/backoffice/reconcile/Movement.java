@@ -78,6 +78,13 @@ public record Movement(Id128 id, String kind, boolean isDebit, int code, long am
         };
     }
 
+    /** Returns true if it is compared with the rows of a bill as money that has moved. */
+    public boolean isComparedMoney(final ReconcileSettings context, final Bill bill) {
+        final Kind compared = context.compared(kind, isDebit, code, bill);
+        final Status status = OurExport.status(kind, isDebit);
+        return compared != null && (compared.isDispute() || status == Status.SUCCESS || status == Status.UNDONE);
+    }
+
     /** Null = no bill contains it. */
     Row row(final ReconcileSettings context, final Bill bill) {
         final Kind compared = context.compared(kind, isDebit, code, bill);

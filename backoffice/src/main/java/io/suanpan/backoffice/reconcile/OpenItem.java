@@ -98,6 +98,11 @@ public final class OpenItem {
         return kind() == Kind.PAYMENT && Match.has(match.ours(), Status.SUCCESS) && Match.has(match.theirs(), Status.FAILED);
     }
 
+    /** Returns true if a bill has failed a sale that it, or an earlier one, had paid. */
+    public boolean isUndoneSale() {
+        return kind() == Kind.PAYMENT && match.ours() == null && Match.has(match.theirs(), Status.UNDONE);
+    }
+
     /** The item if the bill's pending row has moved its money; null = both sides then agree. */
     public OpenItem withoutPending() {
         if (!Match.has(match.theirs(), Status.PENDING)) {
@@ -133,7 +138,8 @@ public final class OpenItem {
 
     /** Whether a later bill or book date is likely to end it: one side lacks it, or has it as pending. */
     public boolean mayArrive() {
-        return (match.ours() == null && !kind().isDispute() && kind() != Kind.OTHER) || match.theirs() == null || match.isPending();
+        return (match.ours() == null && !kind().isDispute() && kind() != Kind.OTHER && !isUndoneSale()) || match.theirs() == null
+            || match.isPending();
     }
 
     /** Writes a row for people. */

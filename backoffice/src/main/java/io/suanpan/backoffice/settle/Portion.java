@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** Some hundred merchants that are settled together, with one request for each step. Runs on one worker. */
 final class Portion {
@@ -92,6 +93,7 @@ final class Portion {
         final Map<Long, MerchantRows.Reader> readers = new HashMap<>();
         open(slip -> true).forEach(slip -> readers.put(slip.merchant.account(), (row, order) -> slip.takings.onRecent(row)));
         recent.read(number, true, readers);
+        open(slip -> true).forEach(slip -> slip.fail(Arrears.BAD_ACCOUNT, slip.takings.problem()));
         readPages(open(slip -> !slip.takings.endRecent(recent.sinceNs(slip.merchant.account()))), Takings.FIRST_ROWS);
         readAccounts(open(slip -> slip.takings.needsAccount() || slip.merchant.terms().setsLimit()));
         for (List<Slip> left = open(slip -> !slip.takings.isDone()); !left.isEmpty(); left = open(slip -> !slip.takings.isDone())) {
@@ -111,8 +113,7 @@ final class Portion {
             books.require("a set_limit", open(slip -> !slip.isBooked && slip.hasStaleLimit()).stream()
                 .map(slip -> Command.setLimit(slip.merchant.account(), 0)).toList());
         }
-        book(open(slip -> !slip.isBooked).stream().filter(slip -> slip.decide(schedule.claims(slip.merchant.account()),
-            plan.bank().sepa() == null ? Long.MAX_VALUE : Sepa.MOST_CENTS)).toList());
+        book(decide(open(slip -> !slip.isBooked)));
         if (isBooking) {
             setLimits(open(slip -> slip.merchant.terms().setsLimit()));
             noteArrears();
@@ -266,6 +267,29 @@ final class Portion {
                     + ". Keep that as its reserve_account until it is empty, or move the money");
             }
         }
+    }
+
+    /** Calculates the amounts, and returns the merchants that have something to book and pass their control totals. */
+    private List<Slip> decide(final List<Slip> of) {
+        final long most = plan.bank().sepa() == null ? Long.MAX_VALUE : Sepa.MOST_CENTS;
+        final List<Slip> due = of.stream().filter(slip -> slip.decide(schedule.claims(slip.merchant.account()), most)).toList();
+        final List<Slip> checked = of.stream().filter(slip -> slip.takings.hasBalance()).toList();
+        final List<Account> accounts = local.accounts(checked.stream().mapToLong(slip -> slip.merchant.account()).toArray());
+        final Iterator<Statement.Page> later = local.pages(IntStream.range(0, checked.size())
+            .filter(i -> !checked.get(i).takings.endsAt(accounts.get(i)))
+            .mapToObj(i -> Standing.request(accounts.get(i).id(), checked.get(i).takings.untilNs())).toList()).iterator();
+        for (int i = 0; i < checked.size(); i++) {
+            final Slip slip = checked.get(i);
+            final Account now = accounts.get(i);
+            final Standing begun = slip.takings.endsAt(now) ? new Standing(now.debitsPosted(), now.creditsPosted(), 0)
+                : Standing.of(now, later.next());
+            final long unexplained = begun == null ? slip.payout
+                : slip.takings.unexplained(begun.balance(), slip.kept - slip.released, slip.payout, slip.merchant.terms().minimum(), most);
+            if (unexplained != 0) {
+                slip.fail(Arrears.BAD_ACCOUNT, "its control total is off by " + plan.money(unexplained) + Takings.CURE);
+            }
+        }
+        return due.stream().filter(Slip::isOpen).toList();
     }
 
     private void book(final List<Slip> of) {

@@ -26,6 +26,7 @@ import java.util.List;
 final class Takings {
     /** Rows of the first page, and of a first page that has no earliest time. */
     static final int FIRST_ROWS = 15;
+    static final String CURE = ". Delete the cache of postings, and run suanpan audit";
     private static final int FEW_ROWS = 4;
     private static final long NOT_EMPTY = -1;
     private static final String FORGOTTEN = "the node has forgotten postings of the account that may not be due yet. A later run pays "
@@ -86,17 +87,8 @@ final class Takings {
 
     /** Takes one of the {@link MerchantRows}, newest first and before any page. */
     void onRecent(final StatementRow row) {
-        if (isDone) {
-            return;
-        }
-        final boolean leadsOn = newest == null || (row.debitsPosted() == debitsBefore && row.creditsPosted() == creditsBefore);
-        final long change = Standing.isPosting(row) ? change(row) : 0;
-        debitsBefore = row.debitsPosted() + Math.min(0, change);
-        creditsBefore = row.creditsPosted() - Math.max(0, change);
-        if (leadsOn && debitsBefore >= 0 && creditsBefore >= 0) {
+        if (!isDone) {
             onRow(row);
-        } else {
-            fail("the balances after posting " + row.id() + " do not fit the account's other postings. Run suanpan audit");
         }
     }
 
@@ -170,6 +162,11 @@ final class Takings {
         return newest == null && emptyFromNs != NOT_EMPTY;
     }
 
+    /** Returns true if a row, or the standing before forgotten ones, has given the balance. Other accounts have no free money. */
+    boolean hasBalance() {
+        return newest != null || standing != null;
+    }
+
     /** Whether the rows so far do not show the free money: there are none, or a hold may have expired since. */
     boolean needsAccount() {
         return newest == null || newest.debitsPending() != 0;
@@ -231,6 +228,30 @@ final class Takings {
         return laterDebits;
     }
 
+    /** Posted balance when the run began, as far as the rows show it. */
+    long balance() {
+        if (newest == null) {
+            return standing == null ? 0 : standing.balance();
+        }
+        return newest.creditsPosted() - newest.debitsPosted();
+    }
+
+    /** Returns true if an account has had no posting after the rows. */
+    boolean endsAt(final Account now) {
+        return newest != null && now.creditsPosted() == newest.creditsPosted() && now.debitsPosted() == newest.debitsPosted();
+    }
+
+    /** Time from which the postings do not count. A dry run has no beginning. */
+    long untilNs() {
+        return schedule.untilNs == Long.MAX_VALUE && newest != null ? newest.timestampNs() + 1 : schedule.untilNs;
+    }
+
+    /** Control total of some amounts. Call it after {@link #sums}. */
+    long unexplained(final long posted, final long toReserve, final long payout, final long minimum, final long most) {
+        return new MerchantTotal(posted, balance(), held, notDue, toReserve, payout, minimum, most).unexplained(schedule.claims(account),
+            cutoff);
+    }
+
     /** Input of the calculation. The account is as for {@link #free}. */
     Calculation.Sums sums(final Account now, final long reserve, final long reserveDue) {
         return new Calculation.Sums(cutoff, free(now), lines[Line.PAYMENTS.ordinal()], notDue, laterDebits, reserve, reserveDue);
@@ -246,8 +267,7 @@ final class Takings {
             held = standing == null ? 0 : standing.debitsPending();
             return standing == null ? 0 : standing.balance() - held;
         }
-        final boolean isSame = now != null && now.creditsPosted() == newest.creditsPosted() && now.debitsPosted() == newest.debitsPosted();
-        held = Math.min(newest.debitsPending(), isSame ? now.debitsPending() : Long.MAX_VALUE);
+        held = Math.min(newest.debitsPending(), now != null && endsAt(now) ? now.debitsPending() : Long.MAX_VALUE);
         return newest.creditsPosted() - newest.debitsPosted() - held;
     }
 
@@ -260,7 +280,20 @@ final class Takings {
         add(Line.CARRIED_FORWARD, payout - (due + released - kept));
     }
 
+    /** Returns true if the balances after a row are those before the row that follows it. */
+    private boolean chain(final StatementRow row) {
+        final boolean leadsOn = newest == null || (row.debitsPosted() == debitsBefore && row.creditsPosted() == creditsBefore);
+        final long change = Standing.isPosting(row) ? change(row) : 0;
+        debitsBefore = row.debitsPosted() + Math.min(0, change);
+        creditsBefore = row.creditsPosted() - Math.max(0, change);
+        return leadsOn && debitsBefore >= 0 && creditsBefore >= 0;
+    }
+
     private void onRow(final StatementRow row) {
+        if (!chain(row)) {
+            fail("the balances after posting " + row.id() + " do not fit the account's other postings" + CURE);
+            return;
+        }
         if (newest == null) {
             newest = row;
             if (row.ledger() != schedule.plan.ledger()) {

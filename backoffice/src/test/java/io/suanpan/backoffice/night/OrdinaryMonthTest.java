@@ -13,6 +13,7 @@ import io.suanpan.engine.file.FileTree;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Bookings that need no person, and the evidence that they need. */
 class OrdinaryMonthTest {
@@ -215,6 +218,27 @@ class OrdinaryMonthTest {
         assertTrue(shop.night(run -> run.clearing(other)).json().contains("RELEASED"));
         night("");
         assertEquals(3_700, shop.held());
+    }
+
+    /** The first bill has the sale A, which is due after the second. A failure before its sale is another attempt. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        P,A,,600             | P,A,,600,no             | 100
+        P,A,,600             | P,A,,600,no P,A,,600,no | 100
+        P,A,,600             | P,A,,200,no             | 500
+        P,A,,600 P,A,,600,no |                         | 100
+        P,A,,600,no P,A,,600 |                         | 700
+        P,A,,600             | P,Z,,600,no             | 700
+        P,A,,600             | P,A,,600                | 700
+        """)
+    void shouldWithholdASaleThatFailsAfterItWasPaid(final String first, final String second, final long paid) throws IOException {
+        shop.terms("terms.default.cycle = \"T+2\"");
+        sale("A", 600);
+        night(first + ' ' + sale("B", 100));
+        night(Objects.toString(second, ""));
+        night("");
+
+        assertEquals(List.of(paid, 700L), List.of(shop.held(), shop.ledger.balance(Shop.MERCHANT)));
     }
 
     @Test

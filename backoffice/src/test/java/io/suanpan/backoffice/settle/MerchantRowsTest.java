@@ -7,6 +7,7 @@ import io.suanpan.access.KeyFile;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Role;
 import io.suanpan.backoffice.day.DayPostings;
+import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.client.Command;
@@ -34,10 +35,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Settlement from one pass over the dates. */
@@ -92,6 +95,25 @@ class MerchantRowsTest extends OnLedger {
         books.client.execute(Statement.of(books.account(1)).newestFirst()).rows().stream().filter(row -> row.amount() != 200)
             .forEach(takings::onRecent);
         assertNotNull(takings.problem());
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        # ledger, rows, not due, claim, payout, unexplained
+        1000,     1000,     200,   300,    400,     0
+        1000,        0,       0,     0,      0,  1000
+        1000,     1000,     200,   300,    401,    -1
+        1000,     1000,     200,   300,    399,     1
+        1000,     1000,    -200,   300,    601,    -1
+        1000,     1000,     200,   691,      0,     0
+        1000,     1000,     200,   600,      0,   100
+        """)
+    void shouldExplainEachCentOfABalance(final long posted, final long counted, final long notDue, final long claim, final long payout,
+        final long unexplained) {
+        final LocalDate day = Acquirer.FIRST_DAY;
+
+        assertEquals(unexplained, new MerchantTotal(posted, counted, 40, notDue, 60, payout, 10, Long.MAX_VALUE)
+            .unexplained(List.of(new Claim(1, claim, Claim.Cause.REFUND, day, null, new UUID(0, 1))), day));
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.settle.stored;
 
 import io.suanpan.client.Account;
+import io.suanpan.client.Balances;
 import io.suanpan.client.Batch;
 import io.suanpan.client.Command;
 import io.suanpan.client.OrderCommand;
@@ -135,7 +136,7 @@ public final class Books implements Records {
     /** Whether a book date is over. */
     public boolean isClosed(final long account, final LocalDate date) {
         try {
-            return read(io.suanpan.client.Balances.at(account, date)) != null;
+            return read(Balances.at(account, date)) != null;
         } catch (final SettleException e) {
             if (!e.getMessage().contains("book_date_")) {
                 throw e;
@@ -144,18 +145,23 @@ public final class Books implements Records {
         }
     }
 
-    /** Whether an account is known to have moved no money from the beginning of a book date until a time. Needs no row before that. */
-    public boolean hasRested(final long account, final LocalDate since, final long untilNs) {
+    /** Balances at the close of a book date; null = the node does not know them. */
+    public Balances closing(final long account, final LocalDate date) {
         try {
-            final io.suanpan.client.Balances closing = read(io.suanpan.client.Balances.at(account, since.minusDays(1)));
-            final Standing later = Standing.before(this, account, untilNs);
-            return later != null && later.debitsPosted() == closing.debitsPosted() && later.creditsPosted() == closing.creditsPosted();
+            return read(Balances.at(account, date));
         } catch (final SettleException e) {
             if (!e.getMessage().contains("book_date_")) {
                 throw e;
             }
-            return false;
+            return null;
         }
+    }
+
+    /** Whether an account is known to have moved no money from the beginning of a book date until a time. Needs no row before that. */
+    public boolean hasRested(final long account, final LocalDate since, final long untilNs) {
+        final Balances closing = closing(account, since.minusDays(1));
+        final Standing later = closing == null ? null : Standing.before(this, account, untilNs);
+        return later != null && later.debitsPosted() == closing.debitsPosted() && later.creditsPosted() == closing.creditsPosted();
     }
 
     /** Sends commands. Each has succeeded or was declined. */
