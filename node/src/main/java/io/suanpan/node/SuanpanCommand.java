@@ -33,6 +33,7 @@ import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.cli.VersionVerb;
 import io.suanpan.node.cli.books.AuditVerb;
+import io.suanpan.node.cli.books.BreaksVerb;
 import io.suanpan.node.cli.books.ExportVerb;
 import io.suanpan.node.cli.books.NightVerb;
 import io.suanpan.node.cli.books.ReconcileVerb;
@@ -97,6 +98,7 @@ import picocli.CommandLine.ParseResult;
         ReconcileVerb.class,
         SettleVerb.class,
         NightVerb.class,
+        BreaksVerb.class,
         AuditVerb.class,
         HoldsVerb.class,
         AccountsVerb.class,

@@ -19,6 +19,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,7 +58,8 @@ class NightServeTest {
             assertEquals(86_400, node.metric("suanpan_night_behind_seconds{step=\"settled\"}"));
             Files.copy(DOCS.resolve("examples/reconcile/wechat.csv"), home.resolve("bills/wechat-2026-11-24.csv"));
             final String out = night(node, 0).out();
-            assertShown(out.substring(out.lastIndexOf("book date  ")));
+            assertShown(out.substring(out.lastIndexOf("book date  ")).replace(home + "/", "").replaceAll(" --node \\S+", ""));
+            assertBreaksCanWait(node);
             assertEquals(List.of(0.0, 2.0),
                 List.of(node.metric("suanpan_night_behind_seconds{step=\"settled\"}"), node.metric("suanpan_open_differences")));
             assertTrue(Files.readString(home.resolve("nights/open-wechat.csv")).contains("\t=ORDER-4"));
@@ -145,7 +147,7 @@ class NightServeTest {
         Files.createDirectories(home.resolve("bank/answers"));
         Files.writeString(home.resolve("merchants.csv"), "account,name,bank_account,terms\n20010001,Shop,001,default\n");
         Files.writeString(home.resolve("plan.conf"), "ledger = 156, bank-account = 10020001, control-account = 29090001, "
-            + "merchants = merchants.csv, output = out, terms.default.cycle = \"T+0\"");
+            + "merchants = merchants.csv, output = out, missing-bill = wait, terms.default.cycle = \"T+0\"");
     }
 
     private static String statement() {
@@ -155,6 +157,19 @@ class NightServeTest {
             + "</Othr></Id></Acct>" + balance.replace("TYPE", "OPBD").replace("300", "0") + balance.replace("TYPE", "CLBD") + "<Ntry>"
             + amount
             + "<Sts>BOOK</Sts></Ntry></Stmt></BkToCstmrStmt></Document>";
+    }
+
+    private void assertBreaksCanWait(final ServingNode node) {
+        final String id = "4a44dfdd-c55b-26b2-e899-c181806939dc";
+        final Function<String, Program.Ended> breaks = options -> Program.ask(Stream.concat(
+            Stream.of("breaks", "--plan", home.resolve("night.conf").toString(), "--node", "127.0.0.1:" + node.port()),
+            Stream.of(options.split(" ", -1))).toArray(String[]::new));
+
+        assertEquals(List.of(2, 2, 0), Stream.of("--decide " + id + " --as CHOICE", "--decide 7 --as us", "--decide " + id + " --as wait")
+            .map(options -> breaks.apply(options).exitCode()).toList());
+        final String list = breaks.apply("--format json").out();
+        assertTrue(list.contains(id + "\",\"channel\":\"wechat\",\"state\":\"difference\",\"waits\":true"), list);
+        assertTrue(list.contains("\"difference\":-100,\"withheld\":100"), list);
     }
 
     private Program.Ended night(final ServingNode node, final int exitCode, final String... options) {

@@ -2,6 +2,7 @@ package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.reconcile.BillFile;
 import io.suanpan.backoffice.reconcile.BillShare;
 import io.suanpan.backoffice.reconcile.CarryOver;
@@ -14,13 +15,14 @@ import io.suanpan.backoffice.reconcile.Summary;
 import io.suanpan.backoffice.reconcile.WorkDirectory;
 import io.suanpan.backoffice.reconcile.bill.Bill;
 import io.suanpan.backoffice.reconcile.bill.Kind;
-import io.suanpan.backoffice.settle.stored.AwaitedBill;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.Withholding.Held;
 import io.suanpan.client.Account;
 import io.suanpan.engine.file.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
@@ -32,11 +34,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** Reconciliation of one channel, date after date. Each date begins with the items that the one before has left open. */
 final class ChannelNights {
@@ -51,7 +54,11 @@ final class ChannelNights {
     /** First date that is not reconciled. */
     private LocalDate next;
     private boolean isChecked;
-    private List<AwaitedBill> awaited = List.of();
+    /** Dates that a draft has passed without their whole bills, and those of them whose postings it has not read. */
+    private final NavigableSet<LocalDate> lacking = new TreeSet<>();
+    private final Set<LocalDate> unread = new HashSet<>();
+    /** Items that have come from dates before the first; null = not read. */
+    private Set<UUID> inherited;
 
     ChannelNights(final Channel channel, final Books books, final NightDirectory directory, final NightReport report,
         final Merchants merchants, final List<ChannelNights> all) {
@@ -83,9 +90,46 @@ final class ChannelNights {
         return isChecked;
     }
 
-    /** Files of the bill at which {@link #reconcile} has stopped; none = it has not stopped at a bill. */
-    List<AwaitedBill> awaited() {
-        return awaited;
+    /** Takes the results as they are, for a list that compares nothing. */
+    void trust() {
+        isChecked = true;
+    }
+
+    /** First date whose whole bill is not compared. */
+    LocalDate firstLacking() {
+        return lacking.isEmpty() ? next : lacking.first();
+    }
+
+    /** Returns true if the postings of a date were compared, or are older than the plan. */
+    boolean hasRead(final LocalDate date) {
+        return date.isBefore(next) && !unread.contains(date);
+    }
+
+    /** Returns true if the whole bill of a date is compared. */
+    boolean hasCompared(final LocalDate date) {
+        return !date.isBefore(channel.firstDate()) && date.isBefore(next) && !lacking.contains(date);
+    }
+
+    /** Returns true if the results have all rows of the item of a claim, so that they would show it if it were open. */
+    boolean hasCompared(final Held held) {
+        if (held.since().isBefore(channel.firstDate()) && inherited().contains(held.item())) {
+            return held.changed().isBefore(channel.firstDate()) || hasCompared(held.changed());
+        }
+        return hasCompared(held.since()) && hasCompared(held.changed());
+    }
+
+    private Set<UUID> inherited() {
+        if (inherited == null) {
+            final Set<UUID> ids = new HashSet<>();
+            try {
+                itemsOf(channel.firstDate(), item -> ids.add(Corrections.uuid(item.id())));
+                corrections.entries().forEach(entry -> ids.add(Corrections.uuid(entry.item().id())));
+            } catch (final IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            inherited = ids;
+        }
+        return inherited;
     }
 
     /** Opens the items that are open now. */
@@ -170,7 +214,7 @@ final class ChannelNights {
     }
 
     /**
-     * Reconciles until a bill is missing.
+     * Reconciles until a bill is missing. A draft goes on, with those files that it can read.
      *
      * @param settled newest date to which changed settings do not apply any more
      */
@@ -183,21 +227,66 @@ final class ChannelNights {
         forgetOutdated(settled);
         isChecked = true;
         for (; !next.isAfter(last); next = next.plusDays(1)) {
-            awaited = DayBill.look(channel, next);
             final DayBill bill = DayBill.of(channel, next);
-            if (bill.missing() != null) {
+            if (bill.missing() != null && !directory.isDraft()) {
                 report.add(NightReport.Outcome.WAITING, next + " " + channel.name() + ": waits for " + bill.missing()
                     + ". If that day has no bill, create the empty file " + bill.missing().getFileName() + '.' + DayBill.NONE
                     + " beside it");
                 return;
             }
+            if (directory.isDraft()) {
+                draft(bill, days, progress);
+            } else {
+                compare(bill, days, progress);
+            }
+        }
+    }
+
+    private void draft(final DayBill bill, final DayPostings days, final ReconcileProgress progress) throws IOException {
+        if (bill.missing() == null) {
             try {
                 compare(bill, days, progress);
-            } catch (final DayPostings.Unserved | ChannelTotal.Unexplained e) {
-                report.add(NightReport.Outcome.DONE, next + " " + channel.name() + ": reads the account's statement: " + e.getMessage());
-                compare(bill, null, progress);
+                return;
+            } catch (final BadInputException e) {
+                report.add(NightReport.Outcome.DONE, e.getMessage()); // a fault that is not the bill's comes again below
             }
-            awaited = List.of();
+        }
+        lacking.add(next);
+        final DayBill part = new DayBill(bill.files().stream().filter(this::isReadable).toList(), channel.bill().first().of(next), true);
+        if (!part.files().isEmpty()) {
+            compare(part, days, progress);
+            return;
+        }
+        unread.add(next);
+        try (Backlog earlier = backlog(); ItemFile.Output open = new ItemFile.Output(file(next), new ItemFile.Origin("-", "-", "-"))) {
+            for (OpenItem item = earlier.next(); item != null; item = earlier.next()) {
+                open.add(item);
+            }
+            open.complete();
+        }
+    }
+
+    private boolean isReadable(final Path file) {
+        final Bill format = format(next);
+        try (InputFile text = format.open(file)) {
+            format.read(text, row -> {});
+            return true;
+        } catch (final IOException | BadInputException e) {
+            return false;
+        }
+    }
+
+    private Bill format(final LocalDate date) {
+        return channel.format().bill(channel.money().currency(), channel.isDated() ? date : null);
+    }
+
+    private void compare(final DayBill bill, final DayPostings days, final ReconcileProgress progress) throws IOException {
+        try {
+            compareOnce(bill, days, progress);
+        } catch (final DayPostings.Unserved | ChannelTotal.Unexplained e) {
+            report.add(NightReport.Outcome.DONE, next + " " + channel.name() + ": reads the account's statement: "
+                + (e instanceof DayPostings.Unserved ? e.getMessage() : "the cached postings do not pass the control total"));
+            compareOnce(bill, null, progress);
         }
     }
 
@@ -235,7 +324,7 @@ final class ChannelNights {
     /** A bill that was moved away has not changed. */
     private boolean isOutdated(final LocalDate date, final boolean settingsCount) throws IOException {
         final DayBill bill = DayBill.of(channel, date);
-        if (bill.files().isEmpty()) {
+        if (bill.files().isEmpty() || bill.missing() != null) {
             return false;
         }
         try (ItemFile items = new ItemFile(file(date))) {
@@ -245,7 +334,7 @@ final class ChannelNights {
         }
     }
 
-    private void compare(final DayBill bill, final DayPostings days, final ReconcileProgress progress) throws IOException {
+    private void compareOnce(final DayBill bill, final DayPostings days, final ReconcileProgress progress) throws IOException {
         final LocalDate date = next;
         if (!books.since(0).isClosed(channel.account(), date)) { // asks the node that answers the statement
             throw new IOException("book date " + date + " is not closed on this node, or is before the first day-cut");
@@ -258,18 +347,25 @@ final class ChannelNights {
             final CarryOver carryOver = new CarryOver(settings, channel.rules().booked(date), () -> total.onEarlier(earlier.next()),
                 item -> {
                     total.onOpen(item);
-                    open.add(item);
+                    // The missing part of a bill can have what only the books have.
+                    if (bill.missing() == null || item.since().isBefore(date) || !item.isOnlyOurs()) {
+                        open.add(item);
+                    }
                 }).knowing((kind, parts, number, amount) -> kind == Kind.PAYMENT ? orders.hasSale(parts, number, date)
                     : orders.hasRefund(parts, number, amount, date));
-            final Supplier<Bill> format = () -> channel.format().bill(channel.money().currency(), channel.isDated() ? date : null);
-            final List<BillFile> files = bill.distinct(origin.bill()).stream().map(file -> new BillFile(format.get(), file)).toList();
+
+            final List<BillFile> files = bill.distinct(origin.bill()).stream().map(file -> new BillFile(format(date), file)).toList();
             final Repeats repeats = new Repeats(channel, books, date);
             final Summary summary = new Reconciliation(settings, progress).carryOver(carryOver)
                 .only(channel.shops() == null ? BillShare.ALL : BillShare.read(channel.shops(), channel.cluster()))
-                .run(new ChannelRows(books, channel, date, days, repeats, total, progress), format.get(), files);
-            requireWhole(files, bill.isNoPart(), date);
+                .run(new ChannelRows(books, channel, date, days, repeats, total, progress), format(date), files);
+            if (bill.missing() == null) {
+                requireWhole(files, bill.isNoPart(), date);
+            }
             total.require(summary.sums());
-            channel.rules().book(books, channel, date, summary.sums());
+            if (!directory.isDraft()) {
+                channel.rules().book(books, channel, date, summary.sums());
+            }
             new BillSheet(channel, directory, date).write(summary);
             new Doubts(channel, books, directory).write(date, files, repeats);
             NightDirectory.write(dueFile(date), summary.sums().net() + "\n");
@@ -314,8 +410,13 @@ final class ChannelNights {
         }
     }
 
+    /** Name of the result of a date. */
+    static String name(final Channel channel) {
+        return channel.name() + ".items.gz";
+    }
+
     private Path file(final LocalDate date) {
-        return directory.file(date, channel.name() + ".items.gz");
+        return directory.file(date, name(channel));
     }
 
     private Path dueFile(final LocalDate date) {

@@ -65,7 +65,12 @@ final class Corrections {
     Corrections(final Books books, final Channel channel, final NightDirectory directory) {
         this.books = books;
         this.account = channel.account();
-        this.file = directory.file("corrected-" + channel.name() + ".txt");
+        this.file = directory.file(name(channel));
+    }
+
+    /** Name of the file. */
+    static String name(final Channel channel) {
+        return "corrected-" + channel.name() + ".txt";
     }
 
     /** Reads the corrections of some items from the ledger. The first has the id of its item, and each further id follows from the last. */
@@ -125,6 +130,11 @@ final class Corrections {
 
     static UUID uuid(final Id128 id) {
         return new UUID(id.hi(), id.lo());
+    }
+
+    /** The same for one item, by its id. */
+    Booked booked(final UUID item) {
+        return booked(Id128.of(item), books.record(item));
     }
 
     private Booked booked(final Id128 first, final Transfer ofFirst) {

@@ -2,7 +2,6 @@ package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.input.FileStamp;
 import io.suanpan.backoffice.parts.Workers;
-import io.suanpan.backoffice.settle.stored.AwaitedBill;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,6 +29,7 @@ record DayBill(List<Path> files, Path missing, boolean isNoPart) {
     static DayBill of(final Channel channel, final LocalDate date) throws IOException {
         final Set<Path> files = new LinkedHashSet<>();
         boolean isNoPart = false;
+        Path missing = null;
         for (final DatedPath name : channel.bill()) {
             final Path path = name.of(date);
             final List<Path> own;
@@ -39,22 +40,12 @@ record DayBill(List<Path> files, Path missing, boolean isNoPart) {
             }
             if (own.isEmpty() ? !Files.exists(none(path))
                 : own.stream().anyMatch(file -> !file.equals(path) && file.toString().endsWith(".part"))) {
-                return new DayBill(List.of(), path, false);
+                missing = Objects.requireNonNullElse(missing, path);
             }
             isNoPart |= own.isEmpty();
-            files.addAll(own);
+            own.stream().filter(file -> file.equals(path) || !file.toString().endsWith(".part")).forEach(files::add);
         }
-        return new DayBill(List.copyOf(files), null, isNoPart);
-    }
-
-    /** Looks at each place in which {@link #of} searches. */
-    static List<AwaitedBill> look(final Channel channel, final LocalDate date) throws IOException {
-        final List<AwaitedBill> places = new ArrayList<>();
-        for (final DatedPath name : channel.bill()) {
-            places.add(AwaitedBill.look(date, name.of(date)));
-            places.add(AwaitedBill.look(date, none(name.of(date))));
-        }
-        return places;
+        return new DayBill(List.copyOf(files), missing, isNoPart);
     }
 
     private static Path none(final Path bill) {

@@ -4,8 +4,8 @@ import io.suanpan.backoffice.export.WholeFile;
 import io.suanpan.backoffice.reconcile.CorrectionFile;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.reconcile.bill.Kind;
-import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.Withholding.Held;
 import io.suanpan.backoffice.sheet.Sheet;
 import io.suanpan.backoffice.sheet.SheetFormat;
 import io.suanpan.engine.acts.NightNote.State;
@@ -54,7 +54,7 @@ final class Differences {
     private LocalDate oldest = LocalDate.MAX;
     private long differences;
     private long carriedOver;
-    private List<Claim> claims;
+    private List<Held> held;
     private Sheet sheet;
     private CorrectionFile proposals;
 
@@ -78,12 +78,13 @@ final class Differences {
         writeLists();
         for (final LocalDate cutoff : cutoffs) {
             nights.itemsOf(cutoff, item -> {
-                if (item.kind() != Kind.PAYMENT || item.isFailedSale() || directory.isCleared(item)) { // a bill has confirmed any other
+                // A bill has confirmed any other sale.
+                if (item.kind() != Kind.PAYMENT || item.isFailedSale() || item.isUndoneSale() || directory.isCleared(item)) {
                     risks.onEarlier(item, cutoff);
                 }
             });
         }
-        claims = risks.judge(report.today());
+        held = risks.judge(report.today());
         nights.corrections().save();
         for (final Map.Entry<LocalDate, Map<Kind, Long>> date : booked.entrySet()) {
             new BillSheet(channel, directory, date.getKey()).noteBooked(date.getValue());
@@ -92,7 +93,7 @@ final class Differences {
             report.add(NightReport.Outcome.DONE, String.format(Locale.ROOT, "%s: open differences: %,d, carried over: %,d. See %s",
                 channel.name(), differences, carriedOver, list));
         }
-        risks.report(directory.file("withheld-" + channel.name() + ".csv"), report);
+
         if (!chargedBack.isEmpty()) {
             report.add(NightReport.Outcome.STOPPED, channel.name() + ": the books lack chargebacks of " + chargedBack.size()
                 + " merchants. That money is not paid out until you book or clear them. See " + list);
@@ -111,8 +112,27 @@ final class Differences {
         return channel;
     }
 
-    List<Claim> claims() {
-        return claims;
+    ChannelNights nights() {
+        return nights;
+    }
+
+    List<Held> held() {
+        return held;
+    }
+
+    /** Items that a person can still decide. */
+    List<Risks.Risk> undecided() {
+        return risks.undecided();
+    }
+
+    /** Returns true if this review knows why an earlier claim has ended, or has judged it anew. */
+    boolean accountsFor(final Held earlier) {
+        return nights.hasCompared(earlier) && (!earlier.claim().isOpen() || risks.hasJudged(earlier));
+    }
+
+    /** Books an item on its order. Returns false if that is not possible. */
+    boolean book(final OpenItem item) {
+        return facts.book(item) != null;
     }
 
     /** Date of the oldest item that is open, also if it is carried over; the last of all dates if there is none. */
@@ -164,7 +184,11 @@ final class Differences {
 
     private void onOpen(final OpenItem item, final Corrections.Booked corrections) throws IOException {
         final boolean isYoung = !item.since().plusDays(channel.carryDays()).isBefore(nights.next());
-        final LocalDate bookDate = nights.isChecked() ? facts.book(item, isYoung) : null;
+        LocalDate bookDate = facts.find(item);
+        if (bookDate == null && nights.isChecked() && !directory.isDraft() && facts.hasRule(item, isYoung) && !directory.isWaiting(item)
+            && !risks.mayBeBorne(item, corrections)) {
+            bookDate = facts.book(item);
+        }
         if (bookDate != null) {
             booked.computeIfAbsent(item.changed(), date -> new EnumMap<>(Kind.class)).merge(item.kind(), item.owed(), Long::sum);
             write(item, "booked");
@@ -179,8 +203,9 @@ final class Differences {
         if (!isCarried) {
             proposals.add(item, corrections.next(), item.owed() - corrections.amount());
         }
-        if (item.kind().isOfOrder()) {
-            count(item, isCarried, risks.onOpen(item, isCarried));
+        final Set<Long> payees = risks.onOpen(item, isCarried, corrections);
+        if ((item.kind().isOfOrder() || (item.kind() == Kind.OTHER && item.owed() < 0)) && !directory.isWaiting(item)) {
+            count(item, isCarried, payees);
         }
     }
 
@@ -191,9 +216,12 @@ final class Differences {
             listOpen(rest, false);
             proposals.add(rest, corrections.next(), rest.owed());
         }
-        if (entry.state() == Corrections.State.STANDING && !directory.isCleared(entry.item())) {
-            risks.onCorrected(entry, corrections, report.today());
-        } else if (isRight) {
+        if (!directory.isCleared(entry.item())) {
+            risks.onCorrected(entry.item(), entry.state() == Corrections.State.STANDING ? entry.item().owed() : 0, corrections,
+                isRight ? 0 : rest.owed());
+        } else if (!isRight) {
+            risks.onCorrected(rest, 0, corrections, rest.owed());
+        } else {
             nights.corrections().retire(List.of(entry.item()), report.today());
         }
     }

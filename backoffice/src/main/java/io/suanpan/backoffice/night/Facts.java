@@ -33,7 +33,7 @@ final class Facts {
     private final Books books;
     private final Channel channel;
     private final BillOrders orders;
-    private final LocalDate unreconciled;
+    private final ChannelNights nights;
     private final NightReport report;
     /** Steps that stand for an item already. */
     private final Set<UUID> claimed = new HashSet<>();
@@ -48,8 +48,11 @@ final class Facts {
 
         /** Null = the item is none. */
         static Fact of(final OpenItem item) {
-            if (item.failedRefund() > 0 || item.isFailedSale()) {
-                return item.isFailedSale() ? FAILED_SALE : FAILED_REFUND;
+            if (item.isFailedSale() || item.isUndoneSale()) {
+                return FAILED_SALE;
+            }
+            if (item.failedRefund() > 0) {
+                return FAILED_REFUND;
             }
             return item.lackingNo() == null || item.owed() == 0 ? null : switch (item.kind()) {
                 case CHARGEBACK -> CHARGEBACK;
@@ -67,27 +70,41 @@ final class Facts {
         this.books = books;
         this.channel = nights.channel();
         this.orders = nights.orders();
-        this.unreconciled = nights.next();
+        this.nights = nights;
         this.report = report;
     }
 
+    /** Finds the step that the books have for an item already. Returns its book date; null = they lack it. */
+    LocalDate find(final OpenItem item) {
+        final Fact fact = Fact.of(item);
+        final BillOrders.Found found = fact == null ? null : orders.order(item.parts(), item.saleNo());
+        return found == null ? null : claim(item, fact, found);
+    }
+
     /**
-     * Books an item if the plan says so, and if nothing is in doubt. Returns the book date of its step; null = the books lack it.
+     * Returns true if the plan has a rule that books an item. A failure after a paid row can be another attempt, so no rule books that.
      *
      * @param isYoung whether a later bill can still have another attempt of a sale
      */
-    LocalDate book(final OpenItem item, final boolean isYoung) {
+    boolean hasRule(final OpenItem item, final boolean isYoung) {
+        final Fact fact = Fact.of(item);
+        return fact != null && !item.changed().isBefore(channel.rules().from()) && switch (fact) {
+            case CHARGEBACK, CHARGEBACK_REVERSAL -> channel.rules().disputes();
+            case FAILED_REFUND -> channel.rules().failures();
+            case REFUND -> channel.rules().refunds();
+            case FAILED_SALE -> channel.rules().refunds() && !isYoung && item.isFailedSale();
+        };
+    }
+
+    /** Books an item on its order, if nothing is in doubt. Returns the book date of its step; null = it is not booked. */
+    LocalDate book(final OpenItem item) {
         final Fact fact = Fact.of(item);
         final BillOrders.Found found = fact == null ? null : orders.order(item.parts(), item.saleNo());
-        final LocalDate before = found == null ? null : claim(item, fact, found);
-        if (found == null || before != null || item.changed().isBefore(channel.rules().from())) {
-            return before;
-        }
-        final OrderCommand call = switch (fact) {
-            case CHARGEBACK, CHARGEBACK_REVERSAL -> channel.rules().disputes() ? dispute(item, found) : null;
-            case FAILED_REFUND -> channel.rules().failures() ? failure(item, found) : null;
-            case REFUND -> channel.rules().refunds() ? refund(item, found) : null;
-            case FAILED_SALE -> channel.rules().refunds() && !isYoung ? failedSale(item, found) : null;
+        final OrderCommand call = found == null ? null : switch (fact) {
+            case CHARGEBACK, CHARGEBACK_REVERSAL -> dispute(item, found);
+            case FAILED_REFUND -> failure(item, found);
+            case REFUND -> refund(item, found);
+            case FAILED_SALE -> failedSale(item, found);
         };
         if (call == null) {
             return null;
@@ -102,24 +119,37 @@ final class Facts {
     }
 
     /** Passes on amount and book date of what has gone back of a sale, if no bill was compared with it and no item has taken it. */
-    void takeDebits(final OpenItem item, final Owner owner, final BiConsumer<Long, LocalDate> debits) {
+    void takeDebits(final Owner owner, final BiConsumer<Long, LocalDate> debits) {
         if (owner.order() != null) {
             moves(owner.order()).stream().filter(move -> move.fact != Fact.CHARGEBACK_REVERSAL && move.fact != Fact.FAILED_REFUND)
                 .filter(
                     move -> owner.order().done(OrderEvent.Kind.REFUND_FAILED, Objects.toString(move.step.number(), "")).findAny().isEmpty())
                 .filter(move -> claimed.add(move.step.id())).forEach(move -> debits.accept(move.amount, move.step.bookDate()));
         }
-        for (final Transfer record : item.lackingNo() == null ? List.<Transfer>of()
+    }
+
+    /**
+     * Finds a posting of a later date that is the same movement as a row of the bill: kind, number and amount agree. Returns its book
+     * date; null = there is none.
+     */
+    LocalDate find(final OpenItem item, final Owner owner) {
+        final LocalDate ofStep = Fact.of(item) == null || owner.order() == null ? null : claim(item, Fact.of(item), owner.order());
+        if (ofStep != null) {
+            return ofStep;
+        }
+        for (final Transfer record : item.lackingNo() == null || !item.kind().isOfOrder() ? List.<Transfer>of()
             : books.search(item.kind().isDispute() ? item.lackingNo() : item.orderNo())) {
             if (record.result() == Reason.OK && record.step() == null && record.creditAccountId() == channel.account()
-                && owner.shares().containsKey(record.debitAccountId()) && isNew(record.bookDate()) && claimed.add(record.id())) {
-                debits.accept(record.amount(), record.bookDate());
+                && owner.shares().containsKey(record.debitAccountId()) && record.amount() == -item.owed() && record.refunded() == 0
+                && !record.kind().equals("hold") && isNew(record.bookDate()) && claimed.add(record.id())) {
+                return record.bookDate();
             }
         }
+        return null;
     }
 
     private LocalDate claim(final OpenItem item, final Fact fact, final BillOrders.Found found) {
-        final long amount = fact == Fact.FAILED_SALE ? Math.min(item.ourAmount(), found.order().captured()) : Math.abs(item.owed());
+        final long amount = fact == Fact.FAILED_SALE ? Math.min(-item.owed(), found.order().captured()) : Math.abs(item.owed());
         for (final Move move : moves(found)) {
             final boolean hasNumber = item.kind() != Kind.REFUND
                 || item.orderNo().equals(Objects.toString(move.step.number(), found.number()));
@@ -153,7 +183,7 @@ final class Facts {
     }
 
     private boolean isNew(final LocalDate bookDate) {
-        return bookDate != null && !bookDate.isBefore(unreconciled);
+        return bookDate != null && !nights.hasRead(bookDate);
     }
 
     /** Null = a person must decide: the bill does not say which attempt has failed. */
@@ -176,11 +206,11 @@ final class Facts {
     /** Null = a person must decide: the row is not the whole sale, or some of it has gone back. */
     private static OrderCommand failedSale(final OpenItem item, final BillOrders.Found found) {
         final OrderRecord order = found.order();
-        if (item.ourAmount() != order.net() + order.fee() || order.refunded() + order.disputed() + order.chargedBack() != 0) {
+        if (-item.owed() != order.net() + order.fee() || order.refunded() + order.disputed() + order.chargedBack() != 0) {
             return null;
         }
         final OrderCommand all = OrderCommand.refund(found.number(), Movement.FAILED_SALE).byChannel();
-        return item.ourAmount() == order.captured() ? all.amount(order.captured()) : all; // only newer rules count fees on top in it
+        return -item.owed() == order.captured() ? all.amount(order.captured()) : all; // only newer rules count fees on top in it
     }
 
     /** Null = a person must decide: a dispute with that amount can be the same one under another number. */

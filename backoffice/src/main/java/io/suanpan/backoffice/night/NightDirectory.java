@@ -3,6 +3,7 @@ package io.suanpan.backoffice.night;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.reconcile.OpenItem;
+import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileTree;
 import java.io.Closeable;
@@ -15,20 +16,30 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.LocalDate;
 import java.util.LinkedHashSet;
-import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Directory of the nights' results, locked for one process, with the decisions that persons have made. Each file changes at once. */
 final class NightDirectory implements Closeable {
     private static final String DECISIONS = "decisions.txt";
     private static final String ACCEPTED = "accepted ";
     private static final String CLEARED = "cleared ";
+    private static final String WAITING = "waiting ";
+    private static final String CHARGED = "charged ";
 
     private final Path path;
     private final FileChannel lock;
+    private final boolean isDraft;
     private final Set<String> decisions = new LinkedHashSet<>();
 
     NightDirectory(final Path path) throws IOException {
+        this(path, false);
+    }
+
+    private NightDirectory(final Path path, final boolean isDraft) throws IOException {
+        this.isDraft = isDraft;
         this.path = DurableFiles.createDirectories(path);
         lock = FileChannel.open(path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
@@ -41,6 +52,30 @@ final class NightDirectory implements Closeable {
             lock.close();
             throw e;
         }
+    }
+
+    /** Fills an empty directory with what a plan's own knows up to a date. A run on it changes nothing in that one, and books nothing. */
+    static NightDirectory draft(final NightPlan plan, final Path empty, final LocalDate last) throws IOException {
+        final Path original = plan.directory().toAbsolutePath();
+        for (final String name : Stream.concat(Stream.of(DECISIONS), plan.channels().stream().map(Corrections::name)).toList()) {
+            if (Files.exists(original.resolve(name))) {
+                Files.copy(original.resolve(name), empty.resolve(name));
+            }
+        }
+        for (LocalDate date = plan.firstDate(); !date.isAfter(last); date = date.plusDays(1)) {
+            for (final Channel channel : plan.channels()) {
+                final Path items = Path.of(date.toString(), ChannelNights.name(channel));
+                if (Files.exists(original.resolve(items))) {
+                    Files.createDirectories(empty.resolve(date.toString()));
+                    Files.createSymbolicLink(empty.resolve(items), original.resolve(items));
+                }
+            }
+        }
+        return new NightDirectory(empty, true);
+    }
+
+    boolean isDraft() {
+        return isDraft;
     }
 
     Path file(final String name) {
@@ -87,15 +122,25 @@ final class NightDirectory implements Closeable {
 
     /** The decision has the amount, so that it does not hide what another bill makes of the item. */
     boolean isCleared(final OpenItem item) {
-        return decisions.contains(cleared(item));
+        return has(Breaks.Choice.US, item.id(), item.owed());
     }
 
-    boolean hasCleared(final String id) {
-        return decisions.stream().anyMatch(line -> line.startsWith(CLEARED + id + ' '));
+    boolean isWaiting(final OpenItem item) {
+        return has(Breaks.Choice.WAIT, item.id(), item.owed());
     }
 
-    void clear(final List<OpenItem> items) throws IOException {
-        items.forEach(item -> decisions.add(cleared(item)));
+    boolean has(final Breaks.Choice choice, final UUID id, final long owed) {
+        return has(choice, Id128.of(id), owed);
+    }
+
+    /** Returns true if a person has made a choice for an id, with any amount. */
+    boolean has(final Breaks.Choice choice, final String id) {
+        return decisions.stream().anyMatch(line -> line.startsWith(word(choice) + id + ' '));
+    }
+
+    /** Records a choice for some ids, each with its amount. */
+    void decide(final Breaks.Choice choice, final Map<UUID, Long> amounts) throws IOException {
+        amounts.forEach((id, owed) -> decisions.add(word(choice) + Id128.of(id) + ' ' + owed));
         writeDecisions();
     }
 
@@ -104,8 +149,16 @@ final class NightDirectory implements Closeable {
         lock.close();
     }
 
-    private static String cleared(final OpenItem item) {
-        return CLEARED + item.id() + ' ' + item.owed();
+    private boolean has(final Breaks.Choice choice, final Id128 id, final long owed) {
+        return !decisions.isEmpty() && decisions.contains(word(choice) + id + ' ' + owed);
+    }
+
+    private static String word(final Breaks.Choice choice) {
+        return switch (choice) {
+            case MERCHANT -> CHARGED;
+            case US -> CLEARED;
+            case WAIT -> WAITING;
+        };
     }
 
     private boolean takeLock() throws IOException {
@@ -125,12 +178,12 @@ final class NightDirectory implements Closeable {
             long number = 1;
             for (String line = text.reader().readLine(); line != null; line = text.reader().readLine(), number++) {
                 final String decision = line.strip();
-                if (decision.matches(CLEARED + "[0-9a-f-]+ -?[0-9]+")
+                if (decision.matches("(" + CLEARED + "|" + WAITING + "|" + CHARGED + ")[0-9a-f-]+ -?[0-9]+")
                     || (decision.startsWith(ACCEPTED) && NightPlan.date(decision.substring(ACCEPTED.length())) != null)) {
                     decisions.add(decision);
                 } else if (!decision.isEmpty()) {
                     throw new BadInputException(file.toString(), number,
-                        "must be 'accepted DATE' or 'cleared ID AMOUNT'; mend or delete the line");
+                        "must be 'accepted DATE' or 'cleared ID AMOUNT', or the same with 'waiting' or 'charged'; mend or delete the line");
                 }
             }
         }

@@ -64,6 +64,16 @@ public final class NightPlan {
             "is missing, and so are settlement and banks");
     }
 
+    private NightPlan(final NightPlan whole, final List<Channel> some) {
+        file = whole.file;
+        firstDate = whole.firstDate;
+        directory = whole.directory;
+        channels.addAll(some);
+        plans = whole.plans;
+        answers = null;
+        searchesUnlisted = false;
+    }
+
     /**
      * Reads a plan, with the settlement plans and maps that it names. Its paths are relative to the file.
      *
@@ -82,6 +92,25 @@ public final class NightPlan {
         } catch (final DateTimeParseException e) {
             return null;
         }
+    }
+
+    /** The plan with only some of its channels, and without banks. */
+    NightPlan only(final List<Channel> some) {
+        return new NightPlan(this, some);
+    }
+
+    Path file() {
+        return file;
+    }
+
+    /** Settlement plans of a currency. */
+    List<Plan> plans(final int ledger) {
+        return plans.stream().filter(each -> each.ledger() == ledger).toList();
+    }
+
+    /** Returns true if a channel holds back a plan. One in another currency that has plans of its own holds back only those. */
+    boolean counts(final Plan of, final Channel channel) {
+        return channel.money().ledger() == of.ledger() || plans(channel.money().ledger()).isEmpty();
     }
 
     LocalDate firstDate() {

@@ -6,11 +6,14 @@ import io.suanpan.engine.acts.NightNote;
 import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.acts.NightNote.Step;
 import io.suanpan.text.JsonBytes;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -20,6 +23,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Result of a night: what it did and found, and the state of each closed book date. */
 public final class NightReport {
@@ -27,6 +31,7 @@ public final class NightReport {
     private static final int RECENT_DAYS = 7;
     /** Of several channels, plans or banks, the first of these states counts. */
     private static final List<State> PRECEDENCE = List.of(State.STOPPED, State.WAITING, State.DONE, State.COVERED, State.OFF);
+    private static final String FOR_A_PERSON = "NEEDS A PERSON";
     private static final String COLUMNS = "%-10s  %-10s  %-8s  %8s  %-8s  %-8s  %11s  %8s%n";
 
     private final LocalDate today;
@@ -34,6 +39,8 @@ public final class NightReport {
     private final NavigableMap<LocalDate, Map<Step, NightNote>> notes = new TreeMap<>();
     private final Set<Step> unknown = EnumSet.noneOf(Step.class);
     private final List<Message> messages = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private final List<Task> tasks = new ArrayList<>();
 
     /** End of a night. The last one that applies counts. */
     public enum Outcome {
@@ -94,7 +101,8 @@ public final class NightReport {
 
     /** Prints the report for people. What needs attention comes last. */
     public void print(final PrintWriter out) {
-        messages.stream().filter(message -> message.outcome() == Outcome.DONE).forEach(message -> out.println(message.text()));
+        messages.stream().filter(message -> message.outcome() == Outcome.DONE && !message.text().contains(FOR_A_PERSON))
+            .forEach(message -> out.println(message.text()));
         out.printf(Locale.ROOT, "%n" + COLUMNS, "book date", "reconciled", "settled", "payouts", "paid out", "proved", "differences",
             "carried");
         for (final LocalDate date : shown()) {
@@ -103,8 +111,15 @@ public final class NightReport {
                 state(date, Step.PAID_OUT), state(date, Step.PROVED), note(date, Step.DIFFERENCES).count(),
                 note(date, Step.CARRIED).count());
         }
+        warnings.forEach(warning -> out.printf(Locale.ROOT, "%nWARNING: %s%n", warning));
+        messages.stream().filter(message -> message.outcome() == Outcome.DONE && message.text().contains(FOR_A_PERSON))
+            .forEach(message -> out.printf(Locale.ROOT, "%n%s%n", message.text()));
         messages.stream().filter(message -> message.outcome() != Outcome.DONE)
             .forEach(message -> out.printf(Locale.ROOT, "%n%s: %s%n", message.outcome().name().replace('_', ' '), message.text()));
+        if (!tasks.isEmpty()) {
+            out.printf(Locale.ROOT, "%nTo decide, with merchant, us or wait as CHOICE:%n");
+        }
+        tasks.forEach(task -> out.printf(Locale.ROOT, "  %s%n    %s%n", task.text(), task.command()));
         out.flush();
     }
 
@@ -113,6 +128,10 @@ public final class NightReport {
         final JsonBytes json = new JsonBytes(1_024).startObject().name("outcome").text(outcome().text()).name("messages").startArray();
         messages.forEach(
             message -> json.startObject().name("outcome").text(message.outcome().text()).name("text").escaped(message.text()).endObject());
+        json.endArray().name("warnings").startArray();
+        warnings.forEach(json::escaped);
+        json.endArray().name("tasks").startArray();
+        tasks.forEach(task -> json.startObject().name("text").escaped(task.text()).name("command").escaped(task.command()).endObject());
         json.endArray().name("nights").startArray();
         for (final LocalDate date : shown()) {
             json.startObject().name("book_date").text(date.toString());
@@ -142,6 +161,33 @@ public final class NightReport {
         final StringWriter text = new StringWriter();
         printer.accept(new PrintWriter(text));
         add(outcome, text.toString().stripTrailing());
+    }
+
+    void warn(final String text) {
+        warnings.add(text);
+    }
+
+    /** Adds something that a person must decide, with the command for it. */
+    void task(final String text, final String command) {
+        tasks.add(new Task(text, command));
+    }
+
+    /** Text of the worst message; null = nothing is wrong. */
+    String worst() {
+        return messages.stream().filter(message -> message.outcome() != Outcome.DONE).max(Comparator.comparing(Message::outcome))
+            .map(Message::text).orElse(null);
+    }
+
+    /** Returns whether some work has succeeded. Otherwise its step has stopped at a date. */
+    boolean attempt(final String subject, final Step step, final Supplier<LocalDate> date, final Work work) {
+        try {
+            work.run();
+            return true;
+        } catch (final IOException | RuntimeException e) {
+            add(Outcome.of(e), subject + ": " + (e instanceof FileSystemException ? e : e.getMessage()));
+            stop(step, date.get());
+            return false;
+        }
     }
 
     /** Adds the state of one channel, plan or bank. */
@@ -174,4 +220,12 @@ public final class NightReport {
     }
 
     private record Message(Outcome outcome, String text) {}
+
+    private record Task(String text, String command) {}
+
+    /** Step that can fail. */
+    @FunctionalInterface
+    interface Work {
+        void run() throws IOException;
+    }
 }

@@ -5,6 +5,7 @@ import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.FileStamp;
 import io.suanpan.backoffice.night.NightReport.Outcome;
 import io.suanpan.backoffice.reconcile.OrderNumber;
+import io.suanpan.backoffice.settle.Reconciler;
 import io.suanpan.backoffice.settle.SettleReport;
 import io.suanpan.backoffice.settle.Settlement;
 import io.suanpan.backoffice.settle.bank.AnswerReport;
@@ -24,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Steps of a night for one settlement plan. Their state is in the ledger. */
@@ -58,8 +60,7 @@ final class Payouts {
 
     /** Newest book date that is settled; 1970 = none is. */
     LocalDate settled() {
-        return runs().all().stream().filter(run -> run.state() != Run.State.BEGUN).map(Run::bookDate).max(LocalDate::compareTo)
-            .orElse(LocalDate.EPOCH);
+        return Channels.settled(new Books(client), plan);
     }
 
     /** Books an answer of the bank, unless an earlier night has booked all of it. */
@@ -112,12 +113,15 @@ final class Payouts {
         }
     }
 
-    /** Settles a date. For a settled one, this only delivers files that a killed run has left behind. */
-    void settle(final LocalDate date) throws IOException {
-        final SettleReport settled = new Settlement(client, plan, progress).reading(days).run(date);
-        if (settled.outcome() == SettleReport.Outcome.SETTLED || !settled.files().isEmpty()) {
-            report.add(Outcome.DONE, settled::print);
+    /** Settles a date. For a settled one, this only delivers files that a killed run has left behind. Returns false if the date waits. */
+    boolean settle(final LocalDate date) throws IOException {
+        final SettleReport settled = new Settlement(client, plan, progress).reading(days)
+            .reconcilingWith((known, day, isAsOfThen, publishes) -> new Reconciler.Result(known, true, Set.of(), null)).run(date);
+        final boolean waits = settled.outcome() == SettleReport.Outcome.WAITS_FOR_NIGHT;
+        if (waits || settled.outcome() == SettleReport.Outcome.SETTLED || !settled.files().isEmpty()) {
+            report.add(waits ? Outcome.WAITING : Outcome.DONE, settled::print);
         }
+        return !waits;
     }
 
     /** Returns true if a rejection can be waiting for the bank's balance. */

@@ -98,6 +98,33 @@ public final class OpenItem {
         return kind() == Kind.PAYMENT && Match.has(match.ours(), Status.SUCCESS) && Match.has(match.theirs(), Status.FAILED);
     }
 
+    /** Returns true if no bill has a row for it. */
+    public boolean isOnlyOurs() {
+        return match.theirs() == null;
+    }
+
+    /** Returns true if the books have given money back, and no bill has. */
+    public boolean isUndoingOfOurs() {
+        return match.ours() != null && match.ours().moved() < 0 && owed() == -match.ours().moved();
+    }
+
+    /** Returns true if a transfer can correct it. A pending row ends by waiting, and a sum by a posting of its kind. */
+    public boolean isCorrectable() {
+        return !match.isPending() && !kind().isSummed();
+    }
+
+    /** Key that its correction carries. */
+    public Id128 key() {
+        return match.either().carried();
+    }
+
+    /** Kind, number and the two sides, for people. */
+    public String describe() {
+        return (isFailedSale() || isUndoneSale() ? "failed sale"
+            : kind().text().replace('_', ' ') + " (" + match.outcome().text().replace('_', ' ') + ')')
+            + (saleNo().isEmpty() ? "" : " " + saleNo());
+    }
+
     /** Returns true if a bill has failed a sale that it, or an earlier one, had paid. */
     public boolean isUndoneSale() {
         return kind() == Kind.PAYMENT && match.ours() == null && Match.has(match.theirs(), Status.UNDONE);

@@ -4,6 +4,7 @@ import io.suanpan.backoffice.settle.bank.Outbox;
 import io.suanpan.backoffice.settle.calculation.Line;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Run;
+import io.suanpan.backoffice.settle.stored.Withholding;
 import io.suanpan.text.JsonBytes;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -37,8 +38,7 @@ public final class SettleReport {
     /** Null = this call has read no merchant. */
     private final Sweep sweep;
     private final List<Path> files;
-    /** True if the real run after this dry run would pay nothing. */
-    private boolean wouldWait;
+    private Clearance clearance = new Clearance(Withholding.NONE, null, null);
 
     private SettleReport(final Outcome outcome, final Plan plan, final LocalDate date, final Run run, final Sweep sweep,
         final List<Path> files) {
@@ -50,14 +50,15 @@ public final class SettleReport {
         this.files = List.copyOf(files);
     }
 
-    static SettleReport of(final Outcome outcome, final Plan plan, final LocalDate date, final Sweep sweep, final List<Path> files) {
-        return new SettleReport(outcome, plan, date, null, sweep, files);
+    static SettleReport of(final Outcome outcome, final Plan plan, final LocalDate date, final Sweep sweep, final Clearance clearance,
+        final List<Path> files) {
+        final SettleReport report = new SettleReport(outcome, plan, date, null, sweep, files);
+        report.clearance = clearance;
+        return report;
     }
 
-    static SettleReport ofDryRun(final Plan plan, final LocalDate date, final Sweep sweep, final boolean wouldWait) {
-        final SettleReport report = of(Outcome.DRY_RUN, plan, date, sweep, List.of());
-        report.wouldWait = wouldWait;
-        return report;
+    static SettleReport ofWaiting(final Plan plan, final LocalDate date, final Clearance clearance, final List<Path> files) {
+        return of(Outcome.WAITS_FOR_NIGHT, plan, date, null, clearance, files);
     }
 
     static SettleReport ofEarlier(final Plan plan, final LocalDate date, final Run run, final List<Path> files) {
@@ -92,6 +93,11 @@ public final class SettleReport {
         return files;
     }
 
+    /** Warning about the plan; null = there is none. */
+    public String warning() {
+        return clearance.withholding().unreconciled().equals(LocalDate.MAX) ? null : plan.billWarning();
+    }
+
     /** Prints the report for people. */
     public void print(final PrintWriter out) {
         out.printf(Locale.ROOT, "book date %s: %s%n", date, switch (outcome) {
@@ -100,7 +106,7 @@ public final class SettleReport {
             case COVERED -> "the settlement of " + run.bookDate() + " has paid it; nothing is paid again";
             case DRY_RUN -> "dry run; nothing was changed";
             case REWRITTEN -> "files written again";
-            case WAITS_FOR_NIGHT -> "NOT SETTLED: the night has not reconciled it. Run suanpan night, which then settles it. "
+            case WAITS_FOR_NIGHT -> "NOT SETTLED: " + clearance.waitsFor() + ". Run suanpan night, which then settles it. "
                 + "To pay it by the books alone, add --unreconciled";
         });
         if (sweep != null) {
@@ -115,11 +121,11 @@ public final class SettleReport {
         if (sweep != null && sweep.totals.withheld() > 0) {
             out.println("Of what is carried forward, " + plan.money(sweep.totals.withheld()) + " is withheld for differences.");
         }
-        if (wouldWait) {
-            out.println("WOULD WAIT: the night has not reconciled this date. Only --unreconciled pays these amounts now.");
+        if (outcome == Outcome.DRY_RUN && clearance.waitsFor() != null) {
+            out.println("WOULD WAIT: " + clearance.waitsFor() + ". Only --unreconciled pays these amounts now.");
         } else if (isUnreconciled()) {
-            out.println("NOT RECONCILED: the night has not compared the bills from " + sweep.withholding.unreconciled()
-                + " on. Their differences can only reduce later payouts.");
+            out.println("NOT RECONCILED: bills are missing from " + clearance.unreconciled()
+                + " on, so their money is paid by the books. Their differences can only reduce later payouts.");
         }
         files.forEach(file -> out.println("wrote " + file));
         if (outcome == Outcome.ALREADY_SETTLED && run.state() == Run.State.SETTLED && files.isEmpty()) {
@@ -154,7 +160,10 @@ public final class SettleReport {
             json.endArray();
         }
         if (isUnreconciled()) {
-            json.name("unreconciled_from").text(sweep.withholding.unreconciled().toString()).name("would_wait").bool(wouldWait);
+            json.name("unreconciled_from").text(clearance.unreconciled().toString()).name("would_wait").bool(clearance.waitsFor() != null);
+        }
+        if (clearance.waitsFor() != null) {
+            json.name("waits_for").escaped(clearance.waitsFor());
         }
         json.name("first_problems").startArray();
         firstProblems().forEach(json::escaped);
@@ -164,7 +173,7 @@ public final class SettleReport {
     }
 
     private boolean isUnreconciled() {
-        return run == null && sweep != null && sweep.withholding.isUnreconciled(date);
+        return sweep != null && clearance.unreconciled() != null;
     }
 
     private boolean paysNothing() {

@@ -7,7 +7,6 @@ import io.suanpan.backoffice.settle.bank.Outbox;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.plan.MerchantList;
 import io.suanpan.backoffice.settle.plan.Plan;
-import io.suanpan.backoffice.settle.stored.AwaitedBill;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Remark;
 import io.suanpan.backoffice.settle.stored.Run;
@@ -27,6 +26,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -46,6 +46,7 @@ public final class Settlement {
     private final SettleProgress progress;
     private final Outbox outbox;
     private DayPostings days = new DayPostings(null, ReconcileProgress.NONE);
+    private Reconciler reconciler = Reconciler.NONE;
     private boolean takesChangedPlan;
     private boolean paysUnreconciled;
 
@@ -60,6 +61,12 @@ public final class Settlement {
     /** Takes the postings from a reader that keeps them, or shows its progress. */
     public Settlement reading(final DayPostings value) {
         days = value;
+        return this;
+    }
+
+    /** Lets it compare the bills of a date that the night has not reconciled yet. Otherwise such a date waits. */
+    public Settlement reconcilingWith(final Reconciler value) {
+        reconciler = value;
         return this;
     }
 
@@ -94,8 +101,9 @@ public final class Settlement {
             return SettleReport.ofEarlier(plan, date, runs.covering(date), late);
         }
         requireReady(runs, date, newestFile);
-        if (waitsForNight(runs, date)) {
-            return SettleReport.of(SettleReport.Outcome.WAITS_FOR_NIGHT, plan, date, null, late);
+        final Clearance clearance = clearance(runs, date, true);
+        if (clearance.waitsFor() != null) {
+            return SettleReport.ofWaiting(plan, date, clearance, late);
         }
         for (final Run earlier : runs.all()) { // a slower process may have been killed before it could do that
             if (earlier.equals(runs.before(date))
@@ -106,8 +114,11 @@ public final class Settlement {
         try (MerchantList merchants = MerchantList.read(plan)) {
             Portion.Pass pass = runs.of(date) == null ? Portion.Pass.FIRST : Portion.Pass.AGAIN;
             runs = begun(runs, date, merchants.fingerprint());
+            if (clearance.unreconciled() != null && !isSettled(runs, date) && runs.unreconciledFrom(runs.of(date)) == null) {
+                runs = runs.with(plan, runs.of(date), Remark.UNRECONCILED, clearance.unreconciled().toEpochDay());
+            }
             for (int i = 0; i < PASSES && !isSettled(runs, date); i++) {
-                final SettleReport report = sweep(runs, date, merchants, pass);
+                final SettleReport report = sweep(runs, date, merchants, pass, clearance);
                 if (report != null) {
                     return report;
                 }
@@ -124,12 +135,13 @@ public final class Settlement {
         return SettleReport.ofEarlier(plan, date, runs.covering(date), outbox.publish(runs));
     }
 
-    /** A run that has begun, or whose file the bank has got, can no longer wait. */
-    private boolean waitsForNight(final Runs runs, final LocalDate date) throws IOException {
-        if (paysUnreconciled || runs.of(date) != null || !date.isAfter(runs.sentBeforeRestore())) {
-            return false;
+    private Clearance clearance(final Runs runs, final LocalDate date, final boolean publishes) throws IOException {
+        final Clearance found = Clearance.of(books, plan, runs, date, reconciler, publishes);
+        if (!date.isBefore(found.withholding().stopped())) {
+            throw new SettleException("the night has stopped book date " + date + ", so the channels may not have its money. "
+                + "Run suanpan night: it names the cause, and settles once that is gone");
         }
-        return Withholding.isUnreconciled(runs, date) && !AwaitedBill.isStillAwaited(plan, date);
+        return paysUnreconciled ? new Clearance(found.withholding(), found.unreconciled(), null) : found;
     }
 
     /** Renames the bank files that have come back into the output directory. Returns a message for each that a person must look at. */
@@ -151,15 +163,16 @@ public final class Settlement {
             return SettleReport.ofEarlier(plan, date, runs.covering(date), List.of());
         }
         final Account bank = requireReady(runs, date, newestFile);
+        final Clearance clearance = clearance(runs, date, false);
         try (MerchantList merchants = MerchantList.read(plan)) {
-            final Sweep sweep = new Sweep(books, days, plan, runs, date, Portion.Pass.DRY);
+            final Sweep sweep = new Sweep(books, days, plan, runs, date, Portion.Pass.DRY, clearance.withholding());
             sweep.run(merchants, null, progress);
             final long available = bank.available().orElse(Long.MAX_VALUE);
             if (runs.of(date) == null && available < sweep.totals.total()) {
                 sweep.problems.add("bank-account " + bank.id(),
                     "has only " + plan.money(available) + ", so some payouts would be declined");
             }
-            return SettleReport.ofDryRun(plan, date, sweep, waitsForNight(runs, date));
+            return SettleReport.of(SettleReport.Outcome.DRY_RUN, plan, date, sweep, clearance, List.of());
         }
     }
 
@@ -187,7 +200,8 @@ public final class Settlement {
         }
         final Path stage = outbox.stage(LocalDate.EPOCH, nonce());
         try (MerchantList merchants = MerchantList.read(plan)) {
-            final Sweep sweep = new Sweep(books, days, plan, runs, date, Portion.Pass.REWRITE);
+            final Sweep sweep = new Sweep(books, days, plan, runs, date, Portion.Pass.REWRITE,
+                Objects.requireNonNullElse(Withholding.read(books, runs, run.settledNs()), Withholding.NONE));
             sweep.run(merchants, stage, progress);
             if (withBankFile && sweep.bankFile != run.bankFile()) {
                 throw new SettleException(
@@ -273,10 +287,7 @@ public final class Settlement {
         if (!books.isClosed(plan.controlAccount(), date)) {
             throw new SettleException("book date " + date + " is not closed. Settle it after the next day_cut");
         }
-        if (!date.isBefore(Withholding.current(books, runs).stopped())) {
-            throw new SettleException("the night has stopped book date " + date + ", so the channels may not have its money. "
-                + "Run suanpan night: it names the cause, and settles once that is gone");
-        }
+
         return accounts.get(0);
     }
 
@@ -320,10 +331,10 @@ public final class Settlement {
     }
 
     /** Makes a pass, and tries to end the run. Null = another process has ended it, or the files lack a payout that the ledger has. */
-    private SettleReport sweep(final Runs runs, final LocalDate date, final MerchantList merchants, final Portion.Pass pass)
-        throws IOException {
+    private SettleReport sweep(final Runs runs, final LocalDate date, final MerchantList merchants, final Portion.Pass pass,
+        final Clearance clearance) throws IOException {
         final int nonce = nonce();
-        final Sweep sweep = new Sweep(books, days, plan, runs, date, pass);
+        final Sweep sweep = new Sweep(books, days, plan, runs, date, pass, clearance.withholding());
         final Path stage = outbox.stage(date, nonce);
         boolean isWhole = false;
         try {
@@ -344,7 +355,7 @@ public final class Settlement {
         }
         final Runs ended = runs.end(plan, runs.of(date), sweep.totals, sweep.bankFile, sweep.problems.count(), nonce);
         final List<Path> files = outbox.publish(ended);
-        return ended.of(date).nonce() == nonce ? SettleReport.of(SettleReport.Outcome.SETTLED, plan, date, sweep, files) : null;
+        return ended.of(date).nonce() == nonce ? SettleReport.of(SettleReport.Outcome.SETTLED, plan, date, sweep, clearance, files) : null;
     }
 
     private void releaseStrays(final Runs runs, final Run run) {

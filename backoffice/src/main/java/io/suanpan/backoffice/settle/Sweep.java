@@ -26,7 +26,6 @@ import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -40,7 +39,6 @@ final class Sweep {
     private static final int WORKERS = Math.max(3, Workers.COUNT);
 
     final Totals totals = new Totals();
-    final Withholding withholding;
     Problems problems;
     /** Payouts to another bank account than the merchant's last. */
     Problems changes;
@@ -58,13 +56,12 @@ final class Sweep {
     /** Holds of the run after a pass that books. They are read while the bank file is written. */
     private CompletableFuture<Runs.Answers> held;
 
-    Sweep(final Books books, final DayPostings days, final Plan plan, final Runs runs, final LocalDate date, final Portion.Pass pass)
-        throws IOException {
+    Sweep(final Books books, final DayPostings days, final Plan plan, final Runs runs, final LocalDate date, final Portion.Pass pass,
+        final Withholding withholding) throws IOException {
         this.books = books;
         this.days = days;
         this.plan = plan;
-        this.withholding = pass != Portion.Pass.REWRITE ? Withholding.current(books, runs)
-            : Objects.requireNonNullElse(Withholding.read(books, runs, runs.of(date).settledNs()), Withholding.NONE);
+
         this.schedule = new Schedule(plan, runs, date, withholding.claims(),
             pass == Portion.Pass.REWRITE ? Map.of() : PayoutReview.heldBack(books, plan, runs, pass != Portion.Pass.DRY));
         final List<Account> own = books.accounts(plan.bankAccount(), plan.controlAccount());

@@ -5,8 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.settle.SettleReport;
 import io.suanpan.backoffice.settle.Settlement;
-import io.suanpan.backoffice.settle.bank.SettleProgress;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.client.OrderCommand;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -126,11 +125,14 @@ class SharedBillTest {
             shop.cut();
             shop.night();
             assertEquals(0, shop.held());
-            final Settlement settlement = new Settlement(shop.client, Plan.read(home.resolve("plan.conf")), SettleProgress.NONE);
+            final Settlement settlement = shop.settlement();
             assertTrue(settlement.dryRun(Shop.FIRST).json().contains("\"would_wait\":false"));
             final SettleReport report = settlement.run(Shop.FIRST);
             assertEquals(100, report.total());
             assertTrue(report.json().contains("\"unreconciled_from\":\"2020-01-06\""));
+            final Runs runs = Runs.read(shop.client, 2909);
+            assertEquals(Shop.FIRST, runs.unreconciledFrom(runs.last()));
+            assertTrue(report.warning().contains("missing-bill = wait") && shop.night().json().contains("missing-bill = wait"));
         }
     }
 
@@ -139,7 +141,7 @@ class SharedBillTest {
     @CsvSource({",                       bill 2020-01-06,       60", "bill 2020-01-06,        bill 2020-01-06,       60",
         ",                       bill 2020-01-06/1.csv, 60", "bill 2020-01-06/1.part, bill 2020-01-06/1.csv, 60",
         ",                       bill 2020-01-06.none,  0"})
-    void shouldLeaveALateBillToTheNight(final String found, final String late, final long confirmed, @TempDir final Path home)
+    void shouldReconcileALateBillItself(final String found, final String late, final long confirmed, @TempDir final Path home)
         throws IOException {
         try (Shop shop = shop(home, "bill = \"bill {date}\"")) {
             sell(shop, "tea", "1", 60);
@@ -150,7 +152,7 @@ class SharedBillTest {
                 shop.write(found, "<html>Please log in</html>");
             }
             shop.night();
-            final Settlement settlement = new Settlement(shop.client, Plan.read(home.resolve("plan.conf")), SettleProgress.NONE);
+            final Settlement settlement = shop.settlement();
             assertTrue(settlement.dryRun(Shop.FIRST).json().contains("\"would_wait\":false"));
 
             if (found != null) {
@@ -158,23 +160,23 @@ class SharedBillTest {
             }
             Files.createDirectories(home.resolve(late).getParent());
             shop.write(late, confirmed == 0 ? "" : HEADER + "tea,sale,1,60,0\n");
-            assertEquals(SettleReport.Outcome.WAITS_FOR_NIGHT, settlement.run(Shop.FIRST).outcome());
-            assertTrue(settlement.dryRun(Shop.FIRST).json().contains("\"would_wait\":true"));
-            assertEquals(0, shop.held());
+            assertEquals(confirmed, settlement.dryRun(Shop.FIRST).total());
+            assertEquals(SettleReport.Outcome.SETTLED, settlement.run(Shop.FIRST).outcome());
+            assertEquals(confirmed, shop.held());
             shop.night();
             assertEquals(confirmed, shop.held());
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "2020-01-06\n", "2020-01-06\n2020-01-06 x", "\u0000\u00ff\nx y z"})
-    void shouldWaitIfTheNoteOfMissingBillsIsDamaged(final String note, @TempDir final Path home) throws IOException {
+    @ValueSource(strings = {"", "gone.conf\n", "../plan.conf\n", "\u0000\u00ff\nx y z"})
+    void shouldWaitIfTheNoteOfTheNightIsDamaged(final String note, @TempDir final Path home) throws IOException {
         try (Shop shop = shop(home, "")) {
             sell(shop, "tea", "1", 100);
             shop.cut();
             shop.night();
-            shop.write("out/.awaited-bills", note);
-            final Settlement settlement = new Settlement(shop.client, Plan.read(home.resolve("plan.conf")), SettleProgress.NONE);
+            shop.write("out/.nights", note);
+            final Settlement settlement = shop.settlement();
             assertEquals(SettleReport.Outcome.WAITS_FOR_NIGHT, settlement.run(Shop.FIRST).outcome());
             shop.night();
             assertEquals(100, settlement.run(Shop.FIRST).total());
@@ -182,12 +184,13 @@ class SharedBillTest {
     }
 
     @Test
-    void shouldPayBeforeTheNightOnlyIfAPersonSaysSo(@TempDir final Path home) throws IOException {
+    void shouldPayWithoutABillOnlyIfThePlanOrAPersonSaysSo(@TempDir final Path home) throws IOException {
         try (Shop shop = shop(home, "")) {
+            shop.terms("missing-bill = wait");
             shop.night();
             sell(shop, "tea", "1", 100);
             shop.cut();
-            final Settlement settlement = new Settlement(shop.client, Plan.read(home.resolve("plan.conf")), SettleProgress.NONE);
+            final Settlement settlement = shop.settlement();
             assertTrue(settlement.run(Shop.FIRST).json().contains("\"outcome\":\"waits_for_night\""));
             assertEquals(0, shop.held());
             assertEquals(100, settlement.payingUnreconciled().run(Shop.FIRST).total());

@@ -3,7 +3,10 @@ package io.suanpan.backoffice.night;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.suanpan.backoffice.FlatJson;
+import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.input.AmountForm;
+import io.suanpan.backoffice.reconcile.ReconcileProgress;
+import io.suanpan.backoffice.settle.Settlement;
 import io.suanpan.backoffice.settle.bank.AnswerReport;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
@@ -228,6 +231,18 @@ final class Shop implements AutoCloseable {
                 .filter(id -> id % 10_000 == code).toArray()),
             NightPlan.read(home.resolve("night.conf")), day(today), (task, rows, part, whole) -> {},
             SettleProgress.NONE)).run();
+    }
+
+    /** Settlement as the command line makes it. */
+    Settlement settlement() {
+        final Plan plan = Plan.read(home.resolve("plan.conf"));
+        final DayPostings days = new DayPostings(home.resolve("cache"), ReconcileProgress.NONE);
+        return new Settlement(client, plan, SettleProgress.NONE).reading(days)
+            .reconcilingWith(new Drafts(client, plan, days, ReconcileProgress.NONE));
+    }
+
+    Breaks breaks() {
+        return new Breaks(client, NightPlan.read(home.resolve("night.conf")), day(today), ReconcileProgress.NONE);
     }
 
     /** States of a step for all dates, each with its count unless that is 0. */

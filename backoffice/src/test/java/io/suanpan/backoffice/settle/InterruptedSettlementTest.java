@@ -15,6 +15,7 @@ import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.backoffice.settle.stored.Step;
+import io.suanpan.backoffice.settle.stored.Withholding;
 import io.suanpan.client.Transfer;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
@@ -133,7 +134,7 @@ class InterruptedSettlementTest extends OnLedger {
         try (MerchantList merchants = MerchantList.read(books.plan())) {
             new Sweep(new Books(books.client), new DayPostings(null, ReconcileProgress.NONE), books.plan(),
                 Runs.read(books.client, books.control), date,
-                Portion.Pass.AGAIN)
+                Portion.Pass.AGAIN, Withholding.NONE)
                 .run(merchants, null, SettleProgress.NONE);
         }
         assertEquals(0, books.free(books.account(1)));

@@ -155,7 +155,8 @@ public final class AlipayBill implements Bill {
             } else {
                 ignored++;
                 rows.accept(BillRow.beside(FEES.contains(type) ? Kind.FEE : type.contains("提现") ? Kind.REMITTANCE : Kind.OTHER, in - out,
-                    cells.label(at.get(TYPE)), cells.label(at.get(BUSINESS_NO)), cells.label(at.get(MOVED_AT)), cells.line()));
+                    cells.label(at.get(TYPE)), cells.label(at.get(BUSINESS_NO)), cells.label(at.get(MOVED_AT)), cells.line())
+                    .naming(cells.label(at.get(MERCHANT_NO))));
                 fees.add(cells, at.get(SPENT), FEES.contains(type) ? out - in : 0);
             }
         }

@@ -32,6 +32,11 @@ public record BillRow(Kind kind, Status status, long amount, String merchantNo, 
                 shop.inOrder(order.equals(merchantNo) ? "" : order));
     }
 
+    /** A row of the kind {@link Kind#OTHER} with the number of the order that it names; empty = none. It matches nothing. */
+    BillRow naming(final String order) {
+        return kind == Kind.OTHER ? of(KeyParts.NONE, order) : this;
+    }
+
     /** Row that belongs to no order, with the channel's word for it and the money that we receive. */
     static BillRow beside(final Kind kind, final long received, final String word, final String channelNo, final String time,
         final long line) {

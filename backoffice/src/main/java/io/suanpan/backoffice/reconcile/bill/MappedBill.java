@@ -199,7 +199,9 @@ public final class MappedBill implements Bill {
             fees.add(cells, column, -received);
         }
         return BillRow.beside(kind, received, columns.label(cells, ColumnMap.KIND), columns.label(cells, ColumnMap.CHANNEL_NO),
-            columns.label(cells, ColumnMap.TIME), cells.line());
+            columns.label(cells, ColumnMap.TIME), cells.line())
+            .naming(
+                columns.label(cells, columns.text(cells, ColumnMap.DISPUTED_NO).isEmpty() ? ColumnMap.MERCHANT_NO : ColumnMap.DISPUTED_NO));
     }
 
     private Status status(final Cells cells) {

@@ -58,7 +58,8 @@ final class WeChatFunds {
                 ignored++;
                 final String word = cells.label(type);
                 final Kind kind = word.contains("手续费") ? Kind.FEE : word.contains("提现") ? Kind.REMITTANCE : Kind.OTHER;
-                rows.accept(BillRow.beside(kind, income ? moved : -moved, word, cells.label(channelNo), cells.label(time), cells.line()));
+                rows.accept(BillRow.beside(kind, income ? moved : -moved, word, cells.label(channelNo), cells.label(time), cells.line())
+                    .naming(cells.label(merchantNo)));
                 if (kind == Kind.FEE) {
                     fees.add(cells, amount, income ? -moved : moved);
                 }

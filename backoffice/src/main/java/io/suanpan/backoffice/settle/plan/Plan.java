@@ -52,6 +52,7 @@ public final class Plan {
     private final String statementFiles;
     private final String issuer;
     private final boolean isChinese;
+    private final String missingBill;
     private final Bank bank;
     private final BankCalendar calendar;
     private final Codes codes;
@@ -75,6 +76,8 @@ public final class Plan {
             "must be none, csv, xlsx or html");
         issuer = plan.text("statement-issuer", statementFiles.equals("html") ? null : "");
         isChinese = plan.value("statement-language", "en", Map.of("en", false, "zh", true)::get, "must be en or zh");
+        missingBill = plan.has("missing-bill")
+            ? plan.value("missing-bill", null, text -> text.matches("wait|pay") ? text : null, "must be wait or pay") : null;
         bank = bank(file, ledger, plan, plan.section("bank", "format", "name", "account", "bank", "paid-statuses", "answers-charset",
             "answers-decimal-mark",
             "wait-days", "check-digits", "map", "answers-map", "sepa", "address", "short-ids"));
@@ -100,7 +103,7 @@ public final class Plan {
         return new Plan(file, new Section(file.toString(), "", InputFile.settings(file).root(), "ledger", "bank-account", "control-account",
             "merchants", "merchants-charset", "merchants-sheet", "output", "start", "statement-files", "statement-issuer",
             "statement-language", "bank",
-            "calendar", "codes", "account-codes", "terms"));
+            "calendar", "codes", "account-codes", "terms", "missing-bill"));
     }
 
     public int ledger() {
@@ -178,6 +181,18 @@ public final class Plan {
     /** Extension of the file that each merchant gets; null = none. */
     public String statementFiles() {
         return statementFiles.equals("none") ? null : statementFiles;
+    }
+
+    /** Returns true if nothing is paid while a channel's bill is missing. */
+    public boolean waitsForBills() {
+        return "wait".equals(missingBill);
+    }
+
+    /** Warning for a plan that pays the money of channels; null = there is none. */
+    public String billWarning() {
+        return missingBill != null ? null
+            : "the plan with control-account " + controlAccount + " lets suanpan settle pay by the books while a bill is missing. "
+                + "Add missing-bill = wait to it, or missing-bill = pay to keep that";
     }
 
     public Bank bank() {

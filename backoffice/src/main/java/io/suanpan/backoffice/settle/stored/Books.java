@@ -14,13 +14,18 @@ import io.suanpan.client.StatementRow;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.client.Transfer;
 import io.suanpan.client.UnansweredException;
+import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.LegIds;
+import io.suanpan.engine.command.Payment;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Requests of a settlement or a night to its node. Each has an answer of the ledger, or ends in a {@link SettleException}. Thread-safe. */
 public final class Books implements Records {
@@ -32,6 +37,7 @@ public final class Books implements Records {
     private static final String REPEAT = ". Nothing is paid twice: mend the cause, and run the command again";
     /** Refusal of an operation by earlier rules, or by an earlier release. */
     private static final Pattern NO_ORDERS = Pattern.compile("suanpan upgrade|no operation has that number");
+    private static final int LEGS_A_READ = 4;
     private static final int MOST_TRIES = 200;
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(25);
 
@@ -80,6 +86,18 @@ public final class Books implements Records {
     @Override
     public List<Transfer> records(final List<UUID> ids) {
         return ids.isEmpty() ? List.of() : read(Transfer.readAll(ids));
+    }
+
+    /** Records that one call on an order has made, given the id of the first. */
+    public List<Transfer> legs(final UUID first) {
+        final List<Transfer> legs = new ArrayList<>();
+        for (boolean mayHaveMore = true; mayHaveMore && legs.size() < Payment.MAX_LEGS;) {
+            final List<Transfer> some = records(IntStream.rangeClosed(legs.size() + 1, Payment.MAX_LEGS).limit(LEGS_A_READ)
+                .mapToObj(leg -> LegIds.leg(Id128.of(first), leg)).map(id -> new UUID(id.hi(), id.lo())).toList());
+            some.stream().takeWhile(leg -> leg.result() == Reason.OK).forEach(legs::add);
+            mayHaveMore = some.stream().allMatch(leg -> leg.result() == Reason.OK);
+        }
+        return legs;
     }
 
     /** Order of a scope, which can be null; null = there is none, or the ledger's rules have no orders. */

@@ -23,5 +23,7 @@ public enum Remark {
     /** The bank file has the short forms of its payouts' numbers. */
     SHORT_IDS,
     /** Of no run: a {@link Withholding}. The number names its notes, and {@code user_data_128} has its two dates. */
-    WITHHELD
+    WITHHELD,
+    /** The decision to pay by the books, from the epoch day in the number on. The plan or a person has made it. */
+    UNRECONCILED
 }

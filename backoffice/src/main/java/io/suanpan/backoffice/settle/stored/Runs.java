@@ -5,6 +5,7 @@ import io.suanpan.backoffice.settle.calculation.Totals;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.client.Command;
 import io.suanpan.client.Outcome;
+import io.suanpan.client.Reason;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import io.suanpan.client.SuanpanClient;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -148,11 +150,25 @@ public final class Runs {
         return value(withholdings.floorEntry(timeNs));
     }
 
-    void markWithholding(final Plan plan, final long series, final UUID dates) {
-        final UUID id = Step.REMARK.id(LocalDate.EPOCH, UUID.randomUUID().getLeastSignificantBits() & Long.MAX_VALUE,
-            Remark.WITHHELD.ordinal());
-        mark(plan, plan.bankAccount(),
-            Command.transfer().id(id).userData64(series).userData128(dates));
+    /** Tries to replace the newest {@link Withholding}. The id follows from the mark before, so only one of two processes succeeds. */
+    boolean markWithholding(final Plan plan, final long series, final UUID dates) {
+        final Transfer before = withholding(Long.MAX_VALUE);
+        final SplittableRandom numbers = new SplittableRandom(before == null ? control : before.timestampNs());
+        UUID id;
+        do {
+            id = Step.REMARK.id(LocalDate.EPOCH, numbers.nextLong() & Long.MAX_VALUE, Remark.WITHHELD.ordinal());
+        } while (books.record(id).result() == Reason.DECLINED);
+        final Outcome outcome = books
+            .send(asMark(plan, plan.bankAccount(), Command.transfer().id(id).userData64(series).userData128(dates)));
+        if (!Books.isDone(outcome) && !outcome.text().startsWith("exists")) {
+            throw Books.declined("a transfer of 0 from bank-account " + plan.bankAccount() + " to control-account " + control, outcome);
+        }
+        return Books.isDone(outcome);
+    }
+
+    /** First book date that a run has paid without its bill; null = it had all bills. */
+    public LocalDate unreconciledFrom(final Run run) {
+        return remarked(run, Remark.UNRECONCILED) < 0 ? null : LocalDate.ofEpochDay(remarked(run, Remark.UNRECONCILED));
     }
 
     public boolean hasShortIds(final Run run) {

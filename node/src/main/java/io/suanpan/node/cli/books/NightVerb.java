@@ -7,14 +7,9 @@ import io.suanpan.client.SuanpanClient;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.OutputFormat;
 import io.suanpan.node.cli.Verb;
-import io.suanpan.node.cli.settle.NodeAddresses;
-import io.suanpan.node.cluster.Deadline;
 import io.suanpan.node.compose.ProgressReport;
 import io.suanpan.node.compose.TaskReports;
 import java.io.IOException;
-import java.net.URI;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -29,20 +24,16 @@ import picocli.CommandLine.Option;
             + "not arrived.",
         "See docs/operate/end-of-day.md."})
 public final class NightVerb extends Verb {
-    @Option(names = "--plan", paramLabel = "FILE", defaultValue = "night.conf",
-        description = "Plan file of the end-of-day run (default: ./night.conf).")
-    private Path planFile;
-
-    @Option(names = "--node", paramLabel = "URL", defaultValue = "http://127.0.0.1:8711",
-        description = "The running node, or any member of the cluster (default: ${DEFAULT-VALUE}).")
-    private URI node;
+    @Mixin
+    private NightOptions night;
 
     @Option(names = "--accept", paramLabel = "D",
         description = "Accept the breaks (differences) and exceptions (doubts) up to this book date, and settle. The breaks stay open.")
     private String accept;
 
     @Option(names = "--clear", paramLabel = "ID", arity = "1..*",
-        description = "Close these open breaks without a correction, and release the money that is withheld for them.")
+        description = "Close these open breaks without a correction, and release the money that is withheld for them. See also "
+            + "suanpan breaks.")
     private List<String> clear = List.of();
 
     @Mixin
@@ -51,31 +42,23 @@ public final class NightVerb extends Verb {
     @Option(names = "--book-date", order = Verb.RARE, paramLabel = "D", description = "Skip the book dates after this one.")
     private String bookDate;
 
-    @Option(names = "--tcp", order = Verb.RARE, paramLabel = "HOST:PORT",
-        description = "TCP port of the node, if a proxy hides the port that the node advertises.")
-    private String tcp;
-
-    @Option(names = "--wait", order = Verb.RARE, paramLabel = "SECONDS", defaultValue = "60",
-        description = "How long to wait for each answer from the node (default: ${DEFAULT-VALUE}).")
-    private int seconds;
-
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (seconds < 1) {
-            throw usage("--wait: must be at least 1, is " + seconds);
+        if (night.seconds < 1) {
+            throw usage("--wait: must be at least 1, is " + night.seconds);
         }
         final LocalDate last = date("--book-date", bookDate);
         final LocalDate accepted = date("--accept", accept);
-        final NightPlan plan = NightPlan.read(planFile);
-        final NodeNights nights = new NodeNights(node, () -> new Deadline(Duration.ofSeconds(seconds), err()));
+        final NightPlan plan = NightPlan.read(night.planFile);
+        final NodeNights nights = night.nights(err());
         final NightReport report;
-        try (SuanpanClient client = NodeAddresses.connect(seconds, tcp == null ? nights.tcpAddress() : tcp);
+        try (SuanpanClient client = night.connect(nights);
             TaskReports progress = new TaskReports(isInteractive());
             ProgressReport settling = ProgressReport.ofThings("settling", "merchants", isInteractive())) {
             final NightRun run = new NightRun(client, nights::accounts, plan, nights.today(), progress, (done, all) -> {
                 progress.end();
                 settling.onProgress(0, done, done, all);
-            }).clearing(clear);
+            }).clearing(clear).naming(night.ofNode());
             if (last != null) {
                 run.until(last);
             }

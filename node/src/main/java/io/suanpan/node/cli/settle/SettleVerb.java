@@ -1,6 +1,7 @@
 package io.suanpan.node.cli.settle;
 
 import io.suanpan.backoffice.day.DayPostings;
+import io.suanpan.backoffice.night.Drafts;
 import io.suanpan.backoffice.settle.SettleReport;
 import io.suanpan.backoffice.settle.Settlement;
 import io.suanpan.backoffice.settle.bank.AnswerReport;
@@ -69,8 +70,8 @@ public final class SettleVerb extends Verb {
     private boolean takesChangedPlan;
 
     @Option(names = "--unreconciled", order = Verb.RARE,
-        description = "With --book-date: pay according to the ledger, even if the end-of-day run (suanpan night) has not reconciled that "
-            + "date with the channels' settlement reports.")
+        description = "With --book-date: pay according to the ledger what no settlement report of a channel has confirmed or denied yet, "
+            + "whatever the plan says.")
     private boolean paysUnreconciled;
 
     @Option(names = "--rewrite", order = Verb.RARE, paramLabel = "statements|bank-file",
@@ -137,7 +138,7 @@ public final class SettleVerb extends Verb {
             final Settlement settlement = new Settlement(client, plan, (done, all) -> {
                 reading.end();
                 progress.onProgress(0, done, done, all);
-            }).reading(days);
+            }).reading(days).reconcilingWith(new Drafts(client, plan, days, reading));
             if (paysUnreconciled) {
                 settlement.payingUnreconciled();
             }
@@ -149,6 +150,9 @@ public final class SettleVerb extends Verb {
             if (report.outcome() == SettleReport.Outcome.SETTLED) {
                 days.forgetBefore(new Books(client), () -> plan.firstUnsettled(date));
             }
+        }
+        if (report.warning() != null) {
+            err().println("warning: " + report.warning());
         }
         if (output.isJson()) {
             out().println(report.json());
@@ -182,17 +186,19 @@ public final class SettleVerb extends Verb {
 
     private int status(final Runs runs) {
         final JsonBytes json = new JsonBytes(1_024).startObject().name("runs").startArray();
-        final String columns = "%-10s  %-8s  %10s  %18s  %10s  %8s%n";
+        final String columns = "%-10s  %-8s  %10s  %18s  %10s  %8s%s%n";
         final StringBuilder text = new StringBuilder(
-            String.format(Locale.ROOT, columns, "book date", "state", "payouts", "minor units", "unanswered", "problems"));
+            String.format(Locale.ROOT, columns, "book date", "state", "payouts", "minor units", "unanswered", "problems", ""));
         for (final Run run : runs.all()) {
             final String state = run.state().name().toLowerCase(Locale.ROOT);
             final long open = run.state() == Run.State.SETTLED ? runs.answers(run).open() : 0;
             json.startObject().name("book_date").text(run.bookDate().toString()).name("state").text(state).name("payouts")
                 .plain(run.payouts())
-                .name("total").plain(run.total()).name("unanswered").plain(open).name("problems").plain(run.problems()).endObject();
+                .name("total").plain(run.total()).name("unanswered").plain(open).name("problems").plain(run.problems());
+            final LocalDate unreconciled = runs.unreconciledFrom(run);
+            (unreconciled == null ? json : json.name("unreconciled_from").text(unreconciled.toString())).endObject();
             text.append(String.format(Locale.ROOT, columns, run.bookDate(), state.replace('_', ' '), run.payouts(), run.total(), open,
-                run.problems()));
+                run.problems(), unreconciled == null ? "" : "  paid without the bills from " + unreconciled));
         }
         out().print(output.isJson() ? json.endArray().endObject().newLine() : text);
         out().flush();

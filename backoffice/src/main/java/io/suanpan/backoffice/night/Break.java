@@ -1,0 +1,46 @@
+package io.suanpan.backoffice.night;
+
+import java.math.BigInteger;
+import java.time.LocalDate;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * Matter that a person can decide by its id: an open item, money that is still withheld for one, or a channel that no run reconciles.
+ *
+ * @param channel  name of the channel, or else its account
+ * @param owed     amount by which the channel owes more than the books say, in minor units
+ * @param dues     amounts that merchants give if they bear it; negative = they get money
+ * @param withheld sum that is withheld for it
+ */
+public record Break(UUID id, String channel, State state, LocalDate since, String subject, int ledger, long owed, Map<Long, Long> dues,
+    long withheld, boolean isWaiting) {
+    /** Stage of a break. */
+    public enum State {
+        /** The next bill can still end it. */
+        CARRIED,
+        DIFFERENCE,
+        /** Its correction is booked, but its merchants have not given or got the money. */
+        IN_SUSPENSE,
+        /** An earlier run has withheld it, and this one has not compared its bill. */
+        KEPT,
+        /** A channel's account has dates that no run reconciles. */
+        UNRECONCILED;
+
+        /** The name in files and JSON. */
+        public String text() {
+            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        }
+    }
+
+    /** Line for people. */
+    public String text() {
+        final Money money = Money.parse(Integer.toString(ledger));
+        return since + " " + channel + ": " + subject + (owed == 0 ? "" : ", " + money.text(BigInteger.valueOf(owed))) + ", " + state.text()
+            + (isWaiting ? ", waits" : "") + dues.entrySet().stream().map(due -> "; account " + due.getKey()
+                + (due.getValue() > 0 ? " would give " : " would get ") + money.text(BigInteger.valueOf(due.getValue()).abs()))
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,162 @@
+package io.suanpan.backoffice.night;
+
+import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.Withholding;
+import io.suanpan.backoffice.settle.stored.Withholding.Held;
+import io.suanpan.backoffice.settle.stored.Withholding.Part;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Next state of one plan's {@link Withholding}. A run changes only its own channels, and those only for the bills that it has compared.
+ * Any other claim is <em>kept</em> until a person decides it. So a lost directory or another plan can only delay money. For one use.
+ */
+final class WithheldList {
+    /** Open claims that this run has kept, by the account of their channel. */
+    final Map<Long, List<Held>> kept = new LinkedHashMap<>();
+    /** Channels that hold the plan back, and that no bill of this run will free. */
+    final List<Break> unreconciled = new ArrayList<>();
+    final Withholding next;
+
+    private final Books books;
+    private final Plan plan;
+    private final NightDirectory directory;
+    private final LocalDate firstUnsettled;
+
+    /**
+     * Calculates the state.
+     *
+     * @param own         channels of the run that count for the plan
+     * @param differences those whose review has succeeded
+     */
+    WithheldList(final Books books, final Plan plan, final NightDirectory directory, final LocalDate settled, final Withholding old,
+        final List<ChannelNights> own, final List<Differences> differences) {
+        this.books = books;
+        this.plan = plan;
+        this.directory = directory;
+        firstUnsettled = plan.firstUnsettled(settled);
+        final SortedMap<Long, Part> parts = new TreeMap<>();
+        own.stream().collect(Collectors.groupingBy(nights -> nights.channel().account())).forEach((account, channels) -> parts.put(account,
+            own(channels, differences.stream().filter(each -> channels.contains(each.nights())).toList(), old.of(account))));
+        final List<Part> fresh = List.copyOf(parts.values());
+        for (final Part part : old.parts()) {
+            parts.computeIfAbsent(part.account(),
+                account -> foreign(account == Withholding.UNNAMED && !own.isEmpty() ? unnamed(part, fresh, differences) : part));
+        }
+        parts.values()
+            .removeIf(part -> part.account() == Withholding.UNNAMED && part.next().equals(LocalDate.MAX) && part.held().isEmpty());
+        next = new Withholding(List.copyOf(parts.values()));
+    }
+
+    /** Channels can share an account. The old part can be null. */
+    private Part own(final List<ChannelNights> channels, final List<Differences> reviews, final Part old) {
+        final Channel channel = channels.get(0).channel();
+        final LocalDate first = min(channels.stream().map(nights -> nights.channel().firstDate()));
+        final Part before = old != null ? old : new Part(channel.account(), first, LocalDate.MAX, List.of());
+        if (reviews.size() < channels.size() || !channels.stream().allMatch(ChannelNights::isChecked)) {
+            return new Part(before.account(), before.next(), min(Stream.of(before.stopped(), first)), before.held());
+        }
+        final List<Held> held = new ArrayList<>();
+        reviews.stream().filter(each -> channel.money().ledger() == plan.ledger()).forEach(each -> held.addAll(each.held()));
+        held.addAll(keep(before.account(), held,
+            before.held().stream().filter(each -> !reviews.stream().allMatch(review -> review.accountsFor(each))).toList()));
+
+        LocalDate skipped = before.next().isBefore(first) && before.hasUnreconciledMoney(books) ? before.next() : LocalDate.MAX;
+        LocalDate stopped = before.stopped().isBefore(before.next()) && before.stopped().isAfter(directory.accepted())
+            && channels.stream().noneMatch(nights -> nights.hasCompared(before.stopped())) ? before.stopped() : LocalDate.MAX;
+        final LocalDate doubted = min(Stream.of(skipped, stopped));
+        if (doubted.isBefore(first) && !waitsFor(channel.name(), before.account(), doubted,
+            "its first-date leaves out dates that are not reconciled, or were stopped. Set it to " + doubted + " or earlier")) {
+            skipped = LocalDate.MAX;
+            stopped = LocalDate.MAX;
+        }
+        return new Part(before.account(), min(Stream.concat(Stream.of(skipped), channels.stream().map(ChannelNights::firstLacking))),
+            min(Stream.concat(Stream.of(stopped), reviews.stream().map(Differences::stopped))), held);
+    }
+
+    private Part foreign(final Part part) {
+        final List<Held> held = keep(part.account(), List.of(), part.held());
+        final boolean holdsBack = part.stopped().isBefore(LocalDate.MAX) || part.hasUnreconciledMoney(books);
+        if (holdsBack && !waitsFor(name(part.account()), part.account(), min(Stream.of(part.next(), part.stopped())),
+            "this plan does not reconcile it, and its money is not confirmed from this date on. Run the plan that has this channel")) {
+            return new Part(part.account(), LocalDate.MAX, LocalDate.MAX, held);
+        }
+        return new Part(part.account(), part.next(), part.stopped(), held);
+    }
+
+    /** Lets the channels of this run take over what release 0.6 has written. */
+    private Part unnamed(final Part part, final List<Part> fresh, final List<Differences> reviews) {
+        final Set<List<Object>> judged = fresh.stream().flatMap(each -> each.held().stream())
+            .map(held -> List.<Object>of(held.claim().account(), held.claim().posting())).collect(Collectors.toSet());
+        final List<Held> rest = new ArrayList<>();
+        for (final Held held : part.held()) {
+            if (!judged.contains(List.<Object>of(held.claim().account(), held.claim().posting()))) {
+                final long payer = books.record(held.claim().posting()).debitAccountId();
+                if (reviews.stream().noneMatch(each -> each.channel().account() == payer && each.accountsFor(held))) {
+                    rest.add(held);
+                }
+            }
+        }
+        return new Part(part.account(), LocalDate.MAX, LocalDate.MAX, rest);
+    }
+
+    /** Returns what remains of earlier claims: no person has decided them, and the fresh ones do not cover them. */
+    private List<Held> keep(final long channel, final List<Held> fresh, final List<Held> earlier) {
+        final Map<List<Object>, Long> covered = new HashMap<>();
+        (earlier.isEmpty() ? List.<Held>of() : fresh)
+            .forEach(held -> covered.merge(key(held), held.claim().isOpen() ? Math.abs(held.claim().amount()) : 0, Long::sum));
+        final Map<UUID, LocalDate> borne = new HashMap<>();
+        earlier.stream().filter(held -> directory.has(Breaks.Choice.MERCHANT, held.item(), held.owed())).forEach(
+            held -> borne.computeIfAbsent(held.item(), item -> Bearings.decided(books, item, held.claim().account()).date()));
+        final List<Held> rest = new ArrayList<>();
+        for (final Held held : earlier) {
+            final LocalDate date = held.claim().isOpen() ? borne.get(held.item()) : held.claim().borne();
+            final long amount = Math.abs(held.claim().amount());
+            final long part = Math.min(amount, covered.getOrDefault(key(held), 0L));
+            if (date != null && !held.isGain() && !date.isBefore(firstUnsettled) && !covered.containsKey(key(held))) {
+                rest.add(held.with(amount, date));
+            } else if (date == null && !directory.has(Breaks.Choice.US, held.item(), held.owed())) {
+                covered.computeIfPresent(key(held), (same, left) -> left - part);
+                if (part < amount) {
+                    rest.add(held.with(held.isGain() ? part - amount : amount - part, null));
+                    kept.computeIfAbsent(channel, any -> new ArrayList<>()).add(rest.get(rest.size() - 1));
+                }
+            }
+        }
+        return rest;
+    }
+
+    /** Lists a channel whose money is not confirmed from a date on. Returns false if a person has decided that we bear that. */
+    private boolean waitsFor(final String name, final long account, final LocalDate date, final String cause) {
+        final UUID id = BillRules.id("suanpan channel " + account + ' ' + date);
+        if (directory.has(Breaks.Choice.US, id, 0)) {
+            return false;
+        }
+        unreconciled.add(new Break(id, name, Break.State.UNRECONCILED, date, cause, plan.ledger(), 0, Map.of(), 0, false));
+        return true;
+    }
+
+    /** Name of a channel that the plan of this run lacks. */
+    static String name(final long account) {
+        return account == Withholding.UNNAMED ? "a channel of an earlier run" : "account " + account;
+    }
+
+    private static List<Object> key(final Held held) {
+        return List.of(held.item(), held.claim().account(), held.isGain());
+    }
+
+    private static LocalDate min(final Stream<LocalDate> dates) {
+        return dates.min(LocalDate::compareTo).orElse(LocalDate.MAX);
+    }
+}

@@ -1,0 +1,31 @@
+package io.suanpan.backoffice.settle;
+
+import io.suanpan.backoffice.settle.stored.Withholding;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.Set;
+
+/** Source of what the channels' bills say, for a settlement whose date the ledger does not know as reconciled. */
+@FunctionalInterface
+public interface Reconciler {
+    /** Has no bills to read. */
+    Reconciler NONE = (known, date, isAsOfThen, publishes) -> new Result(known, false, Set.of(), null);
+
+    /**
+     * State of the channels.
+     *
+     * @param isWhole  whether all channels that still have a plan were tried. Any other one matters only if it has moved money
+     * @param lacking  accounts of the channels that only lack bills up to the date. All their other bills are compared
+     * @param obstacle reason why bills could not be compared; null = there is none
+     */
+    record Result(Withholding withholding, boolean isWhole, Set<Long> lacking, String obstacle) {}
+
+    /**
+     * Compares the bills that no end-of-day run has compared yet.
+     *
+     * @param known      what the ledger has
+     * @param isAsOfThen whether to leave out the bills after the date
+     * @param publishes  whether the ledger gets the result
+     */
+    Result reconcile(Withholding known, LocalDate date, boolean isAsOfThen, boolean publishes) throws IOException;
+}
