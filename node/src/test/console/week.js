@@ -57,7 +57,7 @@ async function followAPayout(page) {
   await search('CAKE');
   await click('20250429-20010002', 'link');
   await see(/Paid out.*Bakery.*2025-05-02/);
-  await see(/CAKE.*0428-20010002-0/, panel('Orders')); // the payout of the day before had come back
+  await see(/GrossFeesNet.*CAKE.*0428-20010002-0/, panel('Postings')); // the payout of the day before had come back
   await see(/Sales.*Fees.*Payouts that have come back.*Whole payout/, panel('How it adds up'));
   const lines = (await panel('How it adds up').locator('dd').allTextContents()).map(text => Number(text.replace('−', '-').replace(/[^\d-]/g, '')));
   assert.equal(lines.pop(), lines.reduce((sum, line) => sum + line));

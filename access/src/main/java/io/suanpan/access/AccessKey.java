@@ -78,6 +78,13 @@ public final class AccessKey {
         return rate == 0 || limit.take(commands, System.nanoTime());
     }
 
+    /** Counts reads that the node has made for a request against the rate limit. Later requests wait for them. */
+    public void spend(final int commands) {
+        if (rate != 0) {
+            limit.spend(commands, System.nanoTime());
+        }
+    }
+
     /** Reason to refuse everything that comes with this key; null = it is valid. It can change at any time. */
     public Refusal fault() {
         return fault;

@@ -19,6 +19,11 @@ final class RateLimit {
         this.usedUntilNs = new AtomicLong(nowNs);
     }
 
+    /** Counts commands that are done already. */
+    void spend(final int commands, final long nowNs) {
+        usedUntilNs.updateAndGet(used -> nowNs + Math.max(0, used - nowNs) + commands * SECOND_NS / rate);
+    }
+
     /** Counts commands, or returns false if the client is too far ahead. */
     boolean take(final int commands, final long nowNs) {
         while (true) {

@@ -3,6 +3,7 @@ package io.suanpan.node;
 import static io.suanpan.node.ApiDescription.array;
 import static io.suanpan.node.ApiDescription.object;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,12 +46,17 @@ class PayoutsServeTest {
         }
         key = key("--accounts", "22");
         final String ofScope = key("--scopes", "tea");
+        final String slow = key("--rate", "1");
         try (ServingNode opened = new ServingNode(home, home.resolve("data"))) {
             node = opened;
             assertEquals(List.of(List.of("20261127-22"), List.of("20261127-22")), List.of(ids(""), ids("?account_id=22")));
             assertEquals(List.of(403, 403, 404), Stream.of("/20261127-21", "?account_id=21", "/20261126-22").map(this::status).toList());
             key = ofScope;
             assertEquals(List.of(List.of(), 403), List.of(ids(""), status("/20261127-22")));
+            key = slow;
+            final long before = sequence();
+            assertEquals(List.of(200, 429), List.of(status(""), status("")));
+            assertTrue(sequence() - before < 100);
         }
     }
 
@@ -83,6 +89,10 @@ class PayoutsServeTest {
     private String key(final String bound, final String value) {
         return Program.ask("keys", "create", "of-" + value, "--role", "read", bound, value, "--data", home.resolve("data").toString()).out()
             .strip();
+    }
+
+    private long sequence() throws IOException {
+        return Long.parseLong(object(ApiDescription.json(node.get("/health/ready").body())).get("sequence").toString());
     }
 
     private List<Object> ids(final String rest) {

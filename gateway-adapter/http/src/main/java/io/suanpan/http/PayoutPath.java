@@ -44,7 +44,7 @@ final class PayoutPath {
         return path.equals(PATH) || path.startsWith(PATH + '/');
     }
 
-    /** A request counts as one lookup against the rate of its key. */
+    /** A request needs room for one lookup in the rate of its key. The source then counts the reads that it makes. */
     void read(final Exchange exchange, final String path, final Query query, final Freshness freshness) throws TextFault {
         final Consumer<JsonBytes> fields;
         if (path.equals(PATH)) {

@@ -37,13 +37,29 @@ final class NodePayouts implements PayoutSource, PayoutView.Source {
         ResultCode.ALREADY_REVERSED);
 
     private final Node node;
+    /** Key whose rate the reads count against; null = this is the source, which only starts requests. */
+    private final AccessKey caller;
 
     NodePayouts(final Node node) {
+        this(node, null);
+    }
+
+    private NodePayouts(final Node node, final AccessKey caller) {
         this.node = node;
+        this.caller = caller;
     }
 
     @Override
     public long writePage(final AccessKey key, final Selection page, final JsonBytes json) {
+        return new NodePayouts(node, key).page(key, page, json);
+    }
+
+    @Override
+    public void writeOne(final AccessKey key, final String id, final JsonBytes json) {
+        new NodePayouts(node, key).one(key, id, json);
+    }
+
+    private long page(final AccessKey key, final Selection page, final JsonBytes json) {
         final PayoutView view = new PayoutView(this, json);
         if (page.accountId() == 0) {
             return view.writeAll(page.fromDate(), page.place(), page.limit(),
@@ -61,8 +77,7 @@ final class NodePayouts implements PayoutSource, PayoutView.Source {
             LongStream.of(page.place(), page.toDate()).filter(day -> day != 0).reduce(today, Math::min), page.limit());
     }
 
-    @Override
-    public void writeOne(final AccessKey key, final String id, final JsonBytes json) {
+    private void one(final AccessKey key, final String id, final JsonBytes json) {
         final PayoutNumber number = PayoutNumber.parse(id);
         if (number != null) {
             require(oneRow(key, number.account(), PageFlags.REVERSED), 0, Set.of(ResultCode.OK));
@@ -90,10 +105,10 @@ final class NodePayouts implements PayoutSource, PayoutView.Source {
     }
 
     @Override
-    public List<Long> existing(final List<Long> accounts) {
-        final ResultBatch results = read(null, accounts.stream().map(id -> Command.of(Operation.LOOKUP_ACCOUNT).id(id).build()).toList());
-        return IntStream.range(0, accounts.size()).filter(i -> results.resultCode(i) == ResultCode.OK.number()).mapToObj(accounts::get)
-            .toList();
+    public List<Integer> ledgers() {
+        final ResultBatch sums = read(null, List.of(Command.of(Operation.TRIAL_BALANCE).build()));
+        require(sums, 0, Set.of(ResultCode.OK));
+        return IntStream.range(0, sums.rows(0).count()).mapToObj(i -> (int) sums.rows(0).trialBalance(i).ledger()).distinct().toList();
     }
 
     @Override
@@ -117,6 +132,7 @@ final class NodePayouts implements PayoutSource, PayoutView.Source {
 
     /** Null as key = the node reads for itself. */
     private ResultBatch read(final AccessKey key, final List<Command> reads) {
+        caller.spend(reads.size());
         return AwaitedReads.read(node, key, reads, Refused::new);
     }
 

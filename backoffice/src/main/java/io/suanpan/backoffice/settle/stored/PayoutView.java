@@ -9,6 +9,7 @@ import io.suanpan.client.Transfer;
 import io.suanpan.text.JsonBytes;
 import java.math.BigInteger;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +17,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -39,8 +39,8 @@ public final class PayoutView {
         /** Newest credits of an account up to a time; 0 = up to now. None if there is no such account. */
         List<Transfer> credits(long account, long toNs, int most);
 
-        /** Those of some accounts that exist. */
-        List<Long> existing(List<Long> accounts);
+        /** Ledgers that have accounts. */
+        List<Integer> ledgers();
 
         /** Order of a record; null = none is known. */
         OrderName order(UUID id);
@@ -66,10 +66,13 @@ public final class PayoutView {
     public long writeOfAccount(final long account, final long firstDay, final long lastDay, final int limit) {
         final List<PayoutNumber> numbers = LongStream.iterate(lastDay, day -> day >= firstDay, day -> day - 1).limit(DATES_A_PAGE)
             .mapToObj(day -> new PayoutNumber(LocalDate.ofEpochDay(day), account, false)).toList();
-        final List<Transfer> records = books.records(numbers.stream().map(PayoutNumber::holdId).toList());
+        final List<Transfer> records = new ArrayList<>();
         json.name("payouts").startArray();
         int read = 0;
         for (int written = 0; read < numbers.size() && written < limit; read++) {
+            if (read == records.size()) { // each read is as large as all before it, so a short page stays cheap
+                records.addAll(books.records(numbers.stream().skip(read).limit(limit + 1L + read).map(PayoutNumber::holdId).toList()));
+            }
             written += add(numbers.get(read), records.get(read));
         }
         json.endArray();
@@ -78,8 +81,8 @@ public final class PayoutView {
 
     /** Writes the payouts of all merchants, newest first. Returns the time at which the next page begins; 0 = there is none. */
     public long writeAll(final long firstDay, final long toNs, final int limit, final Predicate<PayoutNumber> isWanted) {
-        final List<Transfer> notes = books.existing(IntStream.rangeClosed(1, LAST_CURRENCY).mapToObj(Board::account).toList()).stream()
-            .flatMap(board -> books.credits(board, toNs, NOTES_A_PAGE).stream())
+        final List<Transfer> notes = books.ledgers().stream().filter(ledger -> ledger > 0 && ledger <= LAST_CURRENCY)
+            .flatMap(ledger -> books.credits(Board.account(ledger), toNs, NOTES_A_PAGE).stream())
             .sorted(Comparator.comparingLong(note -> -note.timestampNs())).limit(NOTES_A_PAGE)
             .takeWhile(note -> note.bookDate() != null && note.bookDate().toEpochDay() > firstDay).toList();
         json.name("payouts").startArray();

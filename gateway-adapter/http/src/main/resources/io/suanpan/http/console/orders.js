@@ -65,7 +65,7 @@ export async function loadOrder({ reference: number, scope }) {
  * Follows a record back to the payment or authorization. A reversal and its tombstone name each other.
  * @type {(record: Row | null, hops?: number) => Promise<Row | null>}
  */
-const attemptOf = async (record, hops = 3) => hops && record && parentOf(record) && !isAttempt(record)
+export const attemptOf = async (record, hops = 3) => hops && record && parentOf(record) && !isAttempt(record)
   ? attemptOf(await readInBounds(`/v1/transfers/${parentOf(record)}`), hops - 1) : record;
 
 /**

@@ -1,15 +1,18 @@
-// List of all payouts, and the page of one: its state, the lines that add up to it, and the orders of its time.
+// List of all payouts, and the page of one: its state, the lines that add up to it, and its postings.
 import { read, useOnce } from './api.js';
 import { h } from './dom.js';
 import { PAYOUTS_A_PAGE, paydayOf, payoutState, withheldColumn } from './merchant.js';
-import { loadOrders, orderTable } from './orders.js';
+import { attemptOf } from './orders.js';
 import {
   accountLink, facts, heading, href, none, note, pager, panel, payoutLink, refreshButton, route, table, when,
 } from './parts.js';
 import { findPayout, loadPayouts, loadStart } from './settlement.js';
-import { money, t, time } from './text.js';
+import { idOf, parentOf } from './story.js';
+import { term } from './terms.js';
+import { NONE, amount, money, t, time } from './text.js';
 
-const STATEMENT_ROWS = 1000;
+const STATEMENT_ROWS = 200;
+const PENDING = ['hold', 'increment', 'release'];
 /** @type {Record<string, string>} */
 const LINES = { due: t('Due by the books'), brought_forward: t('Brought forward'), payments: t('Sales'), refunds: t('Refunds'),
   fees: t('Fees'), chargebacks: t('Disputes'), other: t('Other postings'), payouts_returned: t('Payouts that have come back'),
@@ -44,16 +47,16 @@ export const payoutView = (node, found, { to } = route()) => [
     [t('Payday'), paydayOf(found)]])),
   sum(found),
   found.withheld_for.length > 0 && reasons(found),
-  panel(t('Orders'), null, when(useOnce(`orders of ${found.number} ${to}`, () => loadPage(found, to)), page => [
-    page.orders.length ? orderTable(page.orders) : none(node, t('None was found.')),
-    note(t('These orders were paid, refunded or disputed in the time of this payout. Their figures are those of today.')),
+  panel(t('Postings'), null, when(useOnce(`postings of ${found.number} ${to}`, () => loadPage(found, to)), page => [
+    page.calls.length ? postings(page.calls, found.ledger) : none(node, t('None was found.')),
+    note(t('These postings became due with this payout, or with an earlier one whose money had stayed or come back.')),
     page.truncated_at && note(t('Rows before {0} may be missing; suanpan statement has them.', time(page.truncated_at))),
     pager('to', page.next)]))];
 
 /** @type {(found: Row) => any} */
-const sum = ({ lines, amount, ledger }) => panel(t('How it adds up'), null, facts([
+const sum = ({ lines, amount: whole, ledger }) => panel(t('How it adds up'), null, facts([
   ...Object.entries(lines).map(([name, minor]) => minor !== 0 && [LINES[name] ?? name, money(minor, ledger)]),
-  [t('Whole payout'), h('b', money(amount, ledger))]]));
+  [t('Whole payout'), h('b', money(whole, ledger))]]));
 
 /** @type {(found: Row) => any} */
 const reasons = ({ withheld_for: claims, ledger }) => panel(t('Why money is withheld'), null,
@@ -63,12 +66,53 @@ const reasons = ({ withheld_for: claims, ledger }) => panel(t('Why money is with
     [t('Amount'), claim => money(claim.amount, ledger), 'number']]),
   note(t('These are the largest differences at that time. No more is withheld than was due.')));
 
+/** @type {(calls: Row[], ledger: number) => any} */
+const postings = (calls, ledger) => table(t('Postings'), calls, [
+  [t('Order'), ({ order }) => !order?.reference ? NONE
+    : h('a.reference', { href: href({ page: 'order', number: order.reference, scope: order.scope }) }, h('bdi', order.reference))],
+  [t('Kind'), ({ first, order }) => [term(first.step ?? first.kind),
+    first.reference && first.reference !== order?.reference && h('small', ' ', h('bdi', first.reference))]],
+  [t('Book date'), ({ first }) => first.book_date ?? NONE],
+  [t('Gross'), call => amount(call.gross, ledger), 'number'],
+  [t('Fees'), call => call.fee ? amount(call.fee, ledger) : NONE, 'number'],
+  [t('Net'), call => h('b', money(call.gross + call.fee, ledger)), 'number']]);
+
+/** @type {(id?: string) => boolean} */
+const isOfSettlement = id => Boolean(id) && BigInt(idOf(id)) >> 104n === 0x5E771En;
+
+/**
+ * Adds up the postings of one command, oldest first. A fee goes the other way than the first, or has another code or receiver.
+ * @type {(rows: Row[], account: string) => Promise<Row>}
+ */
+async function addUp(rows, account) {
+  const [first] = rows;
+  /** @type {(row: Row) => boolean} */
+  const isCredit = row => String(row.credit_account_id) === String(account);
+  /** @type {(row: Row) => boolean} */
+  const isFee = row => isCredit(row) !== isCredit(first) || row.code !== first.code
+    || (row.kind === 'transfer' && !isCredit(row) && row.credit_account_id !== first.credit_account_id);
+  /** @type {(some: Row[]) => bigint} */
+  const total = some => some.reduce((all, row) => all + (isCredit(row) ? BigInt(row.amount) : -BigInt(row.amount)), 0n);
+  return { first, order: first.reference && await attemptOf(first), gross: total(rows.filter(row => !isFee(row))),
+    fee: total(rows.filter(isFee)) };
+}
+
 /** @type {(found: Row, to: string) => Promise<Row>} */
 async function loadPage(found, to) {
   const path = `/v1/accounts/${found.account}/transfers`;
   const from = await loadStart(found);
   const page = await read(path, { reversed: true, limit: STATEMENT_ROWS, from, to: to || found.untilNs - 1n });
-  const moved = page.transfers.filter((/** @type {Row} */ row) => row.reference && !['hold', 'increment', 'release'].includes(row.kind));
-  const { orders, rest } = await loadOrders(moved);
-  return { ...page, orders, next: rest?.timestamp ?? (page.next && BigInt(page.transfers.at(-1).timestamp) - 1n) };
+  /** @type {Map<string, Row[]>} */
+  const commands = new Map();
+  for (const row of page.transfers) commands.set(String(row.sequence), [row, ...commands.get(String(row.sequence)) ?? []]);
+  const all = [...commands.values()];
+  const whole = page.next && all.length > 1 ? all.slice(0, -1) : all; // the last one can go on in the next page
+  /** @type {Row[]} */
+  const calls = [];
+  for (const rows of whole) {
+    const posted = rows.filter(row => !PENDING.includes(row.kind) && row.reversed !== 'hold' && !isOfSettlement(row.id)
+      && !isOfSettlement(parentOf(row)));
+    if (posted.length) calls.push(await addUp(posted, found.account));
+  }
+  return { ...page, calls, next: page.next && BigInt(whole.at(-1)?.[0].timestamp) - 1n };
 }

@@ -366,8 +366,8 @@ export default {
   'There is no room for more names': '名称数量已达上限',
   'There is no such account.': '没有这个账户。',
   'There is no such payout.': '没有这笔出款。',
-  'These orders were paid, refunded or disputed in the time of this payout. Their figures are those of today.':
-    '这些订单在本笔出款所涵盖的时间内发生了支付、退款或争议。所示金额为当前值。',
+  'These postings became due with this payout, or with an earlier one whose money had stayed or come back.':
+    '这些记账随本笔出款到期，或随此前未付出、已退回的出款到期。',
   'This book date has left the memory; use suanpan export':
     '该账务日已不在内存中，请用 suanpan export',
   'This book date is not closed': '该账务日尚未结束',
@@ -444,6 +444,8 @@ export default {
   'Each {0}': '每{0}',
   'Expected': '待出款',
   'Fees': '手续费',
+  'Gross': '交易金额',
+  'Net': '净额',
   'Fees given back': '已退手续费',
   'From the reserve': '保证金释放',
   'Held back': '暂缓出款',
