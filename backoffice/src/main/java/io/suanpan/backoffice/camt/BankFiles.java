@@ -6,10 +6,10 @@ import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.input.InputLimits;
 import io.suanpan.backoffice.input.MapSettings;
 import io.suanpan.backoffice.input.TableForm;
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -83,7 +83,7 @@ public record BankFiles(Charset charset, Map<String, String> balances) {
 
     /** A pipe can be opened only once. */
     private InputFile open(final InputFile.Part part) throws IOException {
-        return Files.isRegularFile(part.file()) && Mt940File.isOne(InputFile.start(part))
+        return FileLookup.isRegularFile(part.file()) && Mt940File.isOne(InputFile.start(part))
             ? TableForm.of(charset, AmountForm.COMMA).open(part) : InputFile.openXml(part);
     }
 

@@ -10,6 +10,7 @@ import io.suanpan.client.Reason;
 import io.suanpan.client.StatementRow;
 import io.suanpan.client.Transfer;
 import io.suanpan.engine.acts.NightNote;
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -64,7 +65,7 @@ final class BankBookings {
     static List<Credit> credits(final Bank bank, final NightDirectory directory, final LocalDate day) throws IOException {
         final Path file = file(bank, directory, day);
         try {
-            return !Files.exists(file) ? List.of()
+            return !FileLookup.exists(file) ? List.of()
                 : Files.readAllLines(file).stream().map(line -> line.split(" ", -1)).map(words -> new Credit(Long.parseLong(words[0]),
                     words[1], LocalDate.parse(words[2]), LocalDate.parse(words[3]), words[4])).toList();
         } catch (final RuntimeException e) {
@@ -129,7 +130,7 @@ final class BankBookings {
         final Set<String> used = credits.stream().map(Credit::byHand).collect(Collectors.toCollection(HashSet::new));
         final NavigableMap<LocalDate, Long> accepted = bills.headMap(directory.accepted(), true);
         for (final LocalDate date : List.copyOf(accepted.keySet())) {
-            final String id = Files.exists(remitted(channel, date)) ? Files.readString(remitted(channel, date)).strip() : "";
+            final String id = FileLookup.exists(remitted(channel, date)) ? Files.readString(remitted(channel, date)).strip() : "";
             if (id.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}") && isStanding(books.record(UUID.fromString(id)))) {
                 used.add(id);
                 accepted.remove(date);

@@ -6,8 +6,8 @@ import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.FileStamp;
 import io.suanpan.backoffice.settle.bank.RankedLines;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -24,12 +24,12 @@ record BankDays(Bank bank, Books books) {
 
     /** File of a date that has not come; null = all have. */
     Path missing(final LocalDate date) {
-        return bank.statements().stream().map(path -> path.of(date)).filter(file -> !Files.exists(file)).findFirst().orElse(null);
+        return bank.statements().stream().map(path -> path.of(date)).filter(file -> !FileLookup.exists(file)).findFirst().orElse(null);
     }
 
     /** Files of a date that have come. */
     List<Path> files(final LocalDate date) {
-        return bank.statements().stream().map(path -> path.of(date)).filter(Files::exists).toList();
+        return bank.statements().stream().map(path -> path.of(date)).filter(FileLookup::exists).toList();
     }
 
     /** Sizes and times of those files. */
@@ -55,7 +55,7 @@ record BankDays(Bank bank, Books books) {
     Map<String, Balance> read(final LocalDate date, final Consumer<BankEntry> receiver) throws IOException {
         final RankedLines entries = new RankedLines(books, receiver);
         final Map<String, Balance> balances = new TreeMap<>();
-        for (final DatedPath path : bank.statements().stream().filter(each -> Files.exists(each.of(date))).toList()) {
+        for (final DatedPath path : bank.statements().stream().filter(each -> FileLookup.exists(each.of(date))).toList()) {
             final Path file = path.of(date);
             if (bank.format().isTable(file)) {
                 balances.put(path.pattern(), readTable(path, date, entries));
@@ -96,7 +96,7 @@ record BankDays(Bank bank, Books books) {
 
     /** A table without rows has the balance of the day before; null = that is not known. */
     private Balance readTable(final DatedPath path, final LocalDate date, final Consumer<BankEntry> entries) throws IOException {
-        for (LocalDate day = date; Files.exists(path.of(day)); day = day.minusDays(1)) {
+        for (LocalDate day = date; FileLookup.exists(path.of(day)); day = day.minusDays(1)) {
             final BankStatement statement = bank.format().readTable(path.of(day), path.pattern(), bank.money().currency(), day,
                 day.equals(date) ? entries : entry -> {});
             if (statement != null) {

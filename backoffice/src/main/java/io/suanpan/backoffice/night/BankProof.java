@@ -9,6 +9,7 @@ import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.TrialBalance;
 import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -98,7 +99,7 @@ final class BankProof {
             }
         }
         for (final LocalDate date : report.dates()) {
-            final State state = date.isAfter(proved) ? State.WAITING : Files.exists(file(date)) ? State.DONE : State.COVERED;
+            final State state = date.isAfter(proved) ? State.WAITING : FileLookup.exists(file(date)) ? State.DONE : State.COVERED;
             report.note(date, Step.PROVED, state, state == State.WAITING ? 1 : 0);
         }
         final LocalDate oldest = report.dates().stream().filter(proved::isBefore).findFirst().orElse(last);
@@ -119,7 +120,7 @@ final class BankProof {
         final BankDays days = new BankDays(bank, books);
         for (final LocalDate date : report.dates()) {
             final Path file = directory.file(date, "statements-" + bank.money().ledger() + ".txt");
-            final String known = Files.exists(file) ? Files.readString(file).strip() : "";
+            final String known = FileLookup.exists(file) ? Files.readString(file).strip() : "";
             if (days.missing(date) != null || known.startsWith(days.stamp(date) + ' ')) {
                 continue;
             }
@@ -141,7 +142,7 @@ final class BankProof {
 
     /** Newest date with a proof; 1970 = none. */
     LocalDate newest() {
-        return report.dates().stream().filter(date -> Files.exists(file(date))).max(LocalDate::compareTo).orElse(LocalDate.EPOCH);
+        return report.dates().stream().filter(date -> FileLookup.exists(file(date))).max(LocalDate::compareTo).orElse(LocalDate.EPOCH);
     }
 
     private Finding attempt(final LocalDate date) {

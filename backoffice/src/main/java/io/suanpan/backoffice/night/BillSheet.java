@@ -8,11 +8,11 @@ import io.suanpan.backoffice.reconcile.Summary;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.sheet.Sheet;
 import io.suanpan.backoffice.sheet.SheetFormat;
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ record BillSheet(Channel channel, NightDirectory directory, LocalDate date) {
 
     /** Shows rows as booked that were not matched. Their items end later, so a sum never shrinks. */
     void noteBooked(final Map<Kind, Long> sums) throws IOException {
-        if (!Files.exists(file())) {
+        if (!FileLookup.exists(file())) {
             return;
         }
         final List<List<String>> rows = new ArrayList<>();

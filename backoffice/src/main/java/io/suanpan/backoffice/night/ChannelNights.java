@@ -18,6 +18,7 @@ import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Withholding.Held;
 import io.suanpan.client.Account;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
@@ -71,7 +72,7 @@ final class ChannelNights {
         orders = new BillOrders(books, channel, merchants);
         corrections = new Corrections(books, channel, directory);
         next = channel.firstDate();
-        while (Files.exists(file(next))) {
+        while (FileLookup.exists(file(next))) {
             next = next.plusDays(1);
         }
     }
@@ -186,7 +187,7 @@ final class ChannelNights {
     NavigableMap<LocalDate, Long> dues(final LocalDate first, final LocalDate last) throws IOException {
         final NavigableMap<LocalDate, Long> dues = new TreeMap<>();
         for (LocalDate date = first; !date.isAfter(last) && date.isBefore(next); date = date.plusDays(1)) {
-            final String text = Files.exists(dueFile(date)) ? Files.readString(dueFile(date)).strip() : "";
+            final String text = FileLookup.exists(dueFile(date)) ? Files.readString(dueFile(date)).strip() : "";
             if (text.matches("-?[0-9]{1,17}")) {
                 dues.put(date, Long.valueOf(text));
             }
@@ -314,7 +315,7 @@ final class ChannelNights {
 
     /** A correction can be booked since the last run, and the next comparison may not find its item again. */
     private void noteCorrections(final LocalDate date) throws IOException {
-        try (Backlog items = new Backlog(corrections, directory, channel, Files.exists(file(date)) ? file(date) : null)) {
+        try (Backlog items = new Backlog(corrections, directory, channel, FileLookup.exists(file(date)) ? file(date) : null)) {
             for (OpenItem item = items.next(); item != null;) {
                 item = items.next();
             }
@@ -433,7 +434,7 @@ final class ChannelNights {
         if (file == null) {
             return DayBill.NONE;
         }
-        if (!Files.isRegularFile(file)) {
+        if (!FileLookup.isRegularFile(file)) {
             throw new BadInputException(file + ": is not a file");
         }
         final MessageDigest digest = Sha256.start();

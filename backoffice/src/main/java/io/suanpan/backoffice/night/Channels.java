@@ -18,9 +18,9 @@ import io.suanpan.backoffice.sheet.SheetFormat;
 import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.acts.NightNote.Step;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ final class Channels {
      * @param settled newest date that all plans have settled
      */
     Channels(final Books books, final NightPlan plan, final NightDirectory directory, final NightReport report, final LocalDate settled) {
-        if (Files.exists(directory.file(report.today().toString()))) {
+        if (FileLookup.exists(directory.file(report.today().toString()))) {
             throw new BadInputException(plan.directory() + ": has results of " + report.today() + ", which the node has not closed. "
                 + "Name the right node. After a restore, see docs/operate/end-of-day.md");
         }

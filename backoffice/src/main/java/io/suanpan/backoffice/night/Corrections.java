@@ -7,6 +7,7 @@ import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -164,7 +165,7 @@ final class Corrections {
     private Map<Id128, Entry> read() throws IOException {
         if (entries == null) {
             final Map<Id128, Entry> found = new LinkedHashMap<>();
-            for (final String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+            for (final String line : FileLookup.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
                 try {
                     final String[] words = line.split(" ", 3);
                     final OpenItem item = OpenItem.ofLine(words[2]);

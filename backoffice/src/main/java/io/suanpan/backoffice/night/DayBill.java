@@ -2,6 +2,7 @@ package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.input.FileStamp;
 import io.suanpan.backoffice.parts.Workers;
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,11 +35,12 @@ record DayBill(List<Path> files, Path missing, boolean isNoPart) {
             final Path path = name.of(date);
             final List<Path> own;
             try (
-                Stream<Path> all = Files.isDirectory(path) ? Files.list(path).filter(file -> !file.getFileName().toString().startsWith("."))
-                    : Stream.of(path).filter(Files::exists)) {
+                Stream<Path> all = FileLookup.isDirectory(path)
+                    ? Files.list(path).filter(file -> !file.getFileName().toString().startsWith("."))
+                    : Stream.of(path).filter(FileLookup::exists)) {
                 own = all.sorted().toList();
             }
-            if (own.isEmpty() ? !Files.exists(none(path))
+            if (own.isEmpty() ? !FileLookup.exists(none(path))
                 : own.stream().anyMatch(file -> !file.equals(path) && file.toString().endsWith(".part"))) {
                 missing = Objects.requireNonNullElse(missing, path);
             }

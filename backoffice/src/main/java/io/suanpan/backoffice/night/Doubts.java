@@ -3,6 +3,7 @@ package io.suanpan.backoffice.night;
 import io.suanpan.backoffice.reconcile.BillFile;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ final class Doubts {
     void review(final LocalDate next, final NightReport report) throws IOException {
         final LocalDate accepted = directory.accepted();
         for (final LocalDate date : report.dates()) {
-            if (!date.isAfter(accepted) || !date.isBefore(next) || !Files.exists(file(date))) {
+            if (!date.isAfter(accepted) || !date.isBefore(next) || !FileLookup.exists(file(date))) {
                 continue;
             }
             for (final String line : Files.readAllLines(file(date))) {

@@ -11,6 +11,7 @@ import io.suanpan.backoffice.settle.stored.Withholding;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ public final class Drafts implements Reconciler {
 
     /** Notes whether the plan of a night has channels for a settlement plan. */
     static void note(final Plan of, final Path night, final boolean hasChannels) throws IOException {
-        if (!hasChannels && !Files.exists(of.output().resolve(NOTE))) {
+        if (!hasChannels && !FileLookup.exists(of.output().resolve(NOTE))) {
             return;
         }
         final Path output = DurableFiles.createDirectories(of.output()).toRealPath();
@@ -130,7 +131,7 @@ public final class Drafts implements Reconciler {
 
     /** Plans of the nights that have channels for a settlement plan; null = no night has left a note. */
     private static List<Path> noted(final Plan of) throws IOException {
-        if (!Files.exists(of.output().resolve(NOTE))) {
+        if (!FileLookup.exists(of.output().resolve(NOTE))) {
             return null;
         }
         final Path output = of.output().toRealPath();

@@ -5,6 +5,7 @@ import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.FileTree;
 import java.io.Closeable;
 import java.io.IOException;
@@ -58,14 +59,14 @@ final class NightDirectory implements Closeable {
     static NightDirectory draft(final NightPlan plan, final Path empty, final LocalDate last) throws IOException {
         final Path original = plan.directory().toAbsolutePath();
         for (final String name : Stream.concat(Stream.of(DECISIONS), plan.channels().stream().map(Corrections::name)).toList()) {
-            if (Files.exists(original.resolve(name))) {
+            if (FileLookup.exists(original.resolve(name))) {
                 Files.copy(original.resolve(name), empty.resolve(name));
             }
         }
         for (LocalDate date = plan.firstDate(); !date.isAfter(last); date = date.plusDays(1)) {
             for (final Channel channel : plan.channels()) {
                 final Path items = Path.of(date.toString(), ChannelNights.name(channel));
-                if (Files.exists(original.resolve(items))) {
+                if (FileLookup.exists(original.resolve(items))) {
                     Files.createDirectories(empty.resolve(date.toString()));
                     Files.createSymbolicLink(empty.resolve(items), original.resolve(items));
                 }
@@ -93,7 +94,7 @@ final class NightDirectory implements Closeable {
     /** Deletes the proofs of a currency from a date on, because something that they rest on has changed. */
     void forgetProofs(final int ledger, final LocalDate first, final LocalDate today) throws IOException {
         for (LocalDate date = today; !date.isBefore(first); date = date.minusDays(1)) {
-            if (Files.exists(proof(ledger, date))) {
+            if (FileLookup.exists(proof(ledger, date))) {
                 DurableFiles.delete(proof(ledger, date));
             }
         }
@@ -171,7 +172,7 @@ final class NightDirectory implements Closeable {
 
     private void readDecisions() throws IOException {
         final Path file = file(DECISIONS);
-        if (!Files.exists(file)) {
+        if (!FileLookup.exists(file)) {
             return;
         }
         try (InputFile text = InputFile.open(file, StandardCharsets.UTF_8)) {

@@ -3,6 +3,7 @@ package io.suanpan.backoffice.night;
 import io.suanpan.backoffice.input.CsvTable;
 import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,7 +40,7 @@ public record NightResults(NightPlan plan, LocalDate date, long ledger) {
             if (settlement.ledger() == ledger) {
                 lists.add(read("Still unpaid", plan.directory().resolve("unpaid-" + settlement.controlAccount() + ".csv"), mostRows,
                     "since", "account", "state", "reason", "amount"));
-                if (Files.exists(settlement.changes(date))) {
+                if (FileLookup.exists(settlement.changes(date))) {
                     lists.add(0, read("Changed bank accounts", settlement.changes(date), mostRows, "subject", "problem"));
                 }
             }
@@ -52,7 +53,7 @@ public record NightResults(NightPlan plan, LocalDate date, long ledger) {
     public String proof() throws IOException {
         final Path proof = ofDate("proof-" + ledger + ".txt");
         final Path failure = ofDate("no-proof-" + ledger + ".txt");
-        return Files.exists(proof) ? "proved: " + Files.readString(proof) : Files.exists(failure) ? Files.readString(failure)
+        return FileLookup.exists(proof) ? "proved: " + Files.readString(proof) : FileLookup.exists(failure) ? Files.readString(failure)
             : "This date has no proof of its own.";
     }
 
@@ -62,7 +63,7 @@ public record NightResults(NightPlan plan, LocalDate date, long ledger) {
 
     private Excerpt read(final String title, final Path file, final int mostRows, final String... columns) throws IOException {
         final List<List<String>> rows = new ArrayList<>();
-        if (!Files.exists(file)) {
+        if (!FileLookup.exists(file)) {
             return new Excerpt(title, List.of(columns), rows, -1);
         }
         long count = 0;

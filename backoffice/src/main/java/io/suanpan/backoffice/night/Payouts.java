@@ -20,6 +20,7 @@ import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,11 +50,11 @@ final class Payouts {
 
     /** Files of the bank in a directory, by name, without hidden ones and downloads that are under way. */
     static List<Path> answers(final Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
+        if (!FileLookup.isDirectory(directory)) {
             throw new BadInputException(directory + ": is no directory. Create it, or mend settlement.answers");
         }
         try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> Files.isRegularFile(file) && !file.getFileName().toString().matches("\\..*|.*\\.(part|tmp)"))
+            return files.filter(file -> FileLookup.isRegularFile(file) && !file.getFileName().toString().matches("\\..*|.*\\.(part|tmp)"))
                 .sorted().toList();
         }
     }
@@ -162,7 +163,7 @@ final class Payouts {
     private void once(final String name, final String version, final Booking booking) throws IOException {
         final Path mark = directory.file("answers").resolve(plan.controlAccount() + "-" + OrderNumber.hash(name));
         final String stamp = version + '@' + client.epochNs(); // a restore can have lost the bookings
-        if (!(Files.exists(mark) && Files.readString(mark).equals(stamp)) && booking.book()) {
+        if (!(FileLookup.exists(mark) && Files.readString(mark).equals(stamp)) && booking.book()) {
             NightDirectory.write(mark, stamp);
         }
     }

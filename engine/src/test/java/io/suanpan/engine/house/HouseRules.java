@@ -32,7 +32,7 @@ public abstract class HouseRules {
     private static final List<String> GUARDED = List.of("net.openhft..", "io.aeron..", "org.rocksdb..",
         "io.netty..", "org.apache.kafka..", "org.apache.seata..", "io.seata..");
 
-    private static final List<String> MAY_GUESS_FILES = List.of("io.suanpan.backoffice", "io.suanpan.benchmarks");
+    private static final List<String> MAY_GUESS_FILES = List.of("io.suanpan.benchmarks");
 
     private final String root;
     private final String[] allowed;

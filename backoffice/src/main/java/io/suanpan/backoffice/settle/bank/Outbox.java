@@ -5,6 +5,7 @@ import io.suanpan.backoffice.settle.stored.Remark;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,7 +55,7 @@ public final class Outbox {
     /** Newest book date that has a file here, as text; empty = there is none. */
     public String newestDate(final String identity) throws IOException {
         final Path note = directory.resolve(NEWEST);
-        final Stream<String> noted = Files.exists(note) ? Stream.of(Files.readString(note, StandardCharsets.ISO_8859_1).strip())
+        final Stream<String> noted = FileLookup.exists(note) ? Stream.of(Files.readString(note, StandardCharsets.ISO_8859_1).strip())
             : Stream.empty();
         return Stream.concat(noted.filter(text -> text.startsWith(identity + ' ')).map(text -> text.substring(identity.length() + 1)),
             list(directory).stream().map(file -> DATED.matcher(file.getFileName().toString())).filter(java.util.regex.Matcher::matches)
@@ -139,7 +140,7 @@ public final class Outbox {
             }
             final Path target = directory.resolve(file.getFileName());
             try {
-                if (Files.isDirectory(file) && Files.exists(target)) {
+                if (FileLookup.isDirectory(file) && FileLookup.exists(target)) {
                     for (final Path each : list(file)) {
                         Files.move(each, target.resolve(each.getFileName()), StandardCopyOption.ATOMIC_MOVE);
                     }

@@ -10,6 +10,7 @@ import io.suanpan.client.Command;
 import io.suanpan.client.Flag;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -109,7 +110,7 @@ public final class Notices {
 
     private void publishTerms(final Path cache) throws IOException {
         final LongHashSet known = new LongHashSet();
-        for (final ByteBuffer old = ByteBuffer.wrap(Files.exists(cache) ? Files.readAllBytes(cache) : new byte[0]); old.remaining()
+        for (final ByteBuffer old = ByteBuffer.wrap(FileLookup.exists(cache) ? Files.readAllBytes(cache) : new byte[0]); old.remaining()
             >= Long.BYTES;) {
             known.add(old.getLong());
         }
