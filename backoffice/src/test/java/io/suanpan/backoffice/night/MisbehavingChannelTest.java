@@ -274,10 +274,12 @@ class MisbehavingChannelTest {
                 .mapToLong(sale -> sale.share(account, sale.amount)).sum();
     }
 
-    /** Large sales end all debts. */
+    /** Large sales end all debts, once the last row of a trouble has come. */
     private void end() throws IOException {
-        MERCHANTS.stream().limit(2).forEach(merchant -> sell(Trouble.NONE, merchant, 1_000 * PRICE, true));
         for (int i = 0; i < 7; i++) {
+            if (i == 3) {
+                MERCHANTS.stream().limit(2).forEach(merchant -> sell(Trouble.NONE, merchant, 1_000 * PRICE, true));
+            }
             closeDay();
             for (int day = 0; day < today; day++) {
                 deliver(day);
