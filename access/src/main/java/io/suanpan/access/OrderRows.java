@@ -38,6 +38,8 @@ final class OrderRows {
     private final OrderList list;
     private final Node node;
     private final Function<Command, ResultBatch> reader;
+    /** True if the history has lost rows behind the page that was read last. The list does not end there. */
+    private boolean hasLostRows;
 
     /** A record; {@code parent} is the one that it captures or gives back. */
     record Row(long timestamp, Id128 id, Id128 parent, int step, String scope, int bookDate) {
@@ -120,7 +122,7 @@ final class OrderRows {
             return young;
         }
         final List<Row> rows = Stream.concat(young.rows().stream(), records(index.ids())).toList();
-        return page(0, index.fromNs() - 1, 1).count() == 0 ? new Part(rows, 0) : part(rows, index.fromNs() - 1);
+        return page(0, index.fromNs() - 1, 1).count() == 0 && !hasLostRows ? new Part(rows, 0) : part(rows, index.fromNs() - 1);
     }
 
     private Part holds(final long toNs) {
@@ -153,7 +155,10 @@ final class OrderRows {
                 nextNs = row.recordTimestamp() - 1;
             }
             if (page.count() < ROWS_A_READ) {
-                return new Part(rows, Math.max(0, fromNs - 1));
+                if (hasLostRows && page.count() == 0) {
+                    throw new OrderList.Refused(ResultCode.RECALL_NEEDED);
+                }
+                return new Part(rows, hasLostRows ? nextNs : Math.max(0, fromNs - 1));
             }
         }
         return new Part(rows, nextNs);
@@ -220,6 +225,7 @@ final class OrderRows {
             .flags(PageFlags.DEBITS | PageFlags.CREDITS | PageFlags.REVERSED).fromTimestamp(fromNs)
             .toTimestamp(toNs == Long.MAX_VALUE ? 0 : toNs).rowLimit(most).build());
         OrderSearch.requireOk(page, 0);
+        hasLostRows = page.page(0).hasLostRows() != 0;
         return page.rows(0);
     }
 }

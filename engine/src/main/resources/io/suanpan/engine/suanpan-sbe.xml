@@ -370,6 +370,7 @@
         <field name="toTimestamp" id="15" type="int64" offset="80"/>
         <field name="rowLimit" id="16" type="int32" offset="88"/>
         <field name="flags" id="17" type="uint16" offset="92"/>
+        <field name="hasLostRows" id="18" type="uint8" offset="94" description="1: rows before truncatedAt can be lost or unreadable, and not only too old"/>
     </sbe:message>
 
     <sbe:message name="ClosingResult" id="105" blockLength="168" description="Answer of balances_at">

@@ -3,6 +3,8 @@ package io.suanpan.history;
 import io.suanpan.engine.file.BackupFiles;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.IndexFiles;
+import io.suanpan.history.blocks.BlockFiles;
+import io.suanpan.history.runs.Catalog;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -52,6 +54,8 @@ public final class HistoryBackup implements AutoCloseable {
     private final Map<String, FileChannel> files = new HashMap<>();
     private final Map<String, Long> lengths = new HashMap<>();
     private String manifest;
+    /** Catalog of the finished copy. */
+    private Catalog catalog = Catalog.EMPTY;
 
     HistoryBackup(final Path directory, final Path to, final BackupFiles backup) {
         RocksLibrary.load();
@@ -66,19 +70,23 @@ public final class HistoryBackup implements AutoCloseable {
      * @param from   directory of the history
      * @param to     directory for the copy
      * @param backup backup that has this directory
+     * @return last record that the history has lost, with all before it; 0 = none, or they are rebuilt
      * @throws IOException if a file cannot be copied, or is damaged
      */
-    public static void copy(final Path from, final Path to, final BackupFiles backup) throws IOException {
-        copyDatabase(from, to, backup);
+    public static long copy(final Path from, final Path to, final BackupFiles backup) throws IOException {
+        final long lost = copyDatabase(from, to, backup).lost();
+        long rebuiltUpTo = 0;
         for (final Path rebuilt : RebuiltHistory.finished(from)) {
-            copyDatabase(rebuilt, RebuiltHistory.place(to).resolve(rebuilt.getFileName()), backup);
+            rebuiltUpTo = copyDatabase(rebuilt, RebuiltHistory.place(to).resolve(rebuilt.getFileName()), backup).last();
         }
+        return rebuiltUpTo >= lost ? 0 : lost;
     }
 
-    private static void copyDatabase(final Path from, final Path to, final BackupFiles backup) throws IOException {
+    private static Catalog copyDatabase(final Path from, final Path to, final BackupFiles backup) throws IOException {
         try (HistoryBackup database = new HistoryBackup(from, to, backup)) {
             database.open(() -> {});
             database.write();
+            return database.catalog;
         }
     }
 
@@ -218,6 +226,8 @@ public final class HistoryBackup implements AutoCloseable {
             final List<ColumnFamilyDescriptor> families = RocksDB.listColumnFamilies(options, copy).stream()
                 .map(name -> new ColumnFamilyDescriptor(name, family)).toList();
             try (RocksDB database = RocksDB.openReadOnly(whole, copy, families, new ArrayList<>())) {
+                final byte[] stored = database.get(BlockFiles.catalogKey());
+                catalog = stored == null ? Catalog.EMPTY : Catalog.load(stored);
                 return database.getLiveFilesMetaData();
             }
         } catch (final RocksDBException | IllegalArgumentException e) {

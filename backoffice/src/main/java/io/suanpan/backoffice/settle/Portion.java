@@ -181,7 +181,7 @@ final class Portion {
     private void readPages(final List<Slip> of, final int mostRows) {
         final List<Statement.Page> pages = local.pages(of.stream().map(slip -> slip.takings.next(mostRows)).toList());
         for (int i = 0; i < of.size(); i++) {
-            of.get(i).takings.onPage(pages.get(i));
+            of.get(i).takings.onPage(pages.get(i), of.get(i).merchant.terms().reservePpm() > 0);
             of.get(i).fail(Arrears.BAD_ACCOUNT, of.get(i).takings.problem());
         }
     }

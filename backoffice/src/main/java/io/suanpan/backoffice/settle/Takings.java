@@ -31,6 +31,8 @@ final class Takings {
     private static final long NOT_EMPTY = -1;
     private static final String FORGOTTEN = "the node has forgotten postings of the account that may not be due yet. A later run pays "
         + "them, if history.keep-for is longer than the cycle. Rebuild a history that is damaged";
+    private static final String LOST = "the node has lost postings of the account, or cannot read them, so its reserve is not known. "
+        + "Rebuild the history. If that is impossible, settle the merchant once by terms without a reserve";
 
     final long[] lines = new long[Line.ALL.size()];
 
@@ -112,7 +114,8 @@ final class Takings {
         return Statement.of(account).newestFirst().fromNs(fromNs).toNs(reachedNs - 1).limit(rows);
     }
 
-    void onPage(final Statement.Page page) {
+    /** Takes a page. A reserve is a share of the payments, so it needs their rows: the balance is not enough. */
+    void onPage(final Statement.Page page, final boolean keepsReserve) {
         if (page == null) {
             fail("the account does not exist");
             return;
@@ -125,6 +128,9 @@ final class Takings {
         reachedNs = isFull ? page.rows().get(page.rows().size() - 1).timestampNs() : fromNs;
         if (!isDone && !isFull && page.truncatedAtNs() > floorNs) {
             onForgotten(page.truncatedAtNs());
+            if (keepsReserve && page.hasLostRows()) {
+                fail(LOST);
+            }
         }
         isDone |= reachedNs <= floorNs;
     }

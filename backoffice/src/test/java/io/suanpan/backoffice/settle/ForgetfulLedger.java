@@ -48,6 +48,11 @@ public final class ForgetfulLedger implements AutoCloseable {
         history.deleteBefore(timeNs);
     }
 
+    /** Lets statements lack the rows that have left the memory, as damage does, or gives them back. */
+    public void damage(final boolean isDamaged) {
+        history.loseUpTo(isDamaged ? history.written() : 0);
+    }
+
     @Override
     public void close() {
         client.close();

@@ -100,6 +100,26 @@ class ForgottenPostingsTest {
         }
     }
 
+    /** A rebuild brings these rows back, so they are not forgotten. */
+    @Test
+    void shouldNotPayOutTheReserveOfLostSales() throws IOException {
+        try (ForgetfulLedger ledger = new ForgetfulLedger(WRAP - 3)) {
+            final Acquirer shop = new Acquirer(ledger.client, directory, Acquirer.FIRST_DAY,
+                "terms.default { reserve { percent = 10, days = 5 }, cycle = \"T+0\" }").merchant("default", true);
+            shop.pay(1, 4_000);
+            ledger.otherBusiness();
+            shop.pay(1, 100);
+            final LocalDate date = shop.cut();
+            ledger.damage(true);
+            shop.settlement().run(date);
+            assertEquals(Map.of(), shop.payouts(date));
+            assertEquals(1, Runs.read(shop.client, shop.control).last().problems());
+
+            ledger.damage(false);
+            assertEquals(Map.of(1, 3_690L), shop.night());
+        }
+    }
+
     @Test
     void shouldKnowTheBalancesBeforeEachKindOfRow() throws IOException {
         try (ForgetfulLedger ledger = new ForgetfulLedger(WRAP - 3)) {

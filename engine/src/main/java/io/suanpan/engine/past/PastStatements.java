@@ -76,11 +76,24 @@ public final class PastStatements {
         final ResultBatch copy = results.copy(past);
         for (int i = 0; i < past.length; i++) {
             if (past[i] != null) {
-                new PageResultEncoder().wrap(copy.frames().buffer(), copy.frames().offset(i) + MessageHeaderEncoder.ENCODED_LENGTH)
-                    .truncatedAt(truncatedAt[i]);
+                page(copy, i).truncatedAt(truncatedAt[i]).hasLostRows((short) (truncatedAt[i] != 0 && history.lost() > 0 ? 1 : 0));
             }
         }
         return copy;
+    }
+
+    /** Notes in the pages of some results that their old rows cannot be read. A reader must not take these for forgotten. */
+    public static void markLost(final ResultBatch results) {
+        for (int i = 0; i < results.count(); i++) {
+            if (isNeeded(results, i)) {
+                page(results, i).hasLostRows((short) 1);
+            }
+        }
+    }
+
+    private static PageResultEncoder page(final ResultBatch results, final int index) {
+        return new PageResultEncoder().wrap(results.frames().buffer(),
+            results.frames().offset(index) + MessageHeaderEncoder.ENCODED_LENGTH);
     }
 
     /** A page begins after each posting whose present state is lost. Otherwise it could show a refunded payment as not refunded. */

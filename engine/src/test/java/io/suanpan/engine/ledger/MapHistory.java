@@ -85,6 +85,11 @@ public final class MapHistory implements RecordHistory {
         hasLost = true;
     }
 
+    /** Loses the rows up to an ordinal; 0 = all are back. */
+    public synchronized void loseUpTo(final long ordinal) {
+        lost = ordinal;
+    }
+
     /** Loses the newest state of the record with a timestamp. */
     public synchronized void loseStateOf(final long timestamp) {
         unreadableNs = timestamp;

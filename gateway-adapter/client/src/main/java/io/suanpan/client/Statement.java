@@ -114,7 +114,9 @@ public final class Statement extends Request<Statement.Page> {
     }
 
     private static Page page(final ByteBuffer page, final List<StatementRow> rows) {
-        return rows == null ? null : new Page(Collections.unmodifiableList(rows), next(page, rows), page.getLong(Layout.TRUNCATED_AT));
+        return rows == null ? null
+            : new Page(Collections.unmodifiableList(rows), next(page, rows), page.getLong(Layout.TRUNCATED_AT),
+                page.get(Layout.HAS_LOST_ROWS) != 0);
     }
 
     /** Continues behind the last row; no two rows of an account have the same time. The page repeats what was asked for. */
@@ -133,11 +135,13 @@ public final class Statement extends Request<Statement.Page> {
         private final List<StatementRow> rows;
         private final Statement next;
         private final long truncatedAtNs;
+        private final boolean hasLostRows;
 
-        Page(final List<StatementRow> rows, final Statement next, final long truncatedAtNs) {
+        Page(final List<StatementRow> rows, final Statement next, final long truncatedAtNs, final boolean hasLostRows) {
             this.rows = rows;
             this.next = next;
             this.truncatedAtNs = truncatedAtNs;
+            this.hasLostRows = hasLostRows;
         }
 
         /** Rows in the order of the statement. */
@@ -153,6 +157,11 @@ public final class Statement extends Request<Statement.Page> {
         /** Time before which rows may be missing, in nanoseconds since 1970; 0 = none are missing. */
         public long truncatedAtNs() {
             return truncatedAtNs;
+        }
+
+        /** Returns true if the missing rows may be lost or unreadable. Otherwise the node has forgotten them for their age. */
+        public boolean hasLostRows() {
+            return hasLostRows;
         }
     }
 }

@@ -426,6 +426,10 @@ public final class BlockFiles implements AutoCloseable {
         return database.getLiveFiles(true);
     }
 
+    public static byte[] catalogKey() {
+        return CATALOG.clone();
+    }
+
     static byte[] key(final long number, final long hash, final long ordinal) {
         return ByteBuffer.allocate(KEY_BYTES).putLong(number).putLong(hash).putLong(ordinal).array();
     }

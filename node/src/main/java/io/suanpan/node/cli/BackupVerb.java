@@ -49,7 +49,12 @@ public final class BackupVerb extends Verb {
                 out().println("shared    " + (earlier == null ? "nothing: there is no earlier backup to share with"
                     : backup.sharedFiles() + " files with " + earlier));
             }
-            out().println("the backup in " + to + " is complete");
+            if (backup.lostRecords() > 0) {
+                err().println("NOT COMPLETE: the backup in " + to + " lacks records 1 to " + backup.lostRecords()
+                    + ", which the history has lost. Keep older backups. Run `suanpan history rebuild`, and make another backup");
+            } else {
+                out().println("the backup in " + to + " is complete");
+            }
             return ExitCode.OK;
         } catch (final AccessDeniedException e) {
             throw VerbException.failed("no backup was made: access to " + e.getFile() + " is denied", e);

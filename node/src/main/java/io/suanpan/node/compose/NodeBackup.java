@@ -37,8 +37,9 @@ import org.agrona.IoUtil;
  * @param snapshotSequence last command in the snapshot; 0 = there is no snapshot
  * @param journal          commands in the journal
  * @param sharedFiles      files that are hard links to those of an earlier backup
+ * @param lostRecords      number of the first records that the history has lost
  */
-public record NodeBackup(long snapshotSequence, JournalBackup journal, int sharedFiles) {
+public record NodeBackup(long snapshotSequence, JournalBackup journal, int sharedFiles, long lostRecords) {
     private static final String PART = ".part-";
     /** Directory in a part. It appears after the part is locked. */
     private static final String UNFINISHED = "unfinished-backup";
@@ -105,8 +106,9 @@ public record NodeBackup(long snapshotSequence, JournalBackup journal, int share
     private static NodeBackup copy(final NodeSettings settings, final Path data, final Path to, final BackupFiles files)
         throws IOException {
         final long snapshot = copySnapshot(data, to, files);
+        long lost = 0;
         if (settings.ledger(JournaledParameters.read(data)).remembersAll() || FileLookup.isDirectory(data.resolve("history"))) {
-            HistoryBackup.copy(data.resolve("history"), to.resolve("history"), files);
+            lost = HistoryBackup.copy(data.resolve("history"), to.resolve("history"), files);
         }
         final JournalBackup journal = JournalBackup.copy(data, settings.journal().directory(to), files);
         if (journal.firstSequence() > snapshot + 1 || journal.lastSequence() < snapshot) {
@@ -118,7 +120,7 @@ public record NodeBackup(long snapshotSequence, JournalBackup journal, int share
         if (FileLookup.exists(data.resolve("keys"))) {
             Files.copy(data.resolve("keys"), to.resolve("keys"));
         }
-        return new NodeBackup(snapshot, journal, files.shared());
+        return new NodeBackup(snapshot, journal, files.shared(), lost);
     }
 
     private static long copySnapshot(final Path data, final Path to, final BackupFiles files) throws IOException {

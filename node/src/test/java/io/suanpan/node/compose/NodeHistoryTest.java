@@ -1,10 +1,13 @@
 package io.suanpan.node.compose;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.access.Keys;
+import io.suanpan.access.OrderList;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.command.AccountFlags;
@@ -13,6 +16,7 @@ import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Figures;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderCall;
 import io.suanpan.engine.command.Page;
 import io.suanpan.engine.command.PageFlags;
 import io.suanpan.engine.command.Result;
@@ -39,6 +43,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.LongStream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
@@ -76,6 +81,11 @@ class NodeHistoryTest {
 
     private static Command refund(final long id, final long original, final long amount) {
         return Command.of(Operation.REFUND).id(id).reference(Id128.of(original)).amount(amount).build();
+    }
+
+    private static int ordersOf(final long account, final NodeEngine node) throws ExecutionException, InterruptedException {
+        return new OrderList(account, null, 0, 0, 10, 0, 0, true)
+            .read(new Node(node.engine(), node.durability()), new Keys().find(new byte[0])).get().orders().size();
     }
 
     private static void openAccounts(final Suanpan engine) {
@@ -148,6 +158,8 @@ class NodeHistoryTest {
         try (NodeEngine node = open(home, false)) {
             openAccounts(node.engine());
             assertEquals(ResultCode.OK, node.engine().execute(order).code());
+            node.engine().execute(Command.of(Operation.OPEN_ACCOUNT).id(3).ledger(156).code(1).build());
+            assertEquals(ResultCode.OK, node.engine().execute(OrderCall.pay("ORDER-2", 1, 3, 100).build()).code());
             for (long id = 1; id < MANY; id += BATCH) {
                 pay(node.engine(), id);
             }
@@ -165,13 +177,17 @@ class NodeHistoryTest {
                     "it cannot know that this is new");
                 assertEquals(youngest.sequence(), node.engine().execute(transfer(MANY + 1)).sequence(), "it is in memory");
                 assertEquals(ResultCode.OK, node.engine().execute(timed(start)).code(), "its id says that it is new");
+                assertInstanceOf(OrderList.Refused.class, assertThrows(ExecutionException.class, () -> ordersOf(3, node)).getCause());
             }
         }
+        assertTrue(NodeBackup.make(settings(home), home.resolve("data"), home.resolve("short"), null).lostRecords() > 0);
         try (NodeEngine node = open(home, false)) {
             final JournalFiles journal = JournalFiles.of(home.resolve("data"));
             new HistoryRebuild(settings(home), journal, (documents, sequence, bytes, totalBytes) -> {}).run();
             Await.until("the node has its history again", () -> node.history().lost() == 0);
             assertEquals(List.of(order.id()), node.history().references().find("ORDER-1", 1));
+            assertEquals(1, ordersOf(3, node));
+            assertEquals(0, NodeBackup.make(settings(home), home.resolve("data"), home.resolve("whole"), null).lostRecords());
             assertEquals(ResultCode.EXISTS, node.engine().execute(transfer(7)).code());
             assertEquals(ResultCode.OK, node.engine().execute(transfer(5_000_000)).code());
             assertEquals(ResultCode.OK, node.engine().execute(refund(MANY + 10, 7, 5)).code());

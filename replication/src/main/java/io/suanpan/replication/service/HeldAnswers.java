@@ -2,6 +2,7 @@ package io.suanpan.replication.service;
 
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.RowMemory;
+import io.suanpan.engine.past.PastStatements;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.replication.wire.EgressMessage;
 import java.util.ArrayDeque;
@@ -149,6 +150,7 @@ final class HeldAnswers implements MessageSender {
         @Override
         public void onUnknown(final Throwable cause) {
             LOG.warn("A statement is answered with truncated_at, because its old rows cannot be read: {}", cause.getMessage());
+            PastStatements.markLost(fromMemory);
             whole = fromMemory;
         }
     }

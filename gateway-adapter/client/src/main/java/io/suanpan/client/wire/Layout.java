@@ -101,6 +101,7 @@ public final class Layout {
     public static final int ROW_COUNT = 12; // in PageResult
     public static final int ROW_POSITION = 40; // in PageResult
     public static final int TRUNCATED_AT = 48; // in PageResult
+    public static final int HAS_LOST_ROWS = 102; // in PageResult
     public static final int OF_DECLINE_RESULT = 106;
     public static final int DECLINE_AVAILABLE = 56; // in DeclineResult
     public static final int DECLINE_RULE_LIMIT = 64; // in DeclineResult
