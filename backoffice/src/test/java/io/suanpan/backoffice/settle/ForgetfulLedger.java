@@ -50,7 +50,7 @@ public final class ForgetfulLedger implements AutoCloseable {
 
     /** Lets statements lack the rows that have left the memory, as damage does, or gives them back. */
     public void damage(final boolean isDamaged) {
-        history.loseUpTo(isDamaged ? history.written() : 0);
+        history.damageUpTo(isDamaged ? history.written() : 0);
     }
 
     @Override

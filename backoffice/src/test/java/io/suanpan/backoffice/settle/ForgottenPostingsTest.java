@@ -103,7 +103,7 @@ class ForgottenPostingsTest {
     /** A rebuild brings these rows back, so they are not forgotten. */
     @Test
     void shouldNotPayOutTheReserveOfLostSales() throws IOException {
-        try (ForgetfulLedger ledger = new ForgetfulLedger(WRAP - 3)) {
+        try (ForgetfulLedger ledger = new ForgetfulLedger(1_000)) {
             final Acquirer shop = new Acquirer(ledger.client, directory, Acquirer.FIRST_DAY,
                 "terms.default { reserve { percent = 10, days = 5 }, cycle = \"T+0\" }").merchant("default", true);
             shop.pay(1, 4_000);

@@ -25,6 +25,7 @@ public final class MapHistory implements RecordHistory {
     private final ArrayDeque<Source> unwritten = new ArrayDeque<>();
     private long written;
     private long lost;
+    private long damaged;
     private long found;
     private long reads;
     private boolean wasReadAhead;
@@ -85,9 +86,9 @@ public final class MapHistory implements RecordHistory {
         hasLost = true;
     }
 
-    /** Loses the rows up to an ordinal; 0 = all are back. */
-    public synchronized void loseUpTo(final long ordinal) {
-        lost = ordinal;
+    /** Makes the rows up to an ordinal unreadable, while searches for ids still work; 0 = all are whole. */
+    public synchronized void damageUpTo(final long ordinal) {
+        damaged = ordinal;
     }
 
     /** Loses the newest state of the record with a timestamp. */
@@ -152,7 +153,7 @@ public final class MapHistory implements RecordHistory {
         if (ordinal > lost) {
             System.arraycopy(rows.ceilingEntry(ordinal).getValue(), 0, row, 0, ROW);
         }
-        return ordinal > lost && RecordTable.insertionTime(row, 0) >= keptSinceNs;
+        return ordinal > Math.max(lost, damaged) && RecordTable.insertionTime(row, 0) >= keptSinceNs;
     }
 
     @Override
@@ -279,7 +280,7 @@ public final class MapHistory implements RecordHistory {
 
     @Override
     public synchronized long lost() {
-        return lost;
+        return Math.max(lost, damaged);
     }
 
     @Override
