@@ -26,6 +26,8 @@ public final class IndexSearch implements AutoCloseable {
     long sink;
     /** True if an id has passed because its filter is not in the page cache. */
     boolean hasMetUncached;
+    /** True if an id has passed because a piece could not be read. */
+    boolean hasFailed;
 
     private final Series series = new Series();
     private final ReadBuffer buffer = new ReadBuffer();
@@ -41,6 +43,7 @@ public final class IndexSearch implements AutoCloseable {
         index = of;
         layers = entered;
         hasMetUncached = false;
+        hasFailed = false;
         return this;
     }
 
@@ -126,7 +129,7 @@ public final class IndexSearch implements AutoCloseable {
         long answer = recent.get(layers, question, skipped, upTo);
         if (answer < 0) {
             answer = askChain(section, key, hi, lo, skipped, stop, upTo, effort);
-            recent.put(question, skipped, upTo, answer);
+            recent.put(question, skipped, upTo, hasFailed ? -1 : answer);
         }
         return answer;
     }
@@ -167,6 +170,7 @@ public final class IndexSearch implements AutoCloseable {
             blocks += isCached ? 0 : 1;
         }
         if (!filter.pieces.read(line, buffer)) {
+            hasFailed = true;
             return end;
         }
         if (!KeyFilter.passes(buffer.words(), key)) {
@@ -176,6 +180,8 @@ public final class IndexSearch implements AutoCloseable {
             return end;
         }
         blocks++;
-        return file.newest(KeyFilter.bucketOf(buffer.words()), key, end, buffer);
+        final long newest = file.newest(KeyFilter.bucketOf(buffer.words()), key, end, buffer);
+        hasFailed |= newest < 0;
+        return newest < 0 ? end : newest;
     }
 }

@@ -117,7 +117,7 @@ public final class IndexWriter implements AutoCloseable {
                 tables[kind].add(series);
                 final MarkFile[] stored = index.layers().marks[kind];
                 for (int i = stored.length - 1; i >= 0 && stored[i].name.last() >= ordinal; i--) {
-                    isMarked &= !stored[i].lacks(series, reads);
+                    isMarked &= stored[i].has(series, reads);
                 }
             }
         }
@@ -135,7 +135,7 @@ public final class IndexWriter implements AutoCloseable {
         hasAllAttempts &= section != Section.UNMARKED_ORDERS;
         if (hasOlderKeys && (section == Section.UNMARKED_ORDERS || section == Section.MAYBE_UNSCOPED)) {
             try (IndexSearch search = index.search()) {
-                contradictsKeys |= search.newest(section, hi, lo, 0, ordinal, IndexSearch.Effort.EXACT) != ordinal;
+                contradictsKeys |= search.newest(section, hi, lo, 0, ordinal, IndexSearch.Effort.EXACT) != ordinal || search.hasFailed;
             }
         }
     }

@@ -41,11 +41,11 @@ final class KeyFile extends IndexFile implements KeySource {
         }
     }
 
-    /** Last row up to an ordinal that may have a key, by its bucket; 0 = none. Reads the disk. If that fails, any row may have it. */
+    /** Last row up to an ordinal that may have a key, by its bucket; 0 = none; -1 = the bucket is damaged, or cannot be read. */
     long newest(final int bucket, final long key, final long upTo, final ReadBuffer buffer) {
         final int count = readBucket(bucket, buffer);
         if (count < 0) {
-            return upTo;
+            return -1;
         }
         long newest = 0;
         for (int at = count; at > 0; at--) {

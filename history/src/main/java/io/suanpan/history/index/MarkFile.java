@@ -21,17 +21,17 @@ final class MarkFile extends IndexFile {
         copy = isDamaged || isFull() || bytes() > SMALL_BYTES ? null : readAll(new ReadBuffer());
     }
 
-    /** Returns true if it certainly lacks the number at which a series stands. */
+    /** Returns true if it certainly lacks the number at which a series stands. A search may then skip rows. */
     boolean lacks(final Series series, final ReadBuffer buffer) {
         if (copy != null) {
             return Mark.lacks(copy, MarkTable.find(copy, series.tag), series.hi, series.lo);
         }
-        slots.searches++;
-        boolean isRead = find(series.tag, buffer);
-        if (isRead && buffer.words()[Mark.TAG] == 0 && isFull()) {
-            isRead = find(MarkTable.shared(series.tag, words()), buffer);
-        }
-        return isRead && Mark.lacks(buffer.words(), 0, series.hi, series.lo);
+        return readMark(series, buffer) && Mark.lacks(buffer.words(), 0, series.hi, series.lo);
+    }
+
+    /** Returns true if it certainly never {@link #lacks} that number. After a failed read, neither is certain. */
+    boolean has(final Series series, final ReadBuffer buffer) {
+        return copy != null ? !lacks(series, buffer) : readMark(series, buffer) && !Mark.lacks(buffer.words(), 0, series.hi, series.lo);
     }
 
     boolean isFull() {
@@ -47,6 +47,12 @@ final class MarkFile extends IndexFile {
     @Override
     Stream<Pieces> parts() {
         return copy == null ? Stream.of(slots) : Stream.empty();
+    }
+
+    private boolean readMark(final Series series, final ReadBuffer buffer) {
+        slots.searches++;
+        final boolean isRead = find(series.tag, buffer);
+        return isRead && buffer.words()[Mark.TAG] == 0 && isFull() ? find(MarkTable.shared(series.tag, words()), buffer) : isRead;
     }
 
     /** Reads the slot with a tag, or else an empty one. Returns false if it has met a slot that it cannot have. */

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files of keys and of marks deny nothing that they were given, whatever word is damaged or cannot be read. */
+/** Files of keys and of marks deny nothing that they were given, and marks claim no other number, whatever word is damaged or cannot be read. */
 class IndexFilesTest {
     private static final IndexShape SHAPE = new IndexShape(4, 26);
     private static final long SEED = 7;
@@ -120,7 +120,8 @@ class IndexFilesTest {
         try (MarkFile file = new MarkFile(name, path(name), SEED)) {
             assertTrue(IntStream.range(0, 128).allMatch(shop -> file.lacks(place("N2000", "shop-" + shop, Series.OF_SCOPE), buffer)));
             spoilEachWord(file, () -> IntStream.range(0, 128)
-                .noneMatch(shop -> file.lacks(place("N" + (1_000 + shop), "shop-" + shop, Series.OF_SCOPE), buffer)));
+                .noneMatch(shop -> file.lacks(place("N" + (1_000 + shop), "shop-" + shop, Series.OF_SCOPE), buffer)
+                    || file.has(place("N2000", "shop-" + shop, Series.OF_SCOPE), buffer)));
         }
     }
 
@@ -211,7 +212,9 @@ class IndexFilesTest {
         if (!filter.pieces.read(filter.lineOf(key), buffer)) {
             return file.name.last();
         }
-        return KeyFilter.passes(buffer.words(), key) ? file.newest(KeyFilter.bucketOf(buffer.words()), key, file.name.last(), buffer) : 0;
+        final long newest = KeyFilter.passes(buffer.words(), key)
+            ? file.newest(KeyFilter.bucketOf(buffer.words()), key, file.name.last(), buffer) : 0;
+        return newest < 0 ? file.name.last() : newest;
     }
 
     /** Asks the open file, and a copy in memory if it makes one. */
