@@ -38,8 +38,8 @@ final class OrderRows {
     private final OrderList list;
     private final Node node;
     private final Function<Command, ResultBatch> reader;
-    /** True if the history has lost rows behind the page that was read last. The list does not end there. */
-    private boolean hasLostRows;
+    /** Time before which the page that was read last can lack lost rows; 0 = it lacks none. The list cannot pass that time. */
+    private long lostBeforeNs;
 
     /** A record; {@code parent} is the one that it captures or gives back. */
     record Row(long timestamp, Id128 id, Id128 parent, int step, String scope, int bookDate) {
@@ -122,7 +122,7 @@ final class OrderRows {
             return young;
         }
         final List<Row> rows = Stream.concat(young.rows().stream(), records(index.ids())).toList();
-        return page(0, index.fromNs() - 1, 1).count() == 0 && !hasLostRows ? new Part(rows, 0) : part(rows, index.fromNs() - 1);
+        return page(0, index.fromNs() - 1, 1).count() == 0 && lostBeforeNs == 0 ? new Part(rows, 0) : part(rows, index.fromNs() - 1);
     }
 
     private Part holds(final long toNs) {
@@ -144,7 +144,7 @@ final class OrderRows {
         for (int read = 0; read < reads && rows.size() < list.limit(); read++) {
             final RowPage page = page(fromNs, nextNs, ROWS_A_READ);
             sieve.onPage(page);
-            for (int i = 0; i < page.count(); i++) {
+            for (int i = 0; i < page.count() && page.transfer(i).recordTimestamp() >= lostBeforeNs; i++) {
                 final TransferResultDecoder row = page.transfer(i);
                 if (row.bookDate() < list.fromDate()) {
                     return new Part(rows, 0);
@@ -154,11 +154,14 @@ final class OrderRows {
                 }
                 nextNs = row.recordTimestamp() - 1;
             }
-            if (page.count() < ROWS_A_READ) {
-                if (hasLostRows && page.count() == 0) {
+            if (lostBeforeNs != 0) {
+                if (nextNs == toNs) {
                     throw new OrderList.Refused(ResultCode.RECALL_NEEDED);
                 }
-                return new Part(rows, hasLostRows ? nextNs : Math.max(0, fromNs - 1));
+                break;
+            }
+            if (page.count() < ROWS_A_READ) {
+                return new Part(rows, Math.max(0, fromNs - 1));
             }
         }
         return new Part(rows, nextNs);
@@ -225,7 +228,7 @@ final class OrderRows {
             .flags(PageFlags.DEBITS | PageFlags.CREDITS | PageFlags.REVERSED).fromTimestamp(fromNs)
             .toTimestamp(toNs == Long.MAX_VALUE ? 0 : toNs).rowLimit(most).build());
         OrderSearch.requireOk(page, 0);
-        hasLostRows = page.page(0).hasLostRows() != 0;
+        lostBeforeNs = page.page(0).hasLostRows() == 0 ? 0 : page.page(0).truncatedAt();
         return page.rows(0);
     }
 }

@@ -88,10 +88,13 @@ public final class RebuiltHistory implements AutoCloseable {
         return history.resolveSibling(history.getFileName() + "-rebuilt");
     }
 
-    /** Whether all rows up to an ordinal were rebuilt. */
+    /** Whether all rows up to an ordinal were rebuilt, and have not been damaged since. */
     boolean has(final long lost) {
-        final RowStore store = newest;
-        return (store != null && store.last() >= lost) || look(lost) != null;
+        return isWhole(newest, lost) || isWhole(look(lost), lost);
+    }
+
+    private static boolean isWhole(final RowStore store, final long lost) {
+        return store != null && store.last() >= lost && store.lost() == 0;
     }
 
     /** Finds an id whose newest row is lost, or that has none. */

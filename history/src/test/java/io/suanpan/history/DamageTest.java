@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -186,6 +187,14 @@ class DamageTest {
             assertEquals(ROWS + 1, history.find(row(2)[RecordHistory.ID_LO], row(2)[RecordHistory.ID_HI], row));
         }
         assertFalse(isNoticed(copy), "also after a restart");
+
+        try (Stream<Path> files = Files.list(RebuiltHistory.finished(copy).get(0))) {
+            final Path rows = files.filter(file -> file.toString().endsWith(".sst")).min(Path::compareTo).orElseThrow();
+            final byte[] spoiled = Files.readAllBytes(rows);
+            spoiled[100] ^= 1;
+            Files.write(rows, spoiled);
+        }
+        assertTrue(isNoticed(copy), "damage of the rebuilt rows is a loss again");
     }
 
     private static long[] row(final long seed) {
