@@ -31,7 +31,10 @@ final class MarkFile extends IndexFile {
 
     /** Returns true if it certainly never {@link #lacks} that number. After a failed read, neither is certain. */
     boolean has(final Series series, final ReadBuffer buffer) {
-        return copy != null ? !lacks(series, buffer) : readMark(series, buffer) && !Mark.lacks(buffer.words(), 0, series.hi, series.lo);
+        if (copy != null) {
+            return !lacks(series, buffer);
+        }
+        return readMark(series, buffer) && !Mark.lacks(buffer.words(), 0, series.hi, series.lo);
     }
 
     boolean isFull() {
@@ -51,8 +54,10 @@ final class MarkFile extends IndexFile {
 
     private boolean readMark(final Series series, final ReadBuffer buffer) {
         slots.searches++;
-        final boolean isRead = find(series.tag, buffer);
-        return isRead && buffer.words()[Mark.TAG] == 0 && isFull() ? find(MarkTable.shared(series.tag, words()), buffer) : isRead;
+        if (!find(series.tag, buffer)) {
+            return false;
+        }
+        return buffer.words()[Mark.TAG] != 0 || !isFull() || find(MarkTable.shared(series.tag, words()), buffer);
     }
 
     /** Reads the slot with a tag, or else an empty one. Returns false if it has met a slot that it cannot have. */
