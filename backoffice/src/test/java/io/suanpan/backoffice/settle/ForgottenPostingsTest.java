@@ -1,12 +1,15 @@
 package io.suanpan.backoffice.settle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.suanpan.backoffice.settle.bank.BankAnswers;
 import io.suanpan.backoffice.settle.bank.StatementLines;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Runs;
+import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.backoffice.settle.stored.Standing;
+import io.suanpan.backoffice.settle.stored.Withholding;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import java.io.IOException;
@@ -117,6 +120,50 @@ class ForgottenPostingsTest {
 
             ledger.damage(false);
             assertEquals(Map.of(1, 3_690L), shop.night());
+        }
+    }
+
+    @Test
+    void shouldNotGiveBackAPayoutWhileItsReturnByHandMayBeLost() throws IOException {
+        try (ForgetfulLedger ledger = new ForgetfulLedger(1_000)) {
+            final Acquirer shop = new Acquirer(ledger.client, directory, Acquirer.FIRST_DAY, Acquirer.DAILY).merchants(1);
+            shop.pay(1, 700);
+            final LocalDate date = shop.cut();
+            shop.settlement().run(date);
+            shop.answer(date, 1, "paid");
+            shop.send(Acquirer.identified(Command.transfer()).debitAccountId(shop.bank).creditAccountId(shop.account(1)).amount(700)
+                .ledger(156).code(11));
+            ledger.otherBusiness();
+
+            ledger.damage(true);
+            assertThrows(SettleException.class, () -> shop.answer(date, 1, "returned"));
+
+            ledger.damage(false);
+            shop.answer(date, 1, "returned");
+            assertEquals(700, shop.free(shop.account(1)));
+        }
+    }
+
+    @Test
+    void shouldNotTakeUnreadPaymentsOfAChannelForNone() throws IOException {
+        try (ForgetfulLedger ledger = new ForgetfulLedger(1_000)) {
+            final Acquirer shop = new Acquirer(ledger.client, directory, Acquirer.FIRST_DAY, Acquirer.DAILY);
+            final Books books = new Books(ledger.client);
+            books.require("an account", List.of(Command.openAccount(3).ledger(156).code(1)));
+            final LocalDate idle = shop.cut();
+            books.require("a sale",
+                List.of(Acquirer.identified(Command.transfer()).debitAccountId(3).creditAccountId(2).amount(5).ledger(156).code(1)));
+            final LocalDate busy = shop.cut();
+            final long keptNs = ledger.otherBusiness();
+            final Withholding.Part behind = new Withholding.Part(3, idle.plusDays(1), LocalDate.MAX, List.of());
+
+            ledger.damage(true);
+            assertThrows(SettleException.class, () -> behind.hasUnreconciledMoney(books));
+
+            ledger.damage(false);
+            ledger.forgetBefore(keptNs);
+            assertEquals(List.of(true, false), List.of(behind.hasUnreconciledMoney(books),
+                new Withholding.Part(3, busy.plusDays(1), LocalDate.MAX, List.of()).hasUnreconciledMoney(books)));
         }
     }
 

@@ -47,6 +47,7 @@ public final class AttemptSearch {
     /** Wanted rows of the history, newest first; null before the first. */
     private RecordTable loaded;
     private int loadedCount;
+    private boolean isAtLostRow;
 
     /** Attempts that are wanted. */
     public enum Kind {
@@ -118,7 +119,11 @@ public final class AttemptSearch {
             pastOrdinal = lastWanted(history, row);
         }
         loadedCount = 0;
-        for (; pastOrdinal > 0 && loadedCount < RECORDS_A_PART && history.read(pastOrdinal, row); pastOrdinal--) {
+        for (; pastOrdinal > 0 && loadedCount < RECORDS_A_PART; pastOrdinal--) {
+            if (!history.read(pastOrdinal, row)) {
+                isAtLostRow = history.lost() > 0;
+                break;
+            }
             final long timeNs = RecordTable.insertionTime(row, 0);
             if (timeNs <= pastNs && (found.size() + loadedCount >= limit || passed >= MOST_RECORDS)) {
                 nextNs = pastNs;
@@ -137,7 +142,7 @@ public final class AttemptSearch {
                 loadedCount++;
             }
         }
-        nextNs = 0;
+        nextNs = isAtLostRow ? pastNs : 0;
         return loadedCount > 0;
     }
 
@@ -157,6 +162,11 @@ public final class AttemptSearch {
 
     public List<Attempt> found() {
         return found;
+    }
+
+    /** Returns true if lost rows have stopped the search before it has found anything. */
+    public boolean isBlocked() {
+        return isAtLostRow && found.isEmpty();
     }
 
     /** Time up to which a further search goes on; 0 = nothing older is wanted. */

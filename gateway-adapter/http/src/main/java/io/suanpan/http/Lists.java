@@ -62,13 +62,21 @@ final class Lists {
                 payouts.read(exchange, path, query, freshness);
             } else if (SearchPath.has(path)) {
                 final Function<OperatorLists, JsonBytes> search = SearchPath.of(path, query, exchange.key().bounds(), node::reference);
-                start(exchange, freshness, SearchPath.ROWS, lists -> exchange.send(search.apply(lists)));
+                start(exchange, freshness, SearchPath.ROWS, lists -> send(exchange, search.apply(lists)));
             } else {
                 final ListPath page = ListPath.of(path, query);
                 start(exchange, freshness, page.limit(), lists -> search(exchange, page, lists));
             }
         } catch (final TextFault fault) {
             exchange.problem(Problem.badInput(fault));
+        }
+    }
+
+    private static void send(final Exchange exchange, final JsonBytes found) {
+        if (found == null) {
+            exchange.problem(Problem.recallNeeded());
+        } else {
+            exchange.send(found);
         }
     }
 

@@ -22,7 +22,7 @@ final class SearchPath {
         return path.equals(ATTEMPTS) || path.equals(OWNERS);
     }
 
-    /** Reads the parameters of a path. Returns the search, which writes its answer. */
+    /** Reads the parameters of a path. Returns the search, which writes its answer, or gives null if it needs lost rows. */
     static Function<OperatorLists, JsonBytes> of(final String path, final Query query, final Bounds bounds,
         final LongFunction<String> references) throws TextFault {
         if (path.equals(OWNERS)) {
@@ -43,6 +43,9 @@ final class SearchPath {
 
     private static JsonBytes attempts(final OperatorLists lists, final AttemptSearch search, final LongFunction<String> references) {
         lists.attempts(search);
+        if (search.isBlocked()) {
+            return null;
+        }
         final JsonBytes json = new JsonBytes(FIRST_BYTES).startObject().name("attempts").startArray();
         for (final AttemptSearch.Attempt attempt : search.found()) {
             json.startObject().name("reference").escaped(references.apply(attempt.timestamp())).name("scope").escaped(attempt.scope())

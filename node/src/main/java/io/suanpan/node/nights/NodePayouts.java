@@ -100,8 +100,13 @@ final class NodePayouts implements PayoutSource, PayoutView.Source {
     public List<Transfer> credits(final long account, final long toNs, final int most) {
         final ResultBatch page = read(null, List.of(Command.of(Operation.ACCOUNT_TRANSFERS).id(account)
             .flags(PageFlags.CREDITS | PageFlags.REVERSED).toTimestamp(toNs).rowLimit(most).build()));
-        return IntStream.range(0, isFound(page, ResultCode.NOT_FOUND) ? page.rows(0).count() : 0)
-            .mapToObj(i -> copy(page.rows(0).transfer(i))).toList();
+        if (!isFound(page, ResultCode.NOT_FOUND)) {
+            return List.of();
+        }
+        if (page.page(0).hasLostRows() != 0) {
+            throw new Refused(ResultCode.RECALL_NEEDED);
+        }
+        return IntStream.range(0, page.rows(0).count()).mapToObj(i -> copy(page.rows(0).transfer(i))).toList();
     }
 
     @Override

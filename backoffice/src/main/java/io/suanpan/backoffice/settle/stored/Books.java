@@ -79,6 +79,17 @@ public final class Books implements Records {
         }
     }
 
+    /** Reads a page for a reader that cannot do without any of its rows; null = there is no such account. */
+    public Statement.Page read(final Statement statement) {
+        final Statement.Page page = pages(List.of(statement)).get(0);
+        if (page != null && page.hasLostRows()) {
+            throw new SettleException(
+                "the node has lost postings, or cannot read them. Its history needs suanpan history rebuild" + REPEAT);
+        }
+        return page;
+    }
+
+    /** Reads pages. The caller must heed {@link Statement.Page#truncatedAtNs()}. */
     public List<Statement.Page> pages(final List<Statement> statements) {
         return statements.isEmpty() ? List.of() : read(Statement.readAll(statements));
     }

@@ -28,7 +28,7 @@ public final class ReturnsByHand {
     static long before(final Books books, final Payout payout, final Transfer posting) {
         final long merchant = payout.number.account();
         final List<Long> amounts = new ArrayList<>();
-        books.walk(Statement.of(merchant).creditsOnly().fromNs(payout.hold.timestampNs()), row -> {
+        final boolean isWhole = books.walk(Statement.of(merchant).creditsOnly().fromNs(payout.hold.timestampNs()), row -> {
             if (mayBeOne(row, posting.creditAccountId(), merchant)
                 && (row.amount() == posting.amount() || row.amount() == posting.amount() - payout.fee())) {
                 amounts.add(row.amount());
@@ -36,6 +36,10 @@ public final class ReturnsByHand {
                 amounts.remove((Long) row.userData64());
             }
         });
+        if (!isWhole && !books.walk(Statement.of(merchant).creditsOnly().fromNs(posting.timestampNs()), row -> {})) {
+            throw new SettleException("the node lacks postings of account " + merchant + ", so it cannot tell if payout " + payout.number
+                + " was given back already. Run suanpan history rebuild, and then this command again");
+        }
         return amounts.isEmpty() ? 0 : amounts.get(0);
     }
 

@@ -3,13 +3,14 @@ package io.suanpan.backoffice.settle.stored;
 import io.suanpan.client.Account;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
+import java.util.List;
 
 /** Balances of an account at a moment. They follow from the next row, so the node may have forgotten all earlier ones. */
 public record Standing(long debitsPosted, long creditsPosted, long debitsPending) {
     /** Reads the balances before a time; null = the account does not exist, or the node lacks later rows too. */
     public static Standing before(final Books books, final long account, final long timeNs) {
         final Account earlier = books.accounts(account).get(0);
-        return earlier == null ? null : of(earlier, books.read(request(account, timeNs)));
+        return earlier == null ? null : of(earlier, books.pages(List.of(request(account, timeNs))).get(0));
     }
 
     public static Statement request(final long account, final long timeNs) {

@@ -2,6 +2,7 @@ package io.suanpan.backoffice.settle.stored;
 
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.client.Balances;
 import io.suanpan.client.Command;
 import io.suanpan.client.Statement;
 import io.suanpan.client.Transfer;
@@ -41,9 +42,15 @@ public record Withholding(List<Part> parts) {
     public record Part(long account, LocalDate next, LocalDate stopped, List<Held> held) {
         /** Returns true if the account may have paid somebody since the last date that is reconciled. */
         public boolean hasUnreconciledMoney(final Books books) {
+            if (next.equals(LocalDate.MAX)) {
+                return false;
+            }
             final Statement.Page page = account == UNNAMED ? null : books.read(Statement.of(account).debitsOnly().newestFirst().limit(1));
-            return !next.equals(LocalDate.MAX)
-                && (page == null || page.rows().stream().anyMatch(row -> row.bookDate() != null && !row.bookDate().isBefore(next)));
+            if (page != null && page.rows().isEmpty() && page.truncatedAtNs() != 0) {
+                final Balances closing = books.closing(account, next.minusDays(1));
+                return closing == null || closing.debitsPosted() != books.accounts(account).get(0).debitsPosted();
+            }
+            return page == null || page.rows().stream().anyMatch(row -> row.bookDate() != null && !row.bookDate().isBefore(next));
         }
     }
 
