@@ -81,7 +81,7 @@ public final class Books implements Records {
 
     /** Reads a page for a reader that cannot do without any of its rows; null = there is no such account. */
     public Statement.Page read(final Statement statement) {
-        final Statement.Page page = pages(List.of(statement)).get(0);
+        final Statement.Page page = read((Request<Statement.Page>) statement);
         if (page != null && page.hasLostRows()) {
             throw new SettleException(
                 "the node has lost postings, or cannot read them. Its history needs suanpan history rebuild" + REPEAT);
