@@ -88,7 +88,7 @@ public final class RebuiltHistory implements AutoCloseable {
         return history.resolveSibling(history.getFileName() + "-rebuilt");
     }
 
-    /** Whether all rows up to an ordinal were rebuilt, and have not been damaged since. */
+    /** Returns true if all rows up to an ordinal were rebuilt, and have not been damaged since. */
     boolean has(final long lost) {
         return isWhole(newest, lost) || isWhole(look(lost), lost);
     }

@@ -54,7 +54,7 @@ final class Channels {
     private final NightReport report;
     private final LocalDate settled;
     private final Map<Plan, WithheldList> lists = new LinkedHashMap<>();
-    /** Whether the reconciliation of each channel is known to be up to date. */
+    /** True if the reconciliation of each channel is known to be up to date. */
     private boolean isChecked = true;
 
     /**

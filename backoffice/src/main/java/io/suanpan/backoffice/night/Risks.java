@@ -55,7 +55,7 @@ final class Risks {
         final List<Held> open = new ArrayList<>();
         /** Merchants whose shares were judged. */
         final Set<Long> merchants = new HashSet<>();
-        /** Whether a merchant has given or got money for it. */
+        /** True if a merchant has given or got money for it. */
         boolean isTouched;
         /** Amount by which the channel owes more than the books say, as far as the merchants are concerned. */
         long rest;

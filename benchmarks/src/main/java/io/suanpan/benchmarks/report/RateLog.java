@@ -89,7 +89,7 @@ public final class RateLog {
                 Map.of("orders", orders * to / END, "seconds", ns(Gains.RATE, 0, to) / 1e9, "orders_per_s", rate(to - 1, to)))).toList());
     }
 
-    /** Whether {@link #text} shows a member. */
+    /** Returns true if {@link #text} shows a member. */
     static boolean shows(final String member) {
         return List.of(LOG, EARLY.rate(), LATE.rate(), EARLY.stages(), LATE.stages(), SHARE, LONGEST).contains(member);
     }

@@ -29,7 +29,7 @@ public final class RocksFaults {
     }
 
     /**
-     * Whether the disk has refused a read. A later one may succeed. So that is no damage, which would make a node refuse payments until
+     * True if the disk has refused a read. A later one may succeed. So that is no damage, which would make a node refuse payments until
      * somebody acts, or begin a new history.
      */
     public static boolean isFailedRead(final Throwable cause) {

@@ -104,7 +104,7 @@ public final class RunSearch {
         }
     }
 
-    /** Which of the first legs of a row's payment would have an id, from 1; 0 = none. */
+    /** Returns the number of the leg of a row's payment that would have an id, from 1; 0 = none. */
     private static int legOf(final long[] row, final int legs, final long hi, final long lo) {
         for (int leg = 1; leg <= legs; leg++) {
             if (LegIds.legLo(row[ID_HI], row[ID_LO], leg) == lo && LegIds.legHi(row[ID_HI], row[ID_LO], leg) == hi) {

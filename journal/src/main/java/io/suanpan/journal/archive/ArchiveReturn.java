@@ -105,7 +105,7 @@ public final class ArchiveReturn {
     }
 
     /**
-     * Whether the earlier files of a journal end exactly where these begin, or it has none. The journals of members begin their files at
+     * True if the earlier files of a journal end exactly where these begin, or it has none. The journals of members begin their files at
      * different commands.
      */
     public boolean continues(final Path queue) {

@@ -188,7 +188,7 @@ public final class QueueAppender implements AutoCloseable {
         return start + whole;
     }
 
-    /** Whether only Chronicle's own documents lie between the last entry and a position. Nearly always there are none. */
+    /** True if only Chronicle's own documents lie between the last entry and a position. Nearly always there are none. */
     private boolean isNextPlace(final Bytes<?> bytes, final long position) {
         long at = BitUtil.align(room.appended(), DocumentScanner.WORD_BYTES);
         while (at < position && Wires.isReadyMetaData(bytes.readVolatileInt(at))) {

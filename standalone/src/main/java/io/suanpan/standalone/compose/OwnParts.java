@@ -83,7 +83,7 @@ public final class OwnParts {
         return history;
     }
 
-    /** Whether a standalone node has started from a backup, or from a copy that its archive has passed. A failed read ends the start. */
+    /** True if a standalone node has started from a backup, or from a copy that its archive has passed. A failed read ends the start. */
     static boolean isRestored(final Path data, final Path archive, final LedgerHost host) {
         if (RestoreMark.exists(data) || !isOpen(archive)) {
             return RestoreMark.exists(data);

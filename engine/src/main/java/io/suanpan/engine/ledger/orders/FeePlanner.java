@@ -32,7 +32,7 @@ final class FeePlanner {
     private final int[] receivers = new int[Fee.MAX_FEES + 1];
 
     private int count;
-    /** Whether {@link #ofPayees} has the dues of the fees that payees pay, in place of {@link #dues}. */
+    /** True if {@link #ofPayees} has the dues of the fees that payees pay, in place of {@link #dues}. */
     private boolean isByPayee;
 
     FeePlanner(final Books books, final Order order, final Plan plan, final FeeAmounts fees, final PayeeFees ofPayees) {

@@ -32,7 +32,7 @@ public final class Leg {
     /** Whether it is a hold that a call has made. */
     public boolean isOfOrder;
     public boolean hasExpired;
-    /** Whether it is a capture that has left its hold open. */
+    /** True for a capture that has left its hold open. */
     public boolean isNotFinal;
     /** Whether refunds leave it where it is. */
     public boolean isKept;
