@@ -436,7 +436,7 @@ final class RowStore implements AutoCloseable {
             sweep();
             stretch = new Catalog.Stretch(nextNumber(), after);
         }
-        return new SegmentWriter(files.create(stretch.number()), stretch.number(), after, ids, notes, fresh, keys);
+        return new SegmentWriter(files.createSegment(stretch.number()), stretch.number(), after, ids, notes, fresh, keys);
     }
 
     private void finishSegment() throws RocksDBException {

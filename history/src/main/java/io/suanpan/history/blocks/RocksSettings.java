@@ -42,7 +42,7 @@ public final class RocksSettings implements AutoCloseable {
     private static final long DELAYED_BYTES_PER_SECOND = 16 << 20;
     /** One saves buffers, one merges notes, and a join counts as one. */
     private static final int JOBS = 3;
-    /** RocksDB reads the whole index of a file when it opens it. Large pages keep that of a joined file small. */
+    /** Large pages keep the index of a joined file small, which RocksDB reads when it opens it. And a join reads each page by a call. */
     private static final int JOINED_PAGE_BYTES = 1 << 15;
     /** A start reads the manifest, and each copy has it. RocksDB raises this limit if the live files need more. */
     private static final long MANIFEST_BYTES = 4 << 20;
@@ -58,6 +58,8 @@ public final class RocksSettings implements AutoCloseable {
     final RateLimiter pace = new RateLimiter(USUAL_BYTES_PER_SECOND, WRITE_STEP_US);
     /** Options of the files that the history writes itself. */
     final Options files;
+    /** The same for the files that will be joined. */
+    final Options stretches;
     final DBOptions database;
     final ColumnFamilyOptions blocks;
     final ColumnFamilyOptions notes;
@@ -74,6 +76,7 @@ public final class RocksSettings implements AutoCloseable {
             .setWriteBufferSize(CATALOG_BUFFER_BYTES).setMaxOpenFiles(MOST_OPEN_FILES)
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setKeepLogFileNum(2).setMaxLogFileSize(WARNINGS_BYTES)
             .setStatsDumpPeriodSec(0).setStatsPersistPeriodSec(0);
+        stretches = new Options(files).setTableFormatConfig(cachedTables().setBlockSize(JOINED_PAGE_BYTES));
         database = new DBOptions(files).setCreateMissingColumnFamilies(true).setMaxManifestFileSize(MANIFEST_BYTES)
             .setRateLimiter(pace).setDelayedWriteRate(DELAYED_BYTES_PER_SECOND).setBytesPerSync(WRITE_STEP_BYTES).setMaxBackgroundJobs(JOBS)
             .setWritableFileMaxBufferSize(WRITE_STEP_BYTES)
@@ -101,6 +104,7 @@ public final class RocksSettings implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(join, move, once, forced, unforced, environment, notes, blocks, database, filter, files, cache, pace);
+        CloseHelper.closeAll(join, move, once, forced, unforced, environment, notes, blocks, database, filter, stretches, files, cache,
+            pace);
     }
 }
