@@ -15,7 +15,9 @@ import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -90,6 +92,23 @@ class NewOrderCostTest {
         final Cost cost = cost(serial -> numbers.order(paid + serial));
         assertTrue(cost.filters <= 0.05 && cost.blocks <= 0.01, cost::toString);
         assertTrue(books.apply(orders(numbers::order, 0)).stream().allMatch(result -> result.code() == ResultCode.EXISTS));
+    }
+
+    /** The rows fill three layers. With each layer in one piece, a key would be written about nine times. */
+    @Test
+    void shouldWriteTheKeyOfARisingNumberFewTimes() throws IOException {
+        final Set<Path> written = new HashSet<>();
+        while (paid < 6_400) {
+            books.apply(IntStream.range(paid, paid + 16).mapToObj(Numbers.SNOWFLAKES::order).toList());
+            paid += 16;
+            books.settle();
+            written.addAll(books.indexFiles());
+        }
+
+        final long rows = written.stream().map(file -> file.getFileName().toString()).filter(name -> name.endsWith(".keys"))
+            .map(name -> name.split("-")).mapToLong(name -> (Long.parseLong(name[1]) - Long.parseLong(name[0])) >> Long.parseLong(name[2]))
+            .sum();
+        assertTrue(rows <= 5L * LEGS * paid, () -> "each key was written " + (double) rows / (LEGS * paid) + " times");
     }
 
     @Test

@@ -9,6 +9,8 @@ import java.util.List;
  *
  * <p>A unit waits for an eighth of its size. So a late number, which the marks of a recent time do not exclude, meets only small layers.
  *
+ * <p>A layer whose filters new ids ask is kept in one piece. Any other is written again only when that doubles it, which halves the writes.
+ *
  * @param key a key that the new file must cover
  */
 record KeyMerge(List<KeyFile> inputs, long after, long key) {
@@ -26,7 +28,7 @@ record KeyMerge(List<KeyFile> inputs, long after, long key) {
                 if (to == chain.length || !follows(chain, to)) {
                     end = chain[to - 1].name.last(); // the rows before a hole merge as if they were all
                 }
-                from = firstInLayer(chain, to - 1, end, shape);
+                from = firstWorthMerging(chain, firstInLayer(chain, to - 1, end, shape), to - 1);
                 final long after = Math.max(layers.after, chain[from].name.after());
                 if (to - from > 1 && (smallest == null || chain[to - 1].name.last() - after < smallest.rows())) {
                     smallest = new KeyMerge(Arrays.asList(chain).subList(from, to), after, layers.firstKeyOf(number));
@@ -65,6 +67,18 @@ record KeyMerge(List<KeyFile> inputs, long after, long key) {
             first--;
         }
         return first;
+    }
+
+    /** First of some neighbours that are worth merging with the last one. */
+    private static int firstWorthMerging(final KeyFile[] chain, final int first, final int file) {
+        for (int from = first; from < file; from++) {
+            final IndexName oldest = chain[from].name;
+            if (chain[file].name.last() - oldest.last() >= oldest.last() - oldest.after()
+                || chain[from].parts().anyMatch(filter -> filter.isNeeded)) {
+                return from;
+            }
+        }
+        return file;
     }
 
     private static boolean follows(final KeyFile[] chain, final int file) {
