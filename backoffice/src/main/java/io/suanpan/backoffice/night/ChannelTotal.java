@@ -13,16 +13,21 @@ import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Control total of one channel and book date. The bill's rows, less the movement of the channel's account, must be what the open items
- * have gained. It takes the ledger's closing balances and the bill's plain sums, and knows nothing of keys and pairs. So it notices a row
- * that the cache, the matching or the carry-over has lost, changed or counted twice. Sums are modulo 2^64. For one use.
+ * have gained. It takes the ledger's closing balances and the bill's plain sums, and knows nothing of pairs. So it notices a row
+ * that the cache, the matching or the carry-over has lost, changed or counted twice. A second sum weights each amount by its key, so that
+ * the faults of two orders do not cancel each other. Sums are modulo 2^64. For one use.
  */
 final class ChannelTotal {
+    private static final String ADVICE = ". The channel's money from that date on is withheld. Run suanpan audit, and rebuild the node's "
+        + "history if it is damaged. Otherwise compare the two sides with suanpan reconcile";
+
     private final Books books;
     private final Channel channel;
     private final LocalDate date;
     /** Net debits that no row of an order stands for: fees, remittances, corrections and other codes. */
     private final LongAdder beside = new LongAdder();
     private long listed;
+    private long keyed;
 
     /** Thrown if an amount is not explained. The date is then not reconciled. */
     static final class Unexplained extends IOException {
@@ -48,13 +53,19 @@ final class ChannelTotal {
 
     /** Takes an item that was open before the date, or null, and returns it. */
     OpenItem onEarlier(final OpenItem item) {
-        listed -= item == null || item.kind().isSummed() ? 0 : item.owed();
+        if (item != null && !item.kind().isSummed()) {
+            listed -= item.owed();
+            keyed -= item.keyed();
+        }
         return item;
     }
 
     /** Takes an item that is open after the date. */
     void onOpen(final OpenItem item) {
-        listed += item.kind().isSummed() ? 0 : item.owed();
+        if (!item.kind().isSummed()) {
+            listed += item.owed();
+            keyed += item.keyed();
+        }
     }
 
     /** Checks the total. */
@@ -64,8 +75,10 @@ final class ChannelTotal {
         if (unexplained != 0) {
             throw new Unexplained("the control total of " + date + " is off by " + text(unexplained) + ": the bill has moved "
                 + text(bill.moved()) + ", account " + channel.account() + " " + text(posted) + ", and the open items explain "
-                + text(listed)
-                + ". Nothing of that date is settled. Run suanpan audit, and compare the two sides with suanpan reconcile");
+                + text(listed) + ADVICE);
+        }
+        if (bill.keyed() != keyed) {
+            throw new Unexplained("the control total of " + date + " is off: the sums agree, but amounts stand on wrong orders" + ADVICE);
         }
     }
 

@@ -54,6 +54,8 @@ final class Channels {
     private final NightReport report;
     private final LocalDate settled;
     private final Map<Plan, WithheldList> lists = new LinkedHashMap<>();
+    /** Those whose control total has failed at their first date that is not reconciled. */
+    private final List<ChannelNights> unexplained = new ArrayList<>();
     /** True if the reconciliation of each channel is known to be up to date. */
     private boolean isChecked = true;
 
@@ -120,7 +122,14 @@ final class Channels {
     void reconcile(final LocalDate last, final DayPostings days, final ReconcileProgress progress) {
         for (final ChannelNights nights : all) {
             report.attempt(nights.channel().name(), Step.RECONCILED, () -> Collections.min(List.of(nights.next(), report.newest())),
-                () -> nights.reconcile(last, settled, days, progress));
+                () -> {
+                    try {
+                        nights.reconcile(last, settled, days, progress);
+                    } catch (final ChannelTotal.Unexplained e) {
+                        unexplained.add(nights);
+                        throw e;
+                    }
+                });
             isChecked &= nights.isChecked();
             for (final LocalDate date : report.dates()) {
                 if (!date.isBefore(nights.channel().firstDate())) {
@@ -131,6 +140,17 @@ final class Channels {
                 }
             }
         }
+    }
+
+    /** Accounts of the channels whose control total has failed up to a date. Only their own money waits. */
+    Set<Long> unexplained(final LocalDate date) {
+        return unexplained.stream().filter(nights -> !date.isBefore(nights.next())).map(nights -> nights.channel().account())
+            .collect(Collectors.toSet());
+    }
+
+    /** Returns true if a channel has reconciled a date, or has failed a control total on its way there. */
+    boolean hasTried(final ChannelNights nights, final LocalDate date) {
+        return date.isBefore(nights.next()) || unexplained.contains(nights);
     }
 
     /** A person can accept only what there was to see. */
@@ -176,7 +196,7 @@ final class Channels {
 
     /** Returns true if the bills let a date be settled. Otherwise the report has the reason. Call it after {@link #publish}. */
     boolean maySettle(final Plan of, final LocalDate date) {
-        if (!isChecked || of(of).stream().anyMatch(nights -> !date.isBefore(nights.next()))) {
+        if (!isChecked || !of(of).stream().allMatch(nights -> hasTried(nights, date))) {
             return false;
         }
         final List<String> obstacles = differences.stream().filter(each -> plan.counts(of, each.channel())).map(each -> each.obstacle(date))

@@ -75,12 +75,12 @@ public final class Drafts implements Reconciler {
         while (!isAsOfThen && books.isClosed(plan.controlAccount(), last.plusDays(1))) {
             last = last.plusDays(1);
         }
-        Result result = new Result(known, true, Set.of(), null);
+        Result result = new Result(known, true, Set.of(), Set.of(), null);
         for (int i = 0; i < nights.size() && result.obstacle() == null; i++) {
             try {
                 result = draft(NightPlan.read(nights.get(i)), result, date, last, publishes);
             } catch (final IOException | BadInputException e) {
-                result = new Result(result.withholding(), false, Set.of(), "its bills cannot be compared: " + e.getMessage());
+                result = new Result(result.withholding(), false, Set.of(), Set.of(), "its bills cannot be compared: " + e.getMessage());
             }
         }
         return result;
@@ -100,15 +100,17 @@ public final class Drafts implements Reconciler {
             final Channels channels = new Channels(books, night.only(counted), directory, report, Channels.settled(books, plan));
             channels.reconcile(last, days, progress);
             channels.review();
-            if (!channels.isChecked() || channels.all.stream().anyMatch(nights -> !date.isBefore(nights.next()))) {
-                return new Result(before.withholding(), false, Set.of(), "its bills cannot be compared: " + report.worst());
+            if (!channels.isChecked() || !channels.all.stream().allMatch(nights -> channels.hasTried(nights, date))) {
+                return new Result(before.withholding(), false, Set.of(), Set.of(), "its bills cannot be compared: " + report.worst());
             }
             final Withholding next = publishes ? channels.publish(plan) : channels.withholding(plan, before.withholding());
             final Set<Long> lacking = new HashSet<>(before.lacking());
             channels.all.stream().filter(nights -> !nights.firstLacking().isAfter(date)
                 && nights.firstLacking().equals(next.of(nights.channel().account()).next()))
                 .forEach(nights -> lacking.add(nights.channel().account()));
-            return new Result(next, true, lacking, null);
+            final Set<Long> unexplained = new HashSet<>(before.unexplained());
+            unexplained.addAll(channels.unexplained(date));
+            return new Result(next, true, lacking, unexplained, null);
         }
     }
 

@@ -7,6 +7,7 @@ import io.suanpan.backoffice.settle.AccountLists;
 import io.suanpan.backoffice.settle.Unlisted;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.stored.AwaitedBill;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.acts.NightNote.Step;
@@ -213,6 +214,13 @@ public final class NightRun {
     private void withhold(final Plan of) throws IOException {
         Drafts.note(of, plan.file(), !channels.of(of).isEmpty());
         channels.publish(of);
+        final List<AwaitedBill> awaited = new ArrayList<>();
+        for (final ChannelNights nights : channels.of(of)) {
+            if (!nights.next().isAfter(last)) {
+                awaited.addAll(DayBill.look(nights.channel(), nights.next()));
+            }
+        }
+        AwaitedBill.note(of, last, awaited);
         if (!channels.of(of).isEmpty() && of.billWarning() != null) {
             report.warn(of.billWarning());
         }
@@ -237,10 +245,11 @@ public final class NightRun {
         report.attempt("settlement", Step.SETTLED, () -> date[0], () -> {
             final LocalDate settled = each.settled();
             if (settled.isAfter(LocalDate.EPOCH)) {
-                each.settle(settled);
+                each.settle(settled, Set.of());
             }
             date[0] = Collections.max(List.of(plan.firstDate(), settled.plusDays(1)));
-            while (!date[0].isAfter(last) && channels.maySettle(each.plan(), date[0]) && each.settle(date[0])) {
+            while (!date[0].isAfter(last) && channels.maySettle(each.plan(), date[0])
+                && each.settle(date[0], channels.unexplained(date[0]))) {
                 date[0] = date[0].plusDays(1);
             }
             each.publish(plan.plans());

@@ -114,10 +114,15 @@ final class Payouts {
         }
     }
 
-    /** Settles a date. For a settled one, this only delivers files that a killed run has left behind. Returns false if the date waits. */
-    boolean settle(final LocalDate date) throws IOException {
+    /**
+     * Settles a date. For a settled one, this only delivers files that a killed run has left behind. Returns false if the date waits.
+     *
+     * @param unexplained accounts of the channels whose control total has failed
+     */
+    boolean settle(final LocalDate date, final Set<Long> unexplained) throws IOException {
         final SettleReport settled = new Settlement(client, plan, progress).reading(days)
-            .reconcilingWith((known, day, isAsOfThen, publishes) -> new Reconciler.Result(known, true, Set.of(), null)).run(date);
+            .reconcilingWith((known, day, isAsOfThen, publishes) -> new Reconciler.Result(known, true, Set.of(), unexplained, null))
+            .run(date);
         final boolean waits = settled.outcome() == SettleReport.Outcome.WAITS_FOR_NIGHT;
         if (waits || settled.outcome() == SettleReport.Outcome.SETTLED || !settled.files().isEmpty()) {
             report.add(waits ? Outcome.WAITING : Outcome.DONE, settled::print);

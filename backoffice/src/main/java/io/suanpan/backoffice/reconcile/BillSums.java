@@ -8,6 +8,7 @@ import io.suanpan.backoffice.reconcile.bill.Status;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.util.Arrays;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.LongStream;
 
 /** Counts and sums of a bill's rows by kind, in minor units, and our postings of the kinds whose sums are compared. */
@@ -17,6 +18,7 @@ public final class BillSums {
     private final long[] ours = new long[rows.length];
     private final long[] matched = new long[rows.length];
     private BigInteger net = BigInteger.ZERO;
+    private final LongAdder keyed = new LongAdder();
     private long moved;
 
     BillSums() {
@@ -50,6 +52,11 @@ public final class BillSums {
         return moved;
     }
 
+    /** Amount by which the bill's rows exceed ours, each weighted by its key, modulo 2^64. */
+    public long keyed() {
+        return keyed.sum();
+    }
+
     /** Number of rows that the map leaves out. */
     public long leftOut(final BillTotals totals) {
         return totals.rows() + totals.ignored() - LongStream.of(rows).sum();
@@ -75,9 +82,22 @@ public final class BillSums {
         moved += row.status() == Status.SUCCESS && !row.kind().isSummed() ? row.kind().sign() * row.amount() : 0;
     }
 
+    /** Counts a row of the bill before the matching gets it, and returns it. */
+    Row onTheirs(final Row row) {
+        keyed.add(row.status() == Status.SUCCESS ? row.keyed(row.moved()) : 0);
+        return row;
+    }
+
+    /** The same for one of ours. Any thread. */
+    Row onOurs(final Row row) {
+        keyed.add(-row.keyed(row.moved()));
+        return row;
+    }
+
     /** Counts a row that undoes a movement. Only the other rows of its order tell whether a failed row does. */
     void onUndoing(final Row row) {
         moved += row.moved();
+        keyed.add(row.keyed(row.moved()));
         if (row.kind() == Kind.PAYMENT) {
             net = net.add(BigInteger.valueOf(row.moved()));
         }
@@ -98,6 +118,7 @@ public final class BillSums {
         Arrays.setAll(theirs, kind -> theirs[kind].add(file.theirs[kind]));
         net = net.add(file.net);
         moved += file.moved;
+        keyed.add(file.keyed());
     }
 
     void onTotals(final BillTotals totals, final int decimals) {

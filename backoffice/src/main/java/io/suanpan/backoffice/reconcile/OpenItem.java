@@ -70,6 +70,11 @@ public final class OpenItem {
         return match.owed();
     }
 
+    /** The same for {@link BillSums#keyed}. */
+    public long keyed() {
+        return match.either().keyed(owed());
+    }
+
     public Kind kind() {
         return match.kind();
     }

@@ -120,7 +120,7 @@ public final class Reconciliation {
                         sums.onPosting(kind, movement.isDebit() ? -movement.amount() : movement.amount());
                     }
                 } else {
-                    rows.addOurs(row);
+                    rows.addOurs(sums.onOurs(row));
                 }
             });
             return compare(rows, leftOut.sum(), true, files);
@@ -236,10 +236,10 @@ public final class Reconciliation {
             ownSums.onRow(row);
             try {
                 if (row.kind().isOfOrder()) {
-                    target.addTheirs(Row.of(row, context.keys().keyOf(number(row, text)))
-                        .withParts(context.keys().comparesReferences() ? row.key() : KeyParts.NONE));
+                    target.addTheirs(ownSums.onTheirs(Row.of(row, context.keys().keyOf(number(row, text)))
+                        .withParts(context.keys().comparesReferences() ? row.key() : KeyParts.NONE)));
                 } else if (row.kind() == Kind.OTHER && row.amount() != 0 && openItems != null) {
-                    target.addTheirs(Row.of(row, Row.foreignKey(row.merchantNo() + ' ' + row.channelNo())));
+                    target.addTheirs(ownSums.onTheirs(Row.of(row, Row.foreignKey(row.merchantNo() + ' ' + row.channelNo()))));
                 }
             } catch (final IOException e) {
                 throw new UncheckedIOException(e);

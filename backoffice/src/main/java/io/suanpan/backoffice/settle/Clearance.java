@@ -1,7 +1,9 @@
 package io.suanpan.backoffice.settle;
 
 import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.stored.AwaitedBill;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.Withholding;
 import io.suanpan.backoffice.settle.stored.Withholding.Part;
@@ -14,34 +16,86 @@ import java.util.Objects;
  * Answer to whether the channels let a book date be paid. Money of a channel is due only up to the date to which its account is
  * reconciled. The one exception is the money of a bill that is missing, if the plan or a person says so.
  *
+ * @param heldBack     channels whose unreconciled money is withheld, while all other money is paid
  * @param unreconciled first date that would be paid by the books alone; null = none
  * @param waitsFor     reason why the date must wait; null = there is none
  */
-record Clearance(Withholding withholding, LocalDate unreconciled, String waitsFor) {
-    /** Finds the answer. A run that has begun can no longer wait. */
+record Clearance(Withholding withholding, List<Part> heldBack, LocalDate unreconciled, String waitsFor) {
+    /** Finds the answer. */
     static Clearance of(final Books books, final Plan plan, final Runs runs, final LocalDate date, final Reconciler reconciler,
         final boolean publishes) throws IOException {
         final Withholding known = Withholding.current(books, runs);
         if (runs.of(date) != null) {
-            return new Clearance(known, runs.unreconciledFrom(runs.of(date)), null);
+            return ofBegun(books, runs, runs.of(date), known);
         }
         if (date.isBefore(known.unreconciled()) && !Withholding.mayBeLost(books, runs)) {
-            return new Clearance(known, null, null);
+            return new Clearance(known, List.of(), null, null);
         }
         final Reconciler.Result result = reconciler.reconcile(known, date, !date.isAfter(runs.sentBeforeRestore()), publishes);
         final List<Part> behind = result.withholding().parts().stream().filter(part -> !part.next().isAfter(date))
             .filter(part -> !result.isWhole() || result.lacking().contains(part.account()) || part.hasUnreconciledMoney(books)).toList();
-        final LocalDate from = behind.stream().map(Part::next).min(LocalDate::compareTo).orElse(null);
+        final LocalDate from = first(behind);
         if (result.obstacle() != null) {
-            return new Clearance(result.withholding(), Objects.requireNonNullElse(from, date), result.obstacle());
+            return new Clearance(result.withholding(), List.of(), Objects.requireNonNullElse(from, date), result.obstacle());
         }
-        return new Clearance(result.withholding(), from,
-            behind.stream().filter(part -> plan.waitsForBills() || !result.lacking().contains(part.account())).findFirst()
-                .map(part -> result.lacking().contains(part.account())
-                    ? "the bill of " + part.next() + " for account " + part.account() + " is missing, and the plan has missing-bill = wait"
-                    : "no end-of-day run has reconciled "
-                        + (part.account() == Withholding.UNNAMED ? "its channels" : "account " + part.account())
-                        + " from " + part.next() + " on")
-                .orElse(null));
+        for (final Part part : behind) {
+            final String reason = result.unexplained().contains(part.account()) ? null
+                : reasonToWait(books, plan, runs, date, part, result);
+            if (reason != null) {
+                return new Clearance(result.withholding(), List.of(), from, reason);
+            }
+        }
+        // The ledger records only whether a run pays by the books, so one run cannot do both.
+        if (behind.stream().anyMatch(part -> result.unexplained().contains(part.account()))) {
+            return new Clearance(result.withholding(), behind, null, null);
+        }
+        return new Clearance(result.withholding(), List.of(), from, null);
+    }
+
+    /** A run that has begun can no longer wait. It pays unreconciled money only if the ledger has that decision. */
+    static Clearance ofBegun(final Books books, final Runs runs, final Run run, final Withholding known) {
+        if (runs.unreconciledFrom(run) != null) {
+            return new Clearance(known, List.of(), runs.unreconciledFrom(run), null);
+        }
+        return new Clearance(known, known.parts().stream().filter(part -> part.account() != Withholding.UNNAMED)
+            .filter(part -> !part.next().isAfter(run.bookDate()) && part.hasUnreconciledMoney(books)).toList(), null, null);
+    }
+
+    /** The answer if a person has decided to pay by the books. */
+    Clearance byTheBooks() {
+        return new Clearance(withholding, List.of(), heldBack.isEmpty() ? unreconciled : first(heldBack), null);
+    }
+
+    /** Null = the money of the channel's missing bills is paid by the books. */
+    private static String reasonToWait(final Books books, final Plan plan, final Runs runs, final LocalDate date, final Part part,
+        final Reconciler.Result result) throws IOException {
+        final String name = part.account() == Withholding.UNNAMED ? "its channels" : "account " + part.account();
+        final boolean isAwaited = AwaitedBill.isStillAwaited(plan, date);
+        // The night of release 0.6 names no plan, so later bills cannot be compared.
+        final boolean isOfOldNight = part.account() == Withholding.UNNAMED && part.next().equals(date) && isAwaited;
+        if (!result.lacking().contains(part.account()) && !isOfOldNight) {
+            return "no end-of-day run has reconciled " + name + " from " + part.next() + " on";
+        }
+        final String missing = "the bill of " + part.next() + " for " + name + " is missing, and ";
+        if (plan.waitsForBills()) {
+            return missing + "the plan has missing-bill = wait";
+        }
+        if (plan.paysWithoutBills() || !date.isAfter(runs.sentBeforeRestore())) {
+            return null;
+        }
+        if (!isAwaited) {
+            return missing + "no end-of-day run has found that yet";
+        }
+        return hasGoneBack(books, runs, part) ? missing + "an earlier run has had it" : null;
+    }
+
+    /** Returns true if the bills of a channel were reconciled further at the last settlement. */
+    private static boolean hasGoneBack(final Books books, final Runs runs, final Part part) {
+        final Withholding then = runs.last() == null ? Withholding.NONE : Withholding.read(books, runs, runs.last().begunNs());
+        return then != null && then.unreconciled().isBefore(LocalDate.MAX) && then.unreconciled().isAfter(part.next());
+    }
+
+    private static LocalDate first(final List<Part> parts) {
+        return parts.stream().map(Part::next).min(LocalDate::compareTo).orElse(null);
     }
 }

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.settle;
 
+import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.calculation.Cycle;
 import io.suanpan.backoffice.settle.plan.AccountKinds;
 import io.suanpan.backoffice.settle.plan.Merchant;
@@ -108,6 +109,7 @@ final class Portion {
         readReserves(open(slip -> slip.merchant.reserveAccount() != 0 && !slip.isBooked));
         findLostReserves(open(slip -> !slip.isBooked && slip.takings.formerReserve() != 0
             && slip.takings.formerReserve() != slip.merchant.reserveAccount()));
+        open(slip -> !schedule.heldChannels.isEmpty()).forEach(this::readHeldChannels);
         final boolean isBooking = pass == Pass.FIRST || pass == Pass.AGAIN;
         if (isBooking) { // before the record that forgets who has set the limit
             books.require("a set_limit", open(slip -> !slip.isBooked && slip.hasStaleLimit()).stream()
@@ -269,10 +271,19 @@ final class Portion {
         }
     }
 
+    private void readHeldChannels(final Slip slip) {
+        final List<Claim> claims = schedule.heldChannels.claims(local, slip.merchant.account());
+        if (claims != null) {
+            slip.ofHeldChannels = claims;
+        } else if (!slip.isBooked) {
+            slip.fail(Arrears.BAD_ACCOUNT, "the node lacks postings that can be of a channel that is held back. Rebuild the history");
+        }
+    }
+
     /** Calculates the amounts, and returns the merchants that have something to book and pass their control totals. */
     private List<Slip> decide(final List<Slip> of) {
         final long most = plan.bank().sepa() == null ? Long.MAX_VALUE : Sepa.MOST_CENTS;
-        final List<Slip> due = of.stream().filter(slip -> slip.decide(schedule.claims(slip.merchant.account()), most)).toList();
+        final List<Slip> due = of.stream().filter(slip -> slip.decide(slip.allClaims(schedule), most)).toList();
         final List<Slip> checked = of.stream().filter(slip -> slip.takings.hasBalance()).toList();
         final List<Account> accounts = local.accounts(checked.stream().mapToLong(slip -> slip.merchant.account()).toArray());
         final Iterator<Statement.Page> later = local.pages(IntStream.range(0, checked.size())
@@ -284,9 +295,10 @@ final class Portion {
             final Standing begun = slip.takings.endsAt(now) ? new Standing(now.debitsPosted(), now.creditsPosted(), 0)
                 : Standing.of(now, later.next());
             final long unexplained = begun == null ? slip.payout
-                : slip.takings.unexplained(begun.balance(), slip.kept - slip.released, slip.payout, slip.merchant.terms().minimum(), most);
+                : slip.takings.unexplained(slip.allClaims(schedule), begun.balance(), slip.kept - slip.released, slip.payout,
+                    slip.merchant.terms().minimum(), most);
             if (unexplained != 0) {
-                slip.fail(Arrears.BAD_ACCOUNT, "its control total is off by " + plan.money(unexplained) + Takings.CURE);
+                slip.fail(Arrears.BAD_ACCOUNT, "its control total is off by " + plan.money(unexplained) + slip.takings.advice());
             }
         }
         return due.stream().filter(Slip::isOpen).toList();

@@ -9,16 +9,17 @@ import java.util.Set;
 @FunctionalInterface
 public interface Reconciler {
     /** Has no bills to read. */
-    Reconciler NONE = (known, date, isAsOfThen, publishes) -> new Result(known, false, Set.of(), null);
+    Reconciler NONE = (known, date, isAsOfThen, publishes) -> new Result(known, false, Set.of(), Set.of(), null);
 
     /**
      * State of the channels.
      *
      * @param isWhole  whether all channels that still have a plan were tried. Any other one matters only if it has moved money
      * @param lacking  accounts of the channels that only lack bills up to the date. All their other bills are compared
+     * @param unexplained accounts of the channels whose control total has failed up to the date
      * @param obstacle reason why bills could not be compared; null = there is none
      */
-    record Result(Withholding withholding, boolean isWhole, Set<Long> lacking, String obstacle) {}
+    record Result(Withholding withholding, boolean isWhole, Set<Long> lacking, Set<Long> unexplained, String obstacle) {}
 
     /**
      * Compares the bills that no end-of-day run has compared yet.

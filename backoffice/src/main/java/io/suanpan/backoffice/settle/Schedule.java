@@ -30,6 +30,7 @@ final class Schedule {
     final Runs runs;
     /** Reasons why merchants must not be paid, by their accounts. */
     final Map<Long, String> heldBack;
+    final HeldChannels heldChannels;
 
     private final Map<Long, List<Claim>> claims;
 
@@ -37,14 +38,15 @@ final class Schedule {
     private final Map<String, Long> settledNs = new HashMap<>();
     private final Map<String, LocalDate> unsettled = new HashMap<>();
 
-    Schedule(final Plan plan, final Runs runs, final LocalDate date, final List<Claim> claims, final Map<Long, String> heldBack) {
-        this.claims = claims.stream().collect(Collectors.groupingBy(Claim::account));
+    Schedule(final Plan plan, final Runs runs, final LocalDate date, final Clearance clearance, final Map<Long, String> heldBack) {
+        this.claims = clearance.withholding().claims().stream().collect(Collectors.groupingBy(Claim::account));
         this.heldBack = heldBack;
         this.plan = plan;
         this.runs = runs;
         this.date = date;
         final Run previous = runs.before(date);
         untilNs = runs.of(date) == null ? Long.MAX_VALUE : runs.of(date).begunNs();
+        heldChannels = new HeldChannels(clearance, date, untilNs);
         previousNs = previous == null ? 0 : previous.begunNs();
         for (final Terms terms : plan.terms()) {
             final LocalDate cutoff = terms.cycle().cutoff(date, plan.calendar());

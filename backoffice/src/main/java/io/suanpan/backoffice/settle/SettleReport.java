@@ -38,7 +38,7 @@ public final class SettleReport {
     /** Null = this call has read no merchant. */
     private final Sweep sweep;
     private final List<Path> files;
-    private Clearance clearance = new Clearance(Withholding.NONE, null, null);
+    private Clearance clearance = new Clearance(Withholding.NONE, List.of(), null, null);
 
     private SettleReport(final Outcome outcome, final Plan plan, final LocalDate date, final Run run, final Sweep sweep,
         final List<Path> files) {
@@ -88,6 +88,11 @@ public final class SettleReport {
         return paysNothing() ? 0 : run == null ? sweep.problems.count() : run.problems();
     }
 
+    /** Returns true if the money of a channel is withheld as a whole, which needs a person. */
+    public boolean holdsChannelsBack() {
+        return !clearance.heldBack().isEmpty();
+    }
+
     /** Files that this call has put into the output directory. */
     public List<Path> files() {
         return files;
@@ -127,6 +132,8 @@ public final class SettleReport {
             out.println("NOT RECONCILED: bills are missing from " + clearance.unreconciled()
                 + " on, so their money is paid by the books. Their differences can only reduce later payouts.");
         }
+        clearance.heldBack().forEach(part -> out.println("HELD BACK: the money of account " + part.account() + " from " + part.next()
+            + " on, because a control total has failed, or that date is not reconciled. Run suanpan night: it names the cause."));
         files.forEach(file -> out.println("wrote " + file));
         if (outcome == Outcome.ALREADY_SETTLED && run.state() == Run.State.SETTLED && files.isEmpty()) {
             out.println("The bank file is written only once. If it was lost before the bank got it, use --rewrite bank-file.");
@@ -164,6 +171,11 @@ public final class SettleReport {
         }
         if (clearance.waitsFor() != null) {
             json.name("waits_for").escaped(clearance.waitsFor());
+        }
+        if (holdsChannelsBack()) {
+            json.name("held_back_channels").startArray();
+            clearance.heldBack().forEach(part -> json.text(Long.toString(part.account())));
+            json.endArray();
         }
         json.name("first_problems").startArray();
         firstProblems().forEach(json::escaped);

@@ -141,7 +141,7 @@ public final class Settlement {
             throw new SettleException("the night has stopped book date " + date + ", so the channels may not have its money. "
                 + "Run suanpan night: it names the cause, and settles once that is gone");
         }
-        return paysUnreconciled ? new Clearance(found.withholding(), found.unreconciled(), null) : found;
+        return paysUnreconciled ? found.byTheBooks() : found;
     }
 
     /** Renames the bank files that have come back into the output directory. Returns a message for each that a person must look at. */
@@ -165,7 +165,7 @@ public final class Settlement {
         final Account bank = requireReady(runs, date, newestFile);
         final Clearance clearance = clearance(runs, date, false);
         try (MerchantList merchants = MerchantList.read(plan)) {
-            final Sweep sweep = new Sweep(books, days, plan, runs, date, Portion.Pass.DRY, clearance.withholding());
+            final Sweep sweep = new Sweep(books, days, plan, runs, date, Portion.Pass.DRY, clearance);
             sweep.run(merchants, null, progress);
             final long available = bank.available().orElse(Long.MAX_VALUE);
             if (runs.of(date) == null && available < sweep.totals.total()) {
@@ -201,7 +201,8 @@ public final class Settlement {
         final Path stage = outbox.stage(LocalDate.EPOCH, nonce());
         try (MerchantList merchants = MerchantList.read(plan)) {
             final Sweep sweep = new Sweep(books, days, plan, runs, date, Portion.Pass.REWRITE,
-                Objects.requireNonNullElse(Withholding.read(books, runs, run.settledNs()), Withholding.NONE));
+                Clearance.ofBegun(books, runs, run,
+                    Objects.requireNonNullElse(Withholding.read(books, runs, run.settledNs()), Withholding.NONE)));
             sweep.run(merchants, stage, progress);
             if (withBankFile && sweep.bankFile != run.bankFile()) {
                 throw new SettleException(
@@ -334,7 +335,7 @@ public final class Settlement {
     private SettleReport sweep(final Runs runs, final LocalDate date, final MerchantList merchants, final Portion.Pass pass,
         final Clearance clearance) throws IOException {
         final int nonce = nonce();
-        final Sweep sweep = new Sweep(books, days, plan, runs, date, pass, clearance.withholding());
+        final Sweep sweep = new Sweep(books, days, plan, runs, date, pass, clearance);
         final Path stage = outbox.stage(date, nonce);
         boolean isWhole = false;
         try {

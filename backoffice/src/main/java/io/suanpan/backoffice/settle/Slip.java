@@ -20,6 +20,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Settlement of one merchant in one run: what was read, decided and booked. A {@link Portion} fills it, then the main thread reads it. */
 final class Slip {
@@ -53,6 +54,8 @@ final class Slip {
     /** Part of the money carried forward that claims keep, and those claims. */
     long withheld;
     List<Claim> claims = List.of();
+    /** Claims for the money of {@link HeldChannels}. */
+    List<Claim> ofHeldChannels = List.of();
     private int bankAccount;
 
     Slip(final Merchant merchant) {
@@ -72,6 +75,11 @@ final class Slip {
         return takings != null && problem == null;
     }
 
+    List<Claim> allClaims(final Schedule schedule) {
+        final List<Claim> listed = schedule.claims(merchant.account());
+        return ofHeldChannels.isEmpty() ? listed : Stream.concat(listed.stream(), ofHeldChannels.stream()).toList();
+    }
+
     /** Calculates the amounts. Returns whether there is anything to book. */
     boolean decide(final List<Claim> all, final long most) {
         final Terms terms = merchant.terms();
@@ -88,7 +96,7 @@ final class Slip {
     /** Completes the statement, once the amounts are final. */
     void close(final Schedule schedule) {
         takings.close(due, released, kept, payout);
-        final List<Claim> all = schedule.claims(merchant.account());
+        final List<Claim> all = allClaims(schedule);
         if (!all.isEmpty()) {
             final LocalDate cutoff = merchant.terms().cycle().cutoff(schedule.date, schedule.plan.calendar());
             withheld = Math.max(0, Math.min(due + released - kept - payout, Calculation.withheld(all, cutoff, takings.laterDebits())));

@@ -18,7 +18,6 @@ import io.suanpan.backoffice.settle.stored.Board;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
-import io.suanpan.backoffice.settle.stored.Withholding;
 import io.suanpan.client.Account;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,12 +56,12 @@ final class Sweep {
     private CompletableFuture<Runs.Answers> held;
 
     Sweep(final Books books, final DayPostings days, final Plan plan, final Runs runs, final LocalDate date, final Portion.Pass pass,
-        final Withholding withholding) throws IOException {
+        final Clearance clearance) throws IOException {
         this.books = books;
         this.days = days;
         this.plan = plan;
 
-        this.schedule = new Schedule(plan, runs, date, withholding.claims(),
+        this.schedule = new Schedule(plan, runs, date, clearance,
             pass == Portion.Pass.REWRITE ? Map.of() : PayoutReview.heldBack(books, plan, runs, pass != Portion.Pass.DRY));
         final List<Account> own = books.accounts(plan.bankAccount(), plan.controlAccount());
         this.kinds = own.contains(null) ? plan.kinds() : plan.kinds().inBooks(own.get(0).code(), own.get(1).code());

@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.settle;
 
 import io.suanpan.backoffice.settle.calculation.Calculation;
+import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.calculation.Line;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.ReturnsByHand;
@@ -26,7 +27,6 @@ import java.util.List;
 final class Takings {
     /** Rows of the first page, and of a first page that has no earliest time. */
     static final int FIRST_ROWS = 15;
-    static final String CURE = ". Delete the cache of postings, and run suanpan audit";
     private static final int FEW_ROWS = 4;
     private static final long NOT_EMPTY = -1;
     private static final String FORGOTTEN = "the node has forgotten postings of the account that may not be due yet. A later run pays "
@@ -71,6 +71,8 @@ final class Takings {
     private long forgottenNs;
     /** Balances when the run began, if the node has forgotten all rows before that; otherwise null. */
     private Standing standing;
+    /** True if the rows that were last compared can have come from the cache of postings. */
+    private boolean isOfCache;
     private boolean isDone;
     private String problem;
 
@@ -90,6 +92,7 @@ final class Takings {
     /** Takes one of the {@link MerchantRows}, newest first and before any page. */
     void onRecent(final StatementRow row) {
         if (!isDone) {
+            isOfCache = true;
             onRow(row);
         }
     }
@@ -121,7 +124,9 @@ final class Takings {
             return;
         }
         for (int i = 0; i < page.rows().size() && !isDone; i++) {
+            isOfCache &= !page.hasLostRows();
             onRow(page.rows().get(i));
+            isOfCache &= problem != null; // a statement has confirmed the cached rows
         }
         isDone |= seemsEmpty();
         final boolean isFull = page.next() != null;
@@ -221,6 +226,12 @@ final class Takings {
         return problem;
     }
 
+    /** End of a message about rows that do not add up. The cache is a copy of the history, so it can have the history's fault. */
+    String advice() {
+        return isOfCache ? ". Delete the cache of postings. If that does not help, run suanpan audit, and rebuild the node's history"
+            : ". Run suanpan audit, and rebuild the node's history";
+    }
+
     /** Time of the first posting that is not due yet, or else of the run. */
     long cursorNs() {
         return cursorNs;
@@ -253,9 +264,9 @@ final class Takings {
     }
 
     /** Control total of some amounts. Call it after {@link #sums}. */
-    long unexplained(final long posted, final long toReserve, final long payout, final long minimum, final long most) {
-        return new MerchantTotal(posted, balance(), held, notDue, toReserve, payout, minimum, most).unexplained(schedule.claims(account),
-            cutoff);
+    long unexplained(final List<Claim> claims, final long posted, final long toReserve, final long payout, final long minimum,
+        final long most) {
+        return new MerchantTotal(posted, balance(), held, notDue, toReserve, payout, minimum, most).unexplained(claims, cutoff);
     }
 
     /** Input of the calculation. The account is as for {@link #free}. */
@@ -297,7 +308,7 @@ final class Takings {
 
     private void onRow(final StatementRow row) {
         if (!chain(row)) {
-            fail("the balances after posting " + row.id() + " do not fit the account's other postings" + CURE);
+            fail("the balances after posting " + row.id() + " do not fit the account's other postings" + advice());
             return;
         }
         if (newest == null) {

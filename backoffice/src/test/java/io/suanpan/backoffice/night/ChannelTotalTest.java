@@ -1,109 +1,116 @@
 package io.suanpan.backoffice.night;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.backoffice.reconcile.BillFile;
-import io.suanpan.backoffice.reconcile.CarryOver;
-import io.suanpan.backoffice.reconcile.Movement;
-import io.suanpan.backoffice.reconcile.OpenItem;
-import io.suanpan.backoffice.reconcile.ReconcileProgress;
-import io.suanpan.backoffice.reconcile.ReconcileSettings;
-import io.suanpan.backoffice.reconcile.Reconciliation;
-import io.suanpan.backoffice.reconcile.bill.Bill;
-import io.suanpan.backoffice.reconcile.bill.Kind;
-import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.engine.command.Id128;
+import io.suanpan.backoffice.settle.SettleReport;
+import io.suanpan.client.Account;
+import io.suanpan.client.Command;
+import io.suanpan.client.Fee;
+import io.suanpan.client.OrderCommand;
+import io.suanpan.engine.acts.NightNote.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The control total of a channel, against a matching that has one fault. Books and bill have the sales 1 and 2; the bill fails 2. */
+/** The control total of a channel, against whole nights whose code lacks one rule of the matching. */
 class ChannelTotalTest {
+    private static final long OTHER_CHANNEL = 11_001;
+    private static final long MARKET = 12_001;
+    private static final String FAULT = "faulty";
+
+    /** The books have the sale A of 600 on the first date. The last columns are the bills of two dates, and what they confirm. */
     @ParameterizedTest
-    @CsvSource(textBlock = """
-        none,                   ''
-        pairs any status,       -6.00
-        pairs any amount,       -0.50
-        loses a row of ours,    -6.00
-        loses a refund,         -0.30
-        loses an earlier item,  -0.70
-        changes an amount,      -5.99
+    @CsvSource(delimiter = ';', textBlock = """
+        Matcher    ; ours.status() != theirs.status()                 ; false         ; A,600,no     ;       ; 0
+        Matcher    ; ours.amount() == theirs.amount()                 ; true          ; A,500        ;       ; 500
+        Matcher    ; ours.row().key().compareTo(theirs.row().key())   ; 0             ; B,600        ;       ; 0
+        Matcher    ; own.status() == Status.PENDING                   ; true          ;              ;       ; 0
+        CarryOver  ; !match.isDifference()                            ; match.ours() == null ; A,600 R,-50 ; ; 600
+        PlainPairs ; isSame(own, other, AMOUNT)                       ; true          ; A,500        ;       ; 500
+        PlainPairs ; other.bytes[otherCells[STATUS]] == Status.SUCCESS.digit() ; true ; A,600,no     ;       ; 0
+        Match      ; outcome != MatchOutcome.EQUAL || duplicate       ; duplicate     ; A,600,later  ;       ; 0
+        Side       ; compared.test(Kind.ofLetter(line.charAt(0)))     ; !ours         ;              ;       ; 0
+        Movement   ; OurExport.status(kind, isDebit), amount          ; Status.SUCCESS, 500 ; A,500  ;       ; 500
+        CarryOver  ; item.match().hasMoved()                          ; false         ; A,500        ;       ; 500
+        CarryOver  ; item.with(match, context.bookDate()).match().outcome() == MatchOutcome.EQUAL ; true ; ; A,500 ; 500
+        CarryOver  ; 'for (; next != null; next'                      ; 'for (; next != null && next.owed() > 0; next' ; ; ; 0
+        CarryOver  ; item.with(match, context.bookDate()).match().outcome() == MatchOutcome.EQUAL ; true ; ; A,600,no ; 0
         """)
-    void shouldStopWhatAFaultWouldPay(final String fault, final String off, @TempDir final Path home) throws IOException {
-        try (Shop shop = new Shop(home, "")) {
-            shop.pay(9, 70);
-            shop.end();
+    void shouldStopWhatAMissingRuleWouldPay(final String name, final String rule, final String without, final String first,
+        final String second, final long confirmed, @TempDir final Path home) throws Exception {
+        final Mutant mutant = new Mutant(home, "reconcile/" + name, rule, without);
+
+        assertEquals(List.of(false, confirmed), twoNights(home.resolve("right"), first, second));
+        assertEquals(List.of(true, 0L), mutant.call(getClass(), "twoNights", home.resolve(FAULT), first, second));
+    }
+
+    /** Returns whether a control total has failed, and what is paid. */
+    static List<Object> twoNights(final Path home, final String first, final String second) throws IOException {
+        try (Shop shop = new Shop(Files.createDirectory(home), Shop.SETTLES + "channels.pay.key = user_data_128")) {
+            shop.send(OrderCommand.pay("A", Shop.CHANNEL, Shop.MERCHANT, 600));
+            shop.end(first == null ? new String[0] : first.split(" ", -1));
             shop.night();
-            shop.pay(1, 100);
-            shop.pay(2, 600);
-            shop.end("1,50", "2,600,no", "3,-30");
-
-            if (off.isEmpty()) {
-                compare(shop, fault);
-            } else {
-                final String message = assertThrows(ChannelTotal.Unexplained.class, () -> compare(shop, fault)).getMessage();
-                assertTrue(message.contains("is off by " + off + " CNY"), message);
-            }
+            shop.end(second == null ? new String[0] : second.split(" ", -1));
+            final NightReport report = shop.night();
+            return List.of(report.json().contains("the control total of"), shop.held());
         }
     }
 
-    private static void compare(final Shop shop, final String fault) throws IOException {
-        final Channel channel = NightPlan.read(shop.home.resolve("night.conf")).channels().get(0);
-        final Books books = new Books(shop.client);
-        final LocalDate date = Shop.day(1);
-        final ChannelTotal total = new ChannelTotal(books, channel, date);
-        final ReconcileSettings settings = channel.settings(date, Files.createTempDirectory(shop.home, "work"));
-        final Bill bill = channel.format().bill("CNY", null);
-        try (ItemFile earlier = new ItemFile(shop.home.resolve("nights/" + Shop.FIRST + "/pay.items.gz"))) {
-            earlier.origin();
-            final CarryOver carryOver = new CarryOver(settings, Set.of(), () -> total.onEarlier(earlier.next()), item -> {
-                if (!isLost(item, fault)) {
-                    total.onOpen(item);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldHoldBackOnlyTheMoneyOfThatChannel(final boolean settlesFirst, @TempDir final Path home) throws Exception {
+        new Mutant(home, "reconcile/Matcher", "ours.status() != theirs.status()", "false").call(getClass(), "twoChannels",
+            home.resolve(FAULT), settlesFirst);
+    }
+
+    /** The marketplace gets a tenth of each order. The fault shows while a bill has a failed row. */
+    static void twoChannels(final Path home, final boolean settlesFirst) throws IOException {
+        try (Shop shop = new Shop(Files.createDirectory(home), Shop.SETTLES + "channels.pay.key = user_data_128\n"
+            + "channels.other = ${channels.pay} { account = 11001, bill = \"other-{date}.csv\" }")) {
+            List.of(OTHER_CHANNEL, MARKET).forEach(shop::account);
+            shop.merchants(MARKET + ",Market,2,default,");
+            shop.send(Command.setRule("market", Fee.to(MARKET, 30).ratePpm(100_000)));
+            shop.night();
+            for (int day = 0; day < 2; day++) {
+                shop.send(OrderCommand.pay("A" + day, Shop.CHANNEL, Shop.MERCHANT, 600).rule("market"));
+                shop.send(OrderCommand.pay("B" + day, OTHER_CHANNEL, Shop.MERCHANT, 100).rule("market"));
+                shop.write("other-" + Shop.day(day) + ".csv", "no,amount,state\nB" + day + ",100,ok\n");
+                shop.end(day == 0 ? "A0,600,no" : "A1,600");
+                if (settlesFirst) {
+                    final SettleReport settled = shop.settlement().run(Shop.day(day));
+                    assertTrue(settled.holdsChannelsBack() && settled.json().contains("\"held_back_channels\":[\"1001\"]"), settled::json);
                 }
-            });
-            final ChannelRows rows = new ChannelRows(books, channel, date, null, new Repeats(channel, books, date), total,
-                ReconcileProgress.NONE);
-            total.require(new Reconciliation(settings, ReconcileProgress.NONE).carryOver(carryOver)
-                .run(damaged(rows, fault), bill, List.of(new BillFile(bill, shop.home.resolve("bill-" + date + ".csv")))).sums());
+                final NightReport report = shop.night();
+
+                assertEquals(NightReport.Outcome.STOPPED, report.outcome(), report::json);
+                assertTrue(Shop.states(report, Step.RECONCILED).startsWith("stopped"), report::json);
+                assertEquals(90 * (day + 1) + " 0", paid(shop), report::json);
+            }
+            final Path statements = home.resolve("out/statements-" + Shop.day(1) + ".csv");
+            final String written = Files.readString(statements);
+            Files.delete(statements);
+            shop.settlement().rewrite(Shop.day(1), false);
+            assertEquals(written, Files.readString(statements));
+
+            shop.bill(0);
+            shop.write("other-" + Shop.day(2) + ".csv.none", "");
+            shop.end();
+            final NightReport report = shop.night();
+            assertEquals("720 80", paid(shop), report::json);
         }
     }
 
-    private static boolean isLost(final OpenItem item, final String fault) {
-        return switch (fault) {
-            case "pairs any status" -> item.isFailedSale();
-            case "pairs any amount" -> item.ourAmount() == 100;
-            case "loses a refund" -> item.kind() == Kind.REFUND;
-            case "loses an earlier item" -> item.since().equals(Shop.FIRST);
-            default -> false;
-        };
-    }
-
-    private static Movement.Source damaged(final Movement.Source rows, final String fault) {
-        return new Movement.Source() {
-            @Override
-            public void read(final Movement.Listener listener) throws IOException {
-                rows.read(row -> {
-                    if (row.amount() == 600 && fault.equals("changes an amount")) {
-                        listener
-                            .onMovement(new Movement(row.id(), row.kind(), true, row.code(), 1, row.userData128(), row.userData64(), "", "",
-                                row.timestampNs(), row.sequence(), null));
-                    } else if (row.amount() != 600 || !fault.equals("loses a row of ours")) {
-                        listener.onMovement(row);
-                    }
-                });
-            }
-
-            @Override
-            public Set<Id128> failedHolds(final List<Id128> ids) {
-                return rows.failedHolds(ids);
-            }
-        };
+    private static String paid(final Shop shop) {
+        return Stream.of(Shop.MERCHANT, MARKET).map(id -> Objects.toString(shop.client.execute(Account.read(id)).debitsPending()))
+            .collect(Collectors.joining(" "));
     }
 }

@@ -7,6 +7,7 @@ import io.suanpan.backoffice.settle.SettleReport;
 import io.suanpan.backoffice.settle.Settlement;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.client.OrderCommand;
+import io.suanpan.engine.file.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,6 +134,57 @@ class SharedBillTest {
             final Runs runs = Runs.read(shop.client, 2909);
             assertEquals(Shop.FIRST, runs.unreconciledFrom(runs.last()));
             assertTrue(report.warning().contains("missing-bill = wait") && shop.night().json().contains("missing-bill = wait"));
+        }
+    }
+
+    /** The sales are 100 on the first date and 20 on the second, and no bill has come. Release 0.6 has decided as the first rows do. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        # setting, the night has tried dates, then, settled date, paid
+        ,     0, nothing,          0,   0
+        ,     1, nothing,          0, 100
+        ,     1, nothing,          1,   0
+        ,     2, nothing,          1, 120
+        ,     2, a bad bill comes, 1,   0
+        ,     2, the bill comes,   1,   0
+        pay,  0, nothing,          1, 120
+        pay,  2, the bill comes,   1, 120
+        wait, 2, nothing,          1,   0
+        """)
+    void shouldPayWithoutABillOnlyWhereTheLastReleaseDid(final String setting, final int tried, final String then, final int date,
+        final long paid, @TempDir final Path home) throws IOException {
+        try (Shop shop = shop(home, "")) {
+            shop.terms(setting == null ? "" : "missing-bill = " + setting);
+            shop.night();
+            for (int day = 0; day < 2; day++) {
+                sell(shop, "tea", "N" + day, day == 0 ? 100 : 20);
+                shop.cut();
+                if (day < tried) {
+                    shop.night();
+                }
+            }
+            if (!then.equals("nothing")) {
+                shop.write("bill-" + Shop.FIRST + ".csv", then.contains("bad") ? "<html>" : HEADER + "tea,sale,N0,100,0\n");
+            }
+
+            assertEquals(paid, shop.settlement().run(Shop.day(date)).total());
+        }
+    }
+
+    @Test
+    void shouldWaitForABillThatAnEarlierRunHasHad(@TempDir final Path home) throws IOException {
+        try (Shop shop = shop(home, "")) {
+            sell(shop, "tea", "1", 100);
+            final Path bill = shop.write("bill-" + Shop.FIRST + ".csv", HEADER + "tea,sale,1,100,0\n");
+            shop.cut();
+            shop.night();
+            sell(shop, "tea", "2", 20);
+            shop.cut();
+            Files.delete(bill);
+            FileTree.delete(home.resolve("nights"));
+            shop.night();
+
+            assertEquals(SettleReport.Outcome.WAITS_FOR_NIGHT, shop.settlement().run(Shop.day(1)).outcome());
         }
     }
 

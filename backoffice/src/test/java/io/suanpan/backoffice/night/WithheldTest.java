@@ -192,6 +192,7 @@ class WithheldTest {
     @ParameterizedTest
     @ValueSource(strings = {"no channel", "later first date", "lost bills", "merchant unlisted"})
     void shouldKeepAClaimUntilAPersonDecidesIt(final String change) throws IOException {
+        shop.terms("missing-bill = pay");
         night(sale("A", 100) + ' ' + sale("B", 600) + ",no");
         switch (change) {
             case "no channel" -> shop.write("night.conf", WITHOUT_CHANNELS);
@@ -267,6 +268,7 @@ class WithheldTest {
 
     @Test
     void shouldPayOnlyTheMissingBillByTheBooksAndRecoverWhatItDenies() throws IOException {
+        shop.terms("missing-bill = pay");
         shop.night();
         sale("A", 100);
         shop.cut();
@@ -282,6 +284,7 @@ class WithheldTest {
 
     @Test
     void shouldWithholdWhatThePresentPartOfABillDenies() throws IOException {
+        shop.terms("missing-bill = pay");
         shop.plan(PLAN + "channels.pay.bill = [\"bill-{date}.csv\", \"more-{date}.csv\"]");
         shop.night();
         sale("A", 100);

@@ -134,7 +134,7 @@ class InterruptedSettlementTest extends OnLedger {
         try (MerchantList merchants = MerchantList.read(books.plan())) {
             new Sweep(new Books(books.client), new DayPostings(null, ReconcileProgress.NONE), books.plan(),
                 Runs.read(books.client, books.control), date,
-                Portion.Pass.AGAIN, Withholding.NONE)
+                Portion.Pass.AGAIN, new Clearance(Withholding.NONE, List.of(), null, null))
                 .run(merchants, null, SettleProgress.NONE);
         }
         assertEquals(0, books.free(books.account(1)));

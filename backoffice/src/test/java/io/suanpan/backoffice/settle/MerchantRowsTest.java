@@ -1,7 +1,7 @@
 package io.suanpan.backoffice.settle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.access.KeyFile;
 import io.suanpan.access.Keys;
@@ -10,10 +10,12 @@ import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Runs;
+import io.suanpan.backoffice.settle.stored.Withholding;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.Statement;
+import io.suanpan.client.StatementRow;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
@@ -85,16 +87,25 @@ class MerchantRowsTest extends OnLedger {
         assertEquals(Map.of("payments", 1_000L), books.statements(books.today.minusDays(1)).get(2));
     }
 
-    @Test
-    void shouldHoldBackAMerchantWhoseRowsHaveAGap() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldHoldBackAMerchantWhoseRowsHaveAGap(final boolean isOfCache) throws IOException {
         final Acquirer books = acquirer(Acquirer.DAILY).merchants(1);
         List.of(100, 200, 300).forEach(amount -> books.pay(1, amount));
         final LocalDate date = books.cut();
-        final Takings takings = new Takings(new Schedule(books.plan(), Runs.read(books.client, books.control), date, List.of(), Map.of()),
+        final Takings takings = new Takings(new Schedule(books.plan(), Runs.read(books.client, books.control), date,
+            new Clearance(Withholding.NONE, List.of(), null, null), Map.of()),
             books.account(1), date, null);
-        books.client.execute(Statement.of(books.account(1)).newestFirst()).rows().stream().filter(row -> row.amount() != 200)
-            .forEach(takings::onRecent);
-        assertNotNull(takings.problem());
+        final Statement all = Statement.of(books.account(1)).newestFirst();
+        final List<StatementRow> rows = books.client.execute(all).rows();
+        if (isOfCache) {
+            rows.stream().filter(row -> row.amount() != 200).forEach(takings::onRecent);
+        } else {
+            takings.onPage(books.client.execute(all.limit(1)), false);
+            takings.onPage(books.client.execute(all.toNs(rows.get(2).timestampNs())), false);
+        }
+        assertTrue(takings.problem().contains("rebuild the node's history"), takings::problem);
+        assertEquals(isOfCache, takings.problem().contains("Delete the cache"), takings::problem);
     }
 
     @ParameterizedTest

@@ -188,11 +188,16 @@ public final class Plan {
         return "wait".equals(missingBill);
     }
 
+    /** Returns true if the plan says that a missing bill's money is paid, also before an end-of-day run has looked for that bill. */
+    public boolean paysWithoutBills() {
+        return "pay".equals(missingBill);
+    }
+
     /** Warning for a plan that pays the money of channels; null = there is none. */
     public String billWarning() {
         return missingBill != null ? null
             : "the plan with control-account " + controlAccount + " lets suanpan settle pay by the books while a bill is missing. "
-                + "Add missing-bill = wait to it, or missing-bill = pay to keep that";
+                + "Add missing-bill = wait to it, or missing-bill = pay to allow that";
     }
 
     public Bank bank() {

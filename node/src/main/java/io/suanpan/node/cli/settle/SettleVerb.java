@@ -159,7 +159,7 @@ public final class SettleVerb extends Verb {
         } else {
             report.print(out());
         }
-        return report.problems() == 0 || rewrite != null ? ExitCode.OK : ExitCode.FAILED;
+        return (report.problems() == 0 && !report.holdsChannelsBack()) || rewrite != null ? ExitCode.OK : ExitCode.FAILED;
     }
 
     private int answer(final SuanpanClient client, final Plan plan) throws IOException {
