@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.reconcile.OpenItem;
+import io.suanpan.backoffice.reconcile.OrderNumber;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.Command;
 import io.suanpan.client.Reason;
@@ -11,7 +12,9 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
@@ -19,12 +22,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Transfers between merchants and the suspense account, by which they bear an item or get its money. Those of a decision have ids that
- * follow from the item. One that a person has booked is found by its amount, and counts for one item. For one review.
+ * Transfers between merchants and the suspense account, by which they bear an item or get its money. Those of a decision name their
+ * channel, their item and its first date, so the ledger alone tells what was decided. One that a person has booked is found by its amount,
+ * and counts for one item. For one review.
  */
 final class Bearings {
-    /** {@code user_data_128} of the transfers of decisions. */
-    private static final UUID MARK = BillRules.id("suanpan decision");
+    /** Upper bits of {@code user_data_64} in the transfers of decisions. The others are a hash of the channel. */
+    private static final long MARK = 0x5E7724;
+    private static final int CHANNEL_BITS = 40;
+    private static final int MOST_PARTS = 16;
 
     private final Books books;
     private final ChannelNights nights;
@@ -33,73 +39,85 @@ final class Bearings {
     private LocalDate readFrom = LocalDate.MAX;
     private Statement older;
 
-    /**
-     * Sum of the transfers of one account.
-     *
-     * @param amount negative = the account has got money
-     * @param date   book date of the newest; null = there is none
-     */
-    record Sum(long amount, LocalDate date) {
-        static final Sum NONE = new Sum(0, null);
-
-        Sum plus(final Transfer transfer, final long account) {
-            final long moved = transfer.result() == Reason.OK ? transfer.amount() - transfer.refunded() : 0;
-            if (moved == 0 || (transfer.debitAccountId() != account && transfer.creditAccountId() != account)) {
-                return this;
-            }
-            return new Sum(amount + (transfer.debitAccountId() == account ? moved : -moved),
-                date == null || transfer.bookDate().isAfter(date) ? transfer.bookDate() : date);
-        }
-    }
-
     Bearings(final Books books, final ChannelNights nights) {
         this.books = books;
         this.nights = nights;
         older = nights.channel().suspense() == 0 ? null : Statement.of(nights.channel().suspense()).newestFirst();
     }
 
-    /** Transfers that decisions have made. */
-    static Sum decided(final Books books, final UUID item, final long account) {
-        Sum sum = Sum.NONE;
-        for (final Transfer transfer : series(books, item, account)) {
-            sum = sum.plus(transfer, account);
-        }
-        return sum;
+    /** Amount that a transfer has taken from an account; negative = it has given it. */
+    static long taken(final Transfer transfer, final long account) {
+        final long moved = transfer.result() == Reason.OK ? transfer.amount() - transfer.refunded() : 0;
+        return (transfer.debitAccountId() == account ? moved : 0) - (transfer.creditAccountId() == account ? moved : 0);
+    }
+
+    static long taken(final List<Transfer> transfers, final long account) {
+        return transfers.stream().mapToLong(transfer -> taken(transfer, account)).sum();
+    }
+
+    /** Transfers that decisions have made or tried, oldest first. */
+    static List<Transfer> decided(final Books books, final UUID item, final long account) {
+        return IntStream.iterate(0, attempt -> attempt + 1).mapToObj(attempt -> books.record(id(item, account, attempt)))
+            .takeWhile(record -> record.result() != Reason.NOT_FOUND).toList();
+    }
+
+    /** Book date on which a decision has last moved money of an account; null = none has. */
+    static LocalDate decidedOn(final Books books, final UUID item, final long account) {
+        return decided(books, item, account).stream().filter(transfer -> taken(transfer, account) != 0).map(Transfer::bookDate)
+            .max(LocalDate::compareTo).orElse(null);
     }
 
     /** Next transfer of a decision, which takes an amount from an account; negative = gives it. */
-    static Command transfer(final Books books, final Channel channel, final UUID item, final long account, final long amount) {
-        return Command.transfer().id(id(item, account, series(books, item, account).size()))
+    static Command transfer(final Books books, final Channel channel, final Break item, final long account, final long amount) {
+        return mark(channel, item, Command.transfer().id(id(item.id(), account, decided(books, item.id(), account).size()))
             .debitAccountId(amount > 0 ? account : channel.suspense()).creditAccountId(amount > 0 ? channel.suspense() : account)
-            .amount(Math.abs(amount)).ledger(channel.money().ledger()).code(channel.correctionCode()).userData128(MARK);
+            .amount(Math.abs(amount)).ledger(channel.money().ledger()).code(channel.correctionCode()).userData128(item.id()));
+    }
+
+    /** Marks a transfer of a decision. A correction must have the id of its item. */
+    static Command mark(final Channel channel, final Break item, final Command transfer) {
+        return transfer.userData64(mark(channel)).userData32((int) item.since().toEpochDay());
+    }
+
+    static boolean isOfDecision(final Transfer transfer) {
+        return transfer.userData64() >>> CHANNEL_BITS == MARK;
+    }
+
+    /** First date of the item of a transfer; null = no decision of this channel has made it. */
+    static LocalDate since(final Channel channel, final Transfer transfer) {
+        return transfer.userData64() == mark(channel) && transfer.kind().equals("transfer") ? LocalDate.ofEpochDay(transfer.userData32())
+            : null;
     }
 
     /** All transfers that are known to belong to an item. A person can book its correction against the merchant. */
-    Sum known(final OpenItem item, final Corrections.Booked corrections, final long account) {
+    List<Transfer> known(final OpenItem item, final Corrections.Booked corrections, final Set<Long> accounts) {
         final List<UUID> noted = nights.corrections().bearings(item);
-        if (noted.isEmpty() && corrections.records().isEmpty()) {
-            return Sum.NONE;
+        final Map<UUID, Transfer> known = new LinkedHashMap<>();
+        if (!noted.isEmpty() || !corrections.records().isEmpty()) {
+            Stream.concat(Stream.of(corrections.records(), books.records(noted)),
+                accounts.stream().map(account -> decided(books, Corrections.uuid(item.id()), account))).flatMap(List::stream)
+                .filter(transfer -> transfer.result() == Reason.OK).forEach(transfer -> known.put(transfer.id(), transfer));
         }
-        Sum sum = decided(books, Corrections.uuid(item.id()), account);
-        for (final Transfer transfer : Stream.concat(corrections.records().stream(), books.records(noted).stream()).toList()) {
-            sum = sum.plus(transfer, account);
-        }
-        return sum;
+        return new ArrayList<>(known.values());
     }
 
-    /** Finds an unused transfer that takes one of two amounts from an account; null = there is none. */
-    Transfer find(final OpenItem item, final long account, final long amount, final long other) throws IOException {
+    /** Transfers that persons have booked for an account since an item began, and that count for no item. */
+    List<Transfer> unused(final OpenItem item, final long account) throws IOException {
         read(item.since());
-        return unused.stream().filter(transfer -> !transfer.bookDate().isBefore(item.since())).filter(transfer -> {
-            final long moved = Sum.NONE.plus(transfer, account).amount;
-            return moved != 0 && (moved == amount || moved == other);
-        }).findFirst().orElse(null);
+        return unused.stream().filter(transfer -> !transfer.bookDate().isBefore(item.since()) && taken(transfer, account) != 0).toList();
     }
 
-    /** Lets a transfer count for an item from now on. */
-    void use(final OpenItem item, final Transfer transfer) {
-        unused.remove(transfer);
-        nights.corrections().onBorne(item, transfer.id());
+    /** Finds one unused transfer, or else the oldest ones, that take one of two amounts from an account. They count for the item now. */
+    List<Transfer> use(final OpenItem item, final long account, final long amount, final long other) throws IOException {
+        final List<Transfer> own = unused(item, account);
+        final List<Transfer> found = Stream.concat(own.stream().map(List::of),
+            IntStream.rangeClosed(2, Math.min(own.size(), MOST_PARTS)).mapToObj(count -> own.subList(0, count))).filter(some -> {
+                final long sum = taken(some, account);
+                return sum != 0 && (sum == amount || sum == other);
+            }).findFirst().orElse(List.of());
+        unused.removeAll(found);
+        found.forEach(transfer -> nights.corrections().onBorne(item, transfer.id()));
+        return found;
     }
 
     private void read(final LocalDate first) throws IOException {
@@ -112,7 +130,7 @@ final class Bearings {
             final List<Transfer> found = new ArrayList<>();
             for (final StatementRow row : page == null ? List.<StatementRow>of() : page.rows()) {
                 readFrom = Objects.requireNonNullElse(row.bookDate(), LocalDate.MIN);
-                if (row.bookDate() != null && row.kind().equals("transfer") && row.refunded() == 0 && !row.userData128().equals(MARK)
+                if (row.bookDate() != null && row.kind().equals("transfer") && row.refunded() == 0 && !isOfDecision(row)
                     && !used.contains(row.id()) && row.debitAccountId() != nights.channel().account()
                     && row.creditAccountId() != nights.channel().account()) {
                     found.add(row);
@@ -124,9 +142,9 @@ final class Bearings {
         }
     }
 
-    private static List<Transfer> series(final Books books, final UUID item, final long account) {
-        return IntStream.iterate(0, attempt -> attempt + 1).mapToObj(attempt -> books.record(id(item, account, attempt)))
-            .takeWhile(record -> record.result() != Reason.NOT_FOUND).toList();
+    /** Channels can share an account, and a name can change. */
+    private static long mark(final Channel channel) {
+        return MARK << CHANNEL_BITS | OrderNumber.hash(channel.account() + " " + channel.codes()).lo() >>> (Long.SIZE - CHANNEL_BITS);
     }
 
     private static UUID id(final UUID item, final long account, final int attempt) {

@@ -2,11 +2,13 @@ package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.reconcile.Movement;
 import io.suanpan.backoffice.reconcile.bill.KeyParts;
+import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.OrderEvent;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
+import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.wire.OrderFrames;
 import io.suanpan.engine.wire.ReferenceFrames;
 import java.time.LocalDate;
@@ -22,6 +24,7 @@ final class BillOrders {
     private final Channel channel;
     private final Merchants merchants;
     private final boolean hasUniqueNumbers;
+    private final KeyedPostings keyed;
 
     /** Order, with its scope; null = it has none. */
     record Found(String scope, String number, OrderRecord order) {
@@ -32,6 +35,10 @@ final class BillOrders {
 
         Stream<OrderEvent> done(final OrderEvent.Kind kind, final String step) {
             return done(kind).filter(event -> step.equals(event.number()));
+        }
+
+        Stream<OrderEvent> sales() {
+            return Stream.of(OrderEvent.Kind.PAYMENT, OrderEvent.Kind.CAPTURE).flatMap(this::done);
         }
 
         /** Attempts of a refund. That of a cancellation has the number of the order. */
@@ -45,6 +52,7 @@ final class BillOrders {
         this.books = books;
         this.channel = channel;
         this.hasUniqueNumbers = channel.format().bill(channel.money().currency(), null).hasUniqueNumbers();
+        this.keyed = new KeyedPostings(books, channel);
     }
 
     /**
@@ -80,28 +88,37 @@ final class BillOrders {
             : null;
     }
 
-    /** Returns true if an earlier date has a sale that a row can mean, and its failure is not booked up to this date. */
-    boolean hasSale(final KeyParts parts, final String number, final LocalDate date) {
+    /** Counts the sales or refunds of a row that the dates before one have made, less their failures. */
+    int standing(final Kind kind, final KeyParts parts, final String number, final Id128 key, final long amount, final LocalDate date) {
         final Predicate<LocalDate> isEarlier = day -> day == null || day.isBefore(date);
-        final Found found = only(parts, number);
-        if (found == null) {
-            return payments(parts, number).stream().anyMatch(payment -> isEarlier.test(payment.bookDate()) && payment.amount() > 0
-                && (payment.kind().equals("hold") ? payment.status().equals("captured")
-                    : List.of("transfer", "capture").contains(payment.kind())));
+        final Found found = kind == Kind.PAYMENT ? only(parts, number) : order(parts, parts.order().isEmpty() ? number : parts.order());
+        if (found != null && (kind == Kind.PAYMENT || !found.refunds(number).isEmpty())) {
+            final Predicate<OrderEvent> counts = step -> isEarlier.test(step.bookDate())
+                && (kind == Kind.PAYMENT || step.amount() == amount || step.amount() + step.fee() == amount);
+            final Stream<OrderEvent> made = kind == Kind.PAYMENT ? found.sales() : found.refunds(number).stream();
+            final Stream<OrderEvent> failed = kind == Kind.PAYMENT ? found.done(OrderEvent.Kind.REFUND, Movement.FAILED_SALE)
+                : found.done(OrderEvent.Kind.REFUND_FAILED, number);
+            return (int) Math.max(0, made.filter(counts).count() - failed.filter(counts).count());
         }
-        return Stream.of(OrderEvent.Kind.PAYMENT, OrderEvent.Kind.CAPTURE).flatMap(found::done)
-            .anyMatch(step -> isEarlier.test(step.bookDate()))
-            && found.done(OrderEvent.Kind.REFUND, Movement.FAILED_SALE).allMatch(step -> step.bookDate().isAfter(date));
+        final Predicate<Transfer> counts = posting -> isEarlier.test(posting.bookDate()) && posting.amount() > 0
+            && (kind == Kind.PAYMENT ? isSale(posting) : isRefund(posting) && posting.amount() == amount);
+        return (kind == Kind.PAYMENT ? payments(parts, number) : books.search(number)).stream().anyMatch(counts)
+            || keyed.find(key).stream().anyMatch(counts) ? 1 : 0;
     }
 
-    /** The same for a refund. One with several attempts is left out, because the row does not say which has failed. */
-    boolean hasRefund(final KeyParts parts, final String number, final long amount, final LocalDate date) {
-        final Found found = order(parts, parts.order().isEmpty() ? number : parts.order());
-        final List<OrderEvent> made = found == null ? List.of() : found.refunds(number);
-        return made.size() == 1 && made.get(0).amount() == amount
-            && (made.get(0).bookDate() == null || made.get(0).bookDate().isBefore(date))
-            && found.done(OrderEvent.Kind.REFUND_FAILED, number)
-                .allMatch(failure -> failure.bookDate() != null && failure.bookDate().isAfter(date));
+    /** Postings without a reference that carry a key. */
+    KeyedPostings keyed() {
+        return keyed;
+    }
+
+    private boolean isSale(final Transfer posting) {
+        return posting.debitAccountId() == channel.account() && (posting.kind().equals("hold") ? posting.status().equals("captured")
+            : List.of("transfer", "capture").contains(posting.kind()));
+    }
+
+    private boolean isRefund(final Transfer posting) {
+        return posting.result() == Reason.OK && posting.creditAccountId() == channel.account() && posting.kind().equals("refund")
+            && posting.step() == null;
     }
 
     private Found inScope(final KeyParts parts, final String number) {

@@ -12,6 +12,7 @@ import io.suanpan.client.Chain;
 import io.suanpan.client.Command;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.SuanpanClient;
+import io.suanpan.client.Transfer;
 import io.suanpan.engine.command.Id128;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -113,7 +114,7 @@ public final class Breaks {
         return plan.plans().stream().map(each -> Channels.settled(books, each)).min(LocalDate::compareTo).orElse(today.minusDays(2));
     }
 
-    private String decide(final Channels channels, final Break found, final Choice choice) {
+    private String decide(final Channels channels, final Break found, final Choice choice) throws IOException {
         if (found.state() == Break.State.UNRECONCILED) {
             require(choice == Choice.US, found, "a channel can only be decided --as us, which pays these dates by the books");
             return "these dates are now paid by the books. What is withheld stays withheld";
@@ -126,6 +127,11 @@ public final class Breaks {
         final Risks.Risk risk = review == null ? null
             : review.undecided().stream().filter(each -> each.item.id().equals(Id128.of(found.id()))).findAny().orElse(null);
         require(risk == null || !risk.item.kind().isSummed(), found, "book a day's fees or remittances with their own transfer code");
+        final Transfer stray = choice == Choice.MERCHANT && risk != null ? review.stray(risk) : null;
+        if (stray != null) {
+            require(false, found, "transfer " + stray.id() + " between a merchant and the suspense account counts for no break, so it may "
+                + "be meant for this one. Refund that transfer and decide again, or transfer the rest yourself");
+        }
         if (choice == Choice.MERCHANT && risk != null && risk.rest == risk.item.owed() && risk.corrections.amount() == 0 && !risk.isTouched
             && review.book(risk.item)) {
             return "it is booked on its order";
@@ -155,19 +161,22 @@ public final class Breaks {
         // A kept gain whose item is a loss is a merchant's transfer that a bill has made needless.
         final boolean hasEnded = found.owed() < 0 && found.withheld() == 0;
         final long rest = risk != null ? risk.uncorrected : (hasEnded ? 0 : found.owed()) - corrections.amount();
+        // A kept claim without an amount does not tell what its corrections lack.
+        final boolean isKnown = risk != null || found.owed() != 0;
         final List<Command> commands = new ArrayList<>();
-        if (rest != 0) {
-            commands.add(Command.transfer().id(Corrections.uuid(corrections.next()))
+        if (rest != 0 && isKnown) {
+            final Command correction = Command.transfer().id(Corrections.uuid(corrections.next()))
                 .debitAccountId(rest > 0 ? channel.account() : channel.suspense())
                 .creditAccountId(rest > 0 ? channel.suspense() : channel.account()).amount(Math.abs(rest)).ledger(channel.money().ledger())
-                .code(channel.correctionCode()).userData128(Corrections.uuid(risk == null ? Id128.ZERO : risk.item.key())));
+                .code(channel.correctionCode()).userData128(Corrections.uuid(risk == null ? Id128.ZERO : risk.item.key()));
+            commands.add(corrections.next().equals(Id128.of(found.id())) ? Bearings.mark(channel, found, correction) : correction);
         }
         dues.forEach((account, due) -> {
             // A kept claim does not know whether a killed decision has made its transfer.
-            final long made = risk == null ? Bearings.decided(books, found.id(), account).amount() : 0;
+            final long made = risk == null ? Bearings.taken(Bearings.decided(books, found.id(), account), account) : 0;
             require(made == 0 || made == due, found, "it was decided before. Let the end-of-day run compare its bills again");
             if (made == 0) {
-                commands.add(due < 0 ? commands.size() : 0, Bearings.transfer(books, channel, found.id(), account, due));
+                commands.add(due < 0 ? commands.size() : 0, Bearings.transfer(books, channel, found, account, due));
             }
         });
         final Outcome outcome = commands.isEmpty() ? null : books.send(Chain.of(commands));

@@ -14,10 +14,12 @@ import io.suanpan.backoffice.reconcile.Reconciliation;
 import io.suanpan.backoffice.reconcile.Summary;
 import io.suanpan.backoffice.reconcile.WorkDirectory;
 import io.suanpan.backoffice.reconcile.bill.Bill;
+import io.suanpan.backoffice.reconcile.bill.KeyParts;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Withholding.Held;
 import io.suanpan.client.Account;
+import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.Sha256;
 import java.io.IOException;
@@ -306,6 +308,7 @@ final class ChannelNights {
             noteCorrections(date);
         }
         corrections.doubtFrom(outdated);
+        corrections.recover(outdated, all.stream().filter(each -> each.channel.account() == channel.account()).count() == 1);
         corrections.save();
         directory.forgetProofs(channel.money().ledger(), outdated, report.today());
         for (LocalDate date = report.today(); !date.isBefore(outdated); date = date.minusDays(1)) {
@@ -352,10 +355,10 @@ final class ChannelNights {
                     if (bill.missing() == null || item.since().isBefore(date) || !item.isOnlyOurs()) {
                         open.add(item);
                     }
-                }).knowing((kind, parts, number, amount) -> kind == Kind.PAYMENT ? orders.hasSale(parts, number, date)
-                    : orders.hasRefund(parts, number, amount, date));
+                }).knowing(new EarlierDates(date));
 
             final List<BillFile> files = bill.distinct(origin.bill()).stream().map(file -> new BillFile(format(date), file)).toList();
+            final int misses = orders.keyed().misses();
             final Repeats repeats = new Repeats(channel, books, date);
             final Summary summary = new Reconciliation(settings, progress).carryOver(carryOver)
                 .only(channel.shops() == null ? BillShare.ALL : BillShare.read(channel.shops(), channel.cluster()))
@@ -368,7 +371,7 @@ final class ChannelNights {
                 channel.rules().book(books, channel, date, summary.sums());
             }
             new BillSheet(channel, directory, date).write(summary);
-            new Doubts(channel, books, directory).write(date, files, repeats);
+            new Doubts(channel, books, directory).write(date, files, repeats, orders.keyed().misses() > misses);
             NightDirectory.write(dueFile(date), summary.sums().net() + "\n");
             corrections.save();
             open.complete();
@@ -442,5 +445,24 @@ final class ChannelNights {
             in.transferTo(OutputStream.nullOutputStream());
         }
         return HexFormat.of().formatHex(digest.digest());
+    }
+
+    /** Books and decisions before a date. */
+    private final class EarlierDates implements CarryOver.Earlier {
+        private final LocalDate date;
+
+        EarlierDates(final LocalDate date) {
+            this.date = date;
+        }
+
+        @Override
+        public int standing(final Kind kind, final KeyParts parts, final String number, final Id128 key, final long amount) {
+            return orders.standing(kind, parts, number, key, amount, date);
+        }
+
+        @Override
+        public List<OpenItem> decided(final Id128 key) {
+            return corrections.decided(key).stream().filter(item -> item.changed().isBefore(date)).toList();
+        }
     }
 }

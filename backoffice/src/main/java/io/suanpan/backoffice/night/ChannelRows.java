@@ -90,7 +90,7 @@ final class ChannelRows implements Movement.Source {
     }
 
     /** The night's own transfers belong to earlier bills. */
-    private static boolean isOfNight(final Transfer row) {
+    static boolean isOfNight(final Transfer row) {
         return row.userData128().equals(BillRules.MARK) || row.userData128().equals(BankRules.MARK);
     }
 

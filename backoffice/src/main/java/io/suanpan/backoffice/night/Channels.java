@@ -6,7 +6,6 @@ import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.night.NightReport.Outcome;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
-import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Run;
@@ -24,6 +23,7 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -219,7 +219,7 @@ final class Channels {
             for (final Risks.Risk risk : each.undecided()) {
                 final UUID id = Corrections.uuid(risk.item.id());
                 breaks.put(id, new Break(id, each.channel().name(), risk.state, risk.item.since(), risk.item.describe(),
-                    each.channel().money().ledger(), risk.item.owed(), risk.dues, sum(risk.open), directory.isWaiting(risk.item)));
+                    each.channel().money().ledger(), risk.item.owed(), risk.dues, sum(risk.open.values()), directory.isWaiting(risk.item)));
             }
         }
         lists.forEach((of, list) -> list.kept.forEach((account, claims) -> claims.stream()
@@ -247,7 +247,7 @@ final class Channels {
         try (WholeFile file = new WholeFile(path)) {
             final Sheet sheet = SheetFormat.CSV.open(file.stream(), "withheld", COLUMNS);
             for (final Risks.Risk risk : undecided) {
-                for (final Held held : risk.open) {
+                for (final Held held : risk.open.values()) {
                     row(sheet, held, channel, risk.state == Break.State.IN_SUSPENSE ? "in suspense" : "open")
                         .text(risk.item.parts().scope())
                         .text(risk.item.saleNo()).endRow();
@@ -259,14 +259,14 @@ final class Channels {
             sheet.finish();
             file.complete();
         }
-        final long withheld = sum(kept) + undecided.stream().mapToLong(risk -> sum(risk.open)).sum();
+        final long withheld = sum(kept) + undecided.stream().mapToLong(risk -> sum(risk.open.values())).sum();
         if (withheld > 0) {
             report.add(Outcome.DONE, channel.name() + ": withheld from merchants: " + text(channel, withheld) + ". See " + path);
         }
         final List<Risks.Risk> parked = undecided.stream()
             .filter(risk -> risk.state == Break.State.IN_SUSPENSE && !directory.isWaiting(risk.item)).toList();
         parked.forEach(risk -> report.stop(Step.DIFFERENCES, risk.item.since()));
-        final long unborne = parked.stream().mapToLong(risk -> sum(risk.open)).sum();
+        final long unborne = parked.stream().mapToLong(risk -> sum(risk.open.values())).sum();
         if (unborne > 0) {
             report.add(Outcome.DONE, channel.name() + ": NEEDS A PERSON: nobody has borne " + text(channel, unborne) + " of that, which is "
                 + "in suspense. Transfer each amount from its merchant to the suspense account, or release it with --clear ID");
@@ -308,7 +308,7 @@ final class Channels {
     private void tellRelease(final ChannelNights nights, final OpenItem item) {
         final Owner owner = nights.owner(item);
         if (owner != null) {
-            owner.divide(Math.abs(item.owed()), item.kind() == Kind.PAYMENT).forEach((account, share) -> {
+            owner.divide(Math.abs(item.owed())).forEach((account, share) -> {
                 if (owner.shares().containsKey(account) || nights.merchants().has(account)) {
                     report.add(Outcome.DONE,
                         nights.channel().name() + ": "
@@ -324,7 +324,7 @@ final class Channels {
     }
 
     /** Sum that is withheld. */
-    private static long sum(final List<Held> claims) {
+    private static long sum(final Collection<Held> claims) {
         return claims.stream().mapToLong(held -> Math.max(0, held.claim().amount())).sum();
     }
 

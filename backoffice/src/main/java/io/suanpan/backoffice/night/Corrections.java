@@ -1,10 +1,13 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.reconcile.CorrectionFile;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.reconcile.OrderNumber;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.Reason;
+import io.suanpan.client.Statement;
+import io.suanpan.client.StatementRow;
 import io.suanpan.client.Transfer;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.file.FileLookup;
@@ -13,27 +16,33 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Items of one channel that a person has corrected. They leave the open items, but a bill can be replaced, a correction can be
- * reversed, and somebody must still bear the amount. The file has a line for each: state, bearing transfers and item.
+ * Items of one channel that a person has corrected or cleared. They leave the open items, but a bill can be replaced, a correction can be
+ * reversed, and somebody must still bear the amount. The file has a line for each: state, bearing transfers and item. Bills and ledger
+ * together can restore it.
  */
 final class Corrections {
     /** Items that withhold nothing are watched so long. */
     private static final int WATCHED_DAYS = 92;
 
     private final Books books;
+    private final Channel channel;
     private final long account;
     private final Path file;
     /** Null = not read yet. */
     private Map<Id128, Entry> entries;
+    private final Map<Id128, Set<Id128>> idsByKey = new HashMap<>();
     private boolean isChanged;
 
     /** State of an entry. */
@@ -42,7 +51,7 @@ final class Corrections {
         STANDING,
         /** They may have another amount, or no such item. */
         DOUBTED,
-        /** Only a replaced bill makes it matter again. */
+        /** The bills have it, but only a replaced one makes it a break again. */
         ENDED
     }
 
@@ -65,6 +74,7 @@ final class Corrections {
 
     Corrections(final Books books, final Channel channel, final NightDirectory directory) {
         this.books = books;
+        this.channel = channel;
         this.account = channel.account();
         this.file = directory.file(name(channel));
     }
@@ -94,8 +104,48 @@ final class Corrections {
         final Entry old = read().get(item.id());
         if (booked != 0 && booked == item.owed()) {
             put(new Entry(item, State.STANDING, bearings(item)));
-        } else if (booked != 0 || old != null) {
+        } else if (booked != 0 || old != null || isCleared) {
             put(new Entry(item, isCleared ? State.ENDED : State.DOUBTED, bearings(item)));
+        }
+    }
+
+    /** Items with a key that the present bills have, and that are no longer open. */
+    List<OpenItem> decided(final Id128 key) {
+        return idsByKey.getOrDefault(key, Set.of()).stream().map(entries::get)
+            .filter(entry -> entry != null && entry.state != State.DOUBTED).map(Entry::item).toList();
+    }
+
+    /**
+     * Notes the transfers of decisions that the ledger has from a book date on. An item that no bill brings back stays doubted.
+     *
+     * @param isAlone true if no other channel has the account, so that each proposed correction on it is this one's
+     */
+    void recover(final LocalDate first, final boolean isAlone) throws IOException {
+        read();
+        for (Statement next = channel.suspense() == 0 ? null : Statement.of(channel.suspense()).newestFirst(); next != null;) {
+            final Statement.Page page = books.read(next);
+            for (final StatementRow row : page == null ? List.<StatementRow>of() : page.rows()) {
+                if (row.bookDate() == null || row.bookDate().isBefore(first)) {
+                    return;
+                }
+                recover(row, isAlone);
+            }
+            next = page == null ? null : page.next();
+        }
+    }
+
+    private void recover(final StatementRow row, final boolean isAlone) {
+        final boolean isCorrection = row.debitAccountId() == account || row.creditAccountId() == account;
+        final Id128 id = Id128.of(isCorrection ? row.id() : row.userData128());
+        LocalDate since = Bearings.since(channel, row);
+        if (since == null && isCorrection && isAlone && !entries.containsKey(id)) {
+            since = CorrectionFile.since(id, account, Id128.of(row.userData128()), row.bookDate().minusDays(WATCHED_DAYS), row.bookDate());
+        }
+        if (since != null && !since.isBefore(channel.firstDate()) && !entries.containsKey(id)) {
+            put(new Entry(OpenItem.unknown(id, since), State.DOUBTED, List.of()));
+        }
+        if (since != null && !isCorrection && entries.containsKey(id) && !entries.get(id).bearings.contains(row.id())) {
+            onBorne(entries.get(id).item, row.id());
         }
     }
 
@@ -115,10 +165,18 @@ final class Corrections {
             Stream.concat(bearings(item).stream(), Stream.of(transfer)).toList()));
     }
 
-    /** Ends items that withhold nothing, if all of them are corrected and old. */
+    /** Ends items that withhold nothing, if all of them are corrected and old. Forgets those that no bill has. */
     void retire(final List<OpenItem> items, final LocalDate today) {
         if (items.stream().allMatch(item -> entries.containsKey(item.id()) && item.changed().plusDays(WATCHED_DAYS).isBefore(today))) {
-            items.forEach(item -> put(new Entry(item, State.ENDED, entries.get(item.id()).bearings)));
+            for (final OpenItem item : items) {
+                final Entry old = entries.get(item.id());
+                if (old.state == State.DOUBTED) {
+                    entries.remove(item.id());
+                    isChanged = true;
+                } else {
+                    put(new Entry(old.item, State.ENDED, old.bearings));
+                }
+            }
         }
     }
 
@@ -155,6 +213,11 @@ final class Corrections {
     private void put(final Entry entry) {
         final Entry old = entries.put(entry.item.id(), entry);
         isChanged |= old == null || !line(old).equals(line(entry));
+        index(entry.item);
+    }
+
+    private void index(final OpenItem item) {
+        idsByKey.computeIfAbsent(item.key(), any -> new HashSet<>()).add(item.id());
     }
 
     private static String line(final Entry entry) {
@@ -169,6 +232,7 @@ final class Corrections {
                 try {
                     final String[] words = line.split(" ", 3);
                     final OpenItem item = OpenItem.ofLine(words[2]);
+                    index(item);
                     found.put(item.id(), new Entry(item, State.valueOf(words[0]),
                         Stream.of(words[1].split(",", -1)).filter(id -> !id.isEmpty()).map(UUID::fromString).toList()));
                 } catch (final RuntimeException e) {

@@ -8,6 +8,7 @@ import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Withholding.Held;
 import io.suanpan.backoffice.sheet.Sheet;
 import io.suanpan.backoffice.sheet.SheetFormat;
+import io.suanpan.client.Transfer;
 import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.acts.NightNote.Step;
 import io.suanpan.engine.command.Id128;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Open items of one channel as they are now: the files for a person, the claims on merchants, and the sums that stop a settlement. */
 final class Differences {
@@ -130,6 +132,11 @@ final class Differences {
         return nights.hasCompared(earlier) && (!earlier.claim().isOpen() || risks.hasJudged(earlier));
     }
 
+    /** Transfer of a person that may have moved the money of an item; null = there is none. */
+    Transfer stray(final Risks.Risk risk) throws IOException {
+        return risks.stray(risk.item, risk.dues);
+    }
+
     /** Books an item on its order. Returns false if that is not possible. */
     boolean book(final OpenItem item) {
         return facts.book(item) != null;
@@ -142,11 +149,16 @@ final class Differences {
 
     /** First date that must not be settled; the last of all dates if there is none. */
     LocalDate stopped() {
-        return changed.keySet().stream().filter(date -> obstacle(date) != null).findFirst().orElse(LocalDate.MAX);
+        return Stream.concat(changed.keySet().stream(), Stream.of(risks.unjudged())).sorted().filter(date -> obstacle(date) != null)
+            .findFirst().orElse(LocalDate.MAX);
     }
 
     /** Reason why a book date must not be settled; null = there is none. */
     String obstacle(final LocalDate date) {
+        if (!risks.unjudged().isAfter(date) && risks.unjudged().isBefore(LocalDate.MAX)) {
+            return channel.name() + " has too many open items to find the merchants of all. Replace the bill that is wrong, or clear items "
+                + "in " + list;
+        }
         if (orphan != null && !orphan.since().isAfter(date)) {
             return "the books lack a chargeback of " + channel.money().text(BigInteger.valueOf(-orphan.owed())) + " from " + channel.name()
                 + ", and no single merchant has the order " + orphan.orderNo() + ". Book it, and add --accept " + orphan.changed()

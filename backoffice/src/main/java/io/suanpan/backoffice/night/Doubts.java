@@ -18,9 +18,10 @@ import java.util.List;
 final class Doubts {
     private static final String NO_TOTALS = "no-totals";
     private static final String FOREIGN_FEES = "foreign-fees";
+    private static final String FAILED_ROWS = "failed-rows";
     static final String REPEATS = "repeats";
     /** Words of the setting {@code ignore}. Each line of a date's file begins with one. */
-    static final List<String> KINDS = List.of(NO_TOTALS, FOREIGN_FEES, REPEATS);
+    static final List<String> KINDS = List.of(NO_TOTALS, FOREIGN_FEES, REPEATS, FAILED_ROWS);
 
     private final Channel channel;
     private final Books books;
@@ -32,14 +33,22 @@ final class Doubts {
         this.directory = directory;
     }
 
-    /** Keeps the doubts of a date, after its bill and its rows were read. */
-    void write(final LocalDate date, final List<BillFile> bill, final Repeats repeats) throws IOException {
+    /**
+     * Keeps the doubts of a date, after its bill and its rows were read.
+     *
+     * @param hasUnknownFailures true if a failed row can be that of a posting which the search has not reached
+     */
+    void write(final LocalDate date, final List<BillFile> bill, final Repeats repeats, final boolean hasUnknownFailures)
+        throws IOException {
         final List<String> lines = new ArrayList<>();
         if (bill.stream().anyMatch(file -> file.format().isOpenEnded())) {
             lines.add(NO_TOTALS);
         }
         if (bill.stream().anyMatch(file -> file.format().hasForeignFees())) {
             lines.add(FOREIGN_FEES);
+        }
+        if (hasUnknownFailures) {
+            lines.add(FAILED_ROWS);
         }
         repeats.found().forEach(reference -> lines.add(REPEATS + ' ' + reference));
         if (repeats.hasGivenUp()) {
@@ -75,6 +84,8 @@ final class Doubts {
         return switch (words[0]) {
             case NO_TOTALS -> "the bill has no totals, so it can lack its last rows. Compare its sum with the channel's";
             case FOREIGN_FEES -> "the bill's fees in other currencies are left out. Book them yourself";
+            case FAILED_ROWS -> "the bill has failed rows, and not all earlier postings were searched for their keys. Check that no "
+                + "earlier bill has paid them";
             default -> words.length > 1 ? "the reference " + words[1] + " was paid more than once. Refund what is too much, or check it"
                 : "not all references were searched for repeats. Read the SQL view repeated_references";
         };

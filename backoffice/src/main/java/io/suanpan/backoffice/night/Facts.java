@@ -118,13 +118,13 @@ final class Facts {
         return date;
     }
 
-    /** Passes on amount and book date of what has gone back of a sale, if no bill was compared with it and no item has taken it. */
-    void takeDebits(final Owner owner, final BiConsumer<Long, LocalDate> debits) {
+    /** Passes on the steps that have taken from a sale, and their amounts, if no bill was compared with it and no item has taken it. */
+    void takeDebits(final Owner owner, final BiConsumer<OrderEvent, Long> debits) {
         if (owner.order() != null) {
             moves(owner.order()).stream().filter(move -> move.fact != Fact.CHARGEBACK_REVERSAL && move.fact != Fact.FAILED_REFUND)
                 .filter(
                     move -> owner.order().done(OrderEvent.Kind.REFUND_FAILED, Objects.toString(move.step.number(), "")).findAny().isEmpty())
-                .filter(move -> claimed.add(move.step.id())).forEach(move -> debits.accept(move.amount, move.step.bookDate()));
+                .filter(move -> claimed.add(move.step.id())).forEach(move -> debits.accept(move.step, move.amount));
         }
     }
 

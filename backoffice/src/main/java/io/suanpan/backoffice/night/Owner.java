@@ -9,29 +9,30 @@ import io.suanpan.client.OrderEvent;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
-import java.math.BigInteger;
 import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Sale to which an item belongs, with the accounts that have got its money.
+ * Sale to which an item belongs, with the accounts that hold the item's money. The amounts in the maps are weights.
  *
  * @param sale    text that all items of the sale share
  * @param posting id of its first posting
  * @param date    book date on which the money at risk came
- * @param shares  amounts by account
- * @param fees    amounts of the accounts that have got its fees, or other legs that follow it
- * @param net     part of {@code gross} that the accounts have after fees
+ * @param shares  parts of the payees, before fees
+ * @param parts   parts that the accounts bear, after fees
+ * @param fees    parts of {@code gross} that other accounts can lose, if a booking returns the fees; null = all lose exactly their parts
+ * @param left    amounts that payees still hold, if nothing tells which of them the item concerns
  * @param order   null = the sale is no order
  */
-record Owner(String sale, UUID posting, LocalDate date, Map<Long, Long> shares, Map<Long, Long> fees, long gross, long net,
-    BillOrders.Found order) {
+record Owner(String sale, UUID posting, LocalDate date, Map<Long, Long> shares, Map<Long, Long> parts, Map<Long, Long> fees,
+    Map<Long, Long> left, long gross, BillOrders.Found order) {
     /** From a failure to its refund and its capture. */
     private static final int LONGEST_CHAIN = 3;
 
@@ -43,6 +44,8 @@ record Owner(String sale, UUID posting, LocalDate date, Map<Long, Long> shares, 
      * @param gross    its part before fees
      */
     record Share(long withheld, long borne, long gross) {
+        static final Share NONE = new Share(0, 0, 0);
+
         Share plus(final Share other) {
             return new Share(withheld + other.withheld, borne + other.borne, gross + other.gross);
         }
@@ -53,15 +56,46 @@ record Owner(String sale, UUID posting, LocalDate date, Map<Long, Long> shares, 
         if (!item.kind().isOfOrder() && (item.kind() != Kind.OTHER || item.parts().order().isEmpty())) {
             return null;
         }
-        if (item.posting() == null) {
-            final BillOrders.Found found = orders.only(item.parts(), item.saleNo());
-            if (found != null) {
-                return ofOrder(books, found, null, found.order().payees());
-            }
-            final List<Transfer> payments = orders.payments(item.parts(), item.saleNo());
-            return payments.stream().map(Transfer::creditAccountId).distinct().count() == 1 ? ofPosting(payments.get(0), channel) : null;
+        if (item.posting() != null) {
+            return ofOurs(books, orders, channel, item, Corrections.uuid(item.posting()));
         }
-        final Transfer own = named(books, Corrections.uuid(item.posting()));
+        final BillOrders.Found found = orders.only(item.parts(), item.saleNo());
+        if (found != null) {
+            return ofOrder(books, found, null).ofRow(books, item);
+        }
+        final List<Transfer> payments = orders.payments(item.parts(), item.saleNo());
+        if (payments.isEmpty() && (item.isUndoneSale() || item.failedRefund() > 0)) {
+            final List<Transfer> keyed = orders.keyed().find(item.key()).stream()
+                .filter(each -> (each.debitAccountId() == channel) == item.isUndoneSale()).toList();
+            return keyed.stream().map(each -> other(each, channel)).distinct().count() == 1
+                ? ofOurs(books, orders, channel, item, keyed.get(0).id()) : null;
+        }
+        return payments.stream().map(Transfer::creditAccountId).distinct().count() == 1 ? ofPosting(payments.get(0), channel) : null;
+    }
+
+    /** The owner of what a step of its order has moved. */
+    Owner of(final Books books, final OrderEvent step) {
+        final boolean isRefund = step.kind() == OrderEvent.Kind.REFUND || step.kind() == OrderEvent.Kind.CANCELLATION;
+        return ofLegs(books.legs(step.id()), order.order().payers().keySet(), isRefund);
+    }
+
+    /** Divides an amount among all who hold money of the sale, the payees first. */
+    Map<Long, Share> divide(final long amount) {
+        final Map<Long, Long> before = Weights.divide(amount, shares);
+        final Map<Long, Long> after = Weights.divide(amount, parts);
+        final Map<Long, Share> all = new LinkedHashMap<>();
+        Stream.of(shares, parts, left, Objects.requireNonNullElse(fees, parts)).flatMap(map -> map.keySet().stream()).forEach(account -> {
+            final long own = before.getOrDefault(account, 0L);
+            final long borne = after.getOrDefault(account, 0L);
+            final long most = fees == null ? 0 : Math.max(own, Math.min(amount, left.getOrDefault(account, 0L)))
+                + Weights.part(Math.min(amount, gross), fees.getOrDefault(account, 0L), gross);
+            all.put(account, new Share(Math.max(most, borne), borne, shares.containsKey(account) ? own : borne));
+        });
+        return all;
+    }
+
+    private static Owner ofOurs(final Books books, final BillOrders orders, final long channel, final OpenItem item, final UUID id) {
+        final Transfer own = named(books, id);
         Transfer sale = own;
         for (int i = 0; i < LONGEST_CHAIN && sale.result() == Reason.OK && List.of("refund", "reverse").contains(sale.kind()); i++) {
             sale = named(books, sale.otherId());
@@ -73,77 +107,36 @@ record Owner(String sale, UUID posting, LocalDate date, Map<Long, Long> shares, 
             new OrderName("", Objects.toString(sale.reference(), "")));
         final BillOrders.Found found = orders.read(name.scope().isEmpty() ? null : name.scope(), name.number());
         final boolean isPayee = found != null && found.order().payees().containsKey(other(own, channel));
-        if (found == null || (sale.step() == null && !isPayee)) {
-            return ofPosting(sale, channel);
+        final boolean isOrder = found != null && (sale.step() != null || isPayee);
+        final Owner whole = isOrder ? ofOrder(books, found, own.debitAccountId() == channel ? date(own.bookDate()) : null)
+            : ofPosting(sale, channel);
+        final boolean isOneLeg = isPayee && own.amount() == item.ourAmount();
+        if (own.id().equals(sale.id()) && item.kind() == Kind.PAYMENT) {
+            return isOneLeg ? whole.among(Map.of(other(own, channel), own.amount())) : whole;
         }
-        return ofOrder(books, found, own.debitAccountId() == channel ? date(own.bookDate()) : null,
-            isPayee && own.amount() == item.ourAmount() ? Map.of(other(own, channel), 1L) : found.order().payees());
+        final UUID call = !isOrder ? id
+            : found.order().timeline().stream().filter(step -> step.kind() == own.step() && OrderSteps.hasMade(step, own))
+                .map(OrderEvent::id).findAny().orElse(id);
+        final Owner ofCall = whole.ofLegs(Stream.of(books.legs(call)).filter(legs -> !legs.isEmpty()).findAny().orElse(List.of(own)),
+            isOrder ? found.order().payers().keySet() : Set.of(channel), !item.kind().isDispute());
+        return isOneLeg && ofCall.shares.size() > 1 ? ofCall.among(Map.of(other(own, channel), own.amount())) : ofCall;
     }
 
-    /**
-     * Divides an amount among all who have received money of the sale, the payees first. Of the sale itself, each gives back what it has
-     * got. Other money that leaves is the payees' loss, but its booking can return the fees too.
-     */
-    Map<Long, Share> divide(final long amount, final boolean isSale) {
-        final Map<Long, Share> all = new LinkedHashMap<>();
-        amongPayees(amount).forEach((account, part) -> {
-            final long own = isSale ? afterFees(part) : part;
-            all.put(account, new Share(own, own, part));
-        });
-        fees.forEach((account, fee) -> {
-            final long part = part(Math.min(amount, gross), fee, gross);
-            final long borne = isSale && order != null ? part : 0;
-            all.merge(account, new Share(part, borne, borne), Share::plus);
-        });
-        return all;
-    }
-
-    private Map<Long, Long> amongPayees(final long amount) {
-        final Map<Long, Long> parts = new LinkedHashMap<>();
-        long rest = amount;
-        long weights = shares.values().stream().mapToLong(Long::longValue).sum();
-        for (final Map.Entry<Long, Long> share : shares.entrySet()) {
-            final long part = part(rest, share.getValue(), weights);
-            parts.put(share.getKey(), part);
-            rest -= part;
-            weights -= share.getValue();
-        }
-        return parts;
-    }
-
-    /** Part of the sale's amount that is left after fees, rounded up. */
-    private long afterFees(final long amount) {
-        return net >= gross ? amount : amount - part(amount, gross - Math.max(0, net), gross);
-    }
-
-    private static Owner ofOrder(final Books books, final BillOrders.Found found, final LocalDate date, final Map<Long, Long> shares) {
+    /** Of a sale, each gives back what its postings have given it. */
+    private static Owner ofOrder(final Books books, final BillOrders.Found found, final LocalDate date) {
         final OrderRecord order = found.order();
         final Optional<OrderEvent> first = Stream.of(OrderEvent.Kind.PAYMENT, OrderEvent.Kind.AUTHORIZATION).flatMap(found::done)
             .findFirst();
+        final List<Transfer> legs = order.fee() == 0 && order.payees().size() == 1 ? List.of()
+            : found.sales().flatMap(step -> books.legs(step.id()).stream()).toList();
+        final Map<Long, Long> shares = Weights.ofPayees(legs, order.payers().keySet(), order.payees().keySet());
+        final Map<Long, Long> parts = Weights.ofAll(legs, order.payers().keySet(), order.payees().keySet());
+        final long gross = order.net() + order.fee();
+        // Without all postings, the payees can lose all.
+        final boolean isWhole = Weights.sum(parts) == gross && Weights.sum(shares) > 0;
         return new Owner(Objects.toString(found.scope(), "") + '\t' + found.number(), first.map(OrderEvent::id).orElse(new UUID(0, 0)),
-            date != null ? date : date(first.map(OrderEvent::bookDate).orElse(null)), shares, fees(books, found), order.net() + order.fee(),
-            order.net(), found);
-    }
-
-    /** Reads who has got the fees of an order. Each posting of a payment or capture is a part of the sale, or a fee. */
-    private static Map<Long, Long> fees(final Books books, final BillOrders.Found found) {
-        final Map<Long, Long> fees = new LinkedHashMap<>();
-        final OrderRecord order = found.order();
-        final List<UUID> calls = order.fee() == 0 ? List.of()
-            : Stream.of(OrderEvent.Kind.PAYMENT, OrderEvent.Kind.CAPTURE).flatMap(found::done).map(OrderEvent::id).toList();
-        for (final UUID call : calls) {
-            for (final Transfer leg : books.legs(call)) {
-                if (leg.kind().equals("refund")) {
-                    fees.merge(leg.debitAccountId(), -leg.amount(), Long::sum);
-                } else if (List.of("transfer", "capture").contains(leg.kind())
-                    && !(order.payers().containsKey(leg.debitAccountId()) && order.payees().containsKey(leg.creditAccountId())
-                        && leg.code() == order.code())) {
-                    fees.merge(leg.creditAccountId(), leg.amount(), Long::sum);
-                }
-            }
-        }
-        fees.values().removeIf(fee -> fee <= 0);
-        return fees;
+            date != null ? date : date(first.map(OrderEvent::bookDate).orElse(null)), isWhole ? shares : order.payees(),
+            isWhole ? parts : order.payees(), isWhole ? null : receivers(parts, order.payees()), Map.of(), gross, found);
     }
 
     private static Owner ofPosting(final Transfer posting, final long channel) {
@@ -151,13 +144,83 @@ record Owner(String sale, UUID posting, LocalDate date, Map<Long, Long> shares, 
         posting.legs().stream().filter(leg -> leg.debitAccountId() == channel)
             .forEach(leg -> shares.merge(leg.creditAccountId(), leg.amount(), Long::sum));
         shares.putIfAbsent(other(posting, channel), posting.amount());
-        final long gross = shares.values().stream().mapToLong(Long::longValue).sum();
+        final long gross = Weights.sum(shares);
         final Map<Long, Long> passedOn = new LinkedHashMap<>();
         posting.legs().stream().filter(leg -> gross > 0 && leg.debitAccountId() != channel && leg.creditAccountId() != channel)
             .forEach(leg -> passedOn.merge(leg.creditAccountId(), leg.amount(), Long::sum));
         // No refund has to undo the other legs, so the payees can lose all.
         return new Owner(posting.reference() == null ? posting.id().toString() : '\t' + posting.reference(), posting.id(),
-            date(posting.bookDate()), shares, passedOn, gross, gross, null);
+            date(posting.bookDate()), shares, shares, passedOn, Map.of(), gross, null);
+    }
+
+    /**
+     * A row that only the bill has follows the step with its number. Otherwise it takes what the payees have left, as its booking would. Only
+     * a refund returns fees.
+     */
+    private Owner ofRow(final Books books, final OpenItem item) {
+        if (item.kind() == Kind.PAYMENT) {
+            return this;
+        }
+        final Optional<OrderEvent> step = (item.kind() == Kind.REFUND ? order.refunds(item.orderNo()).stream()
+            : order.done(OrderEvent.Kind.DISPUTE).filter(each -> item.kind() == Kind.CHARGEBACK_REVERSAL
+                && (each.number().equals(item.lackingNo()) || order.done(OrderEvent.Kind.DISPUTE).count() == 1)))
+            .reduce((older, newer) -> newer);
+        if (step.isPresent()) {
+            return of(books, step.get());
+        }
+        final Map<Long, Long> held = shares.size() == 1 ? shares : left(books, item.changed());
+        final Map<Long, Long> gone = new LinkedHashMap<>(shares);
+        gone.replaceAll((account, share) -> Math.max(0, share - held.get(account)));
+        final Map<Long, Long> weights = new LinkedHashMap<>(held);
+        Weights.divide(Math.max(0, Math.abs(item.owed()) - Weights.sum(held)), gone)
+            .forEach((account, part) -> weights.merge(account, part, Long::sum));
+        return with(weights, item.kind() == Kind.REFUND ? among(weights).parts : weights, held);
+    }
+
+    /** Amounts that the payees had left at the end of a date, before fees. */
+    private Map<Long, Long> left(final Books books, final LocalDate last) {
+        final Map<Long, Long> held = new LinkedHashMap<>(shares);
+        final List<Transfer> legs = Stream.of(OrderEvent.Kind.REFUND, OrderEvent.Kind.CANCELLATION, OrderEvent.Kind.REFUND_FAILED,
+            OrderEvent.Kind.DISPUTE, OrderEvent.Kind.DISPUTE_WON, OrderEvent.Kind.DISPUTE_LOST).flatMap(order::done)
+            .filter(step -> !date(step.bookDate()).isAfter(last) && !step.id().equals(new UUID(0, 0)))
+            .flatMap(step -> books.legs(step.id()).stream()).toList();
+        final Map<Long, Long> moved = Weights.ofPayees(legs, order.order().payers().keySet(), shares.keySet());
+        held.replaceAll((account, share) -> Math.max(0, share + moved.getOrDefault(account, 0L)));
+        return held;
+    }
+
+    /** The owner of what some postings have moved to or from the payers. Postings that tell nothing leave the sale's parts. */
+    private Owner ofLegs(final List<Transfer> legs, final Set<Long> payers, final boolean withFees) {
+        final Map<Long, Long> before = Weights.ofPayees(legs, payers, shares.keySet());
+        final Map<Long, Long> after = withFees ? Weights.ofAll(legs, payers, shares.keySet()) : before;
+        return Weights.sum(before) == 0 || Weights.sum(after) == 0 ? with(shares, withFees ? parts : shares, Map.of())
+            : with(Weights.positive(before), Weights.positive(after), Map.of());
+    }
+
+    /** The owner of a part that concerns the payees by other weights. Each has paid its fees in proportion. */
+    private Owner among(final Map<Long, Long> weights) {
+        if (shares.size() == 1 || !shares.keySet().containsAll(weights.keySet())) {
+            return this;
+        }
+        final Map<Long, Long> own = new LinkedHashMap<>();
+        weights.forEach((account, weight) -> own.put(account,
+            Weights.part(weight, Math.min(shares.get(account), parts.getOrDefault(account, 0L)), shares.get(account))));
+        final Map<Long, Long> receivers = new LinkedHashMap<>(parts);
+        receivers.replaceAll((account, part) -> Math.max(0, part - shares.getOrDefault(account, 0L)));
+        Weights.divide(Weights.sum(weights) - Weights.sum(own), receivers).forEach((account, fee) -> own.merge(account, fee, Long::sum));
+        return new Owner(sale, posting, date, weights, own, fees, left, gross, order);
+    }
+
+    private Owner with(final Map<Long, Long> before, final Map<Long, Long> after, final Map<Long, Long> held) {
+        return new Owner(sale, posting, date, before, after, fees != null ? fees : receivers(parts, shares), held, gross, order);
+    }
+
+    /** Amounts that accounts have got beyond their parts of the sale. */
+    private static Map<Long, Long> receivers(final Map<Long, Long> parts, final Map<Long, Long> shares) {
+        final Map<Long, Long> fees = new LinkedHashMap<>(parts);
+        fees.replaceAll((account, part) -> part - shares.getOrDefault(account, 0L));
+        fees.values().removeIf(fee -> fee <= 0);
+        return fees;
     }
 
     private static Transfer named(final Books books, final UUID id) {
@@ -170,10 +233,5 @@ record Owner(String sale, UUID posting, LocalDate date, Map<Long, Long> shares, 
 
     private static LocalDate date(final LocalDate bookDate) {
         return bookDate == null ? LocalDate.EPOCH : bookDate;
-    }
-
-    private static long part(final long amount, final long weight, final long weights) {
-        return weight == weights ? amount
-            : BigInteger.valueOf(amount).multiply(BigInteger.valueOf(weight)).divide(BigInteger.valueOf(weights)).longValueExact();
     }
 }

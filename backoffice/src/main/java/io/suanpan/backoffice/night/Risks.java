@@ -29,9 +29,10 @@ import java.util.stream.Stream;
  * shrinks by what the books have given back of it. For one review.
  */
 final class Risks {
-    /** Each owner costs some reads. So many differences mean a wrong bill, and the others count as having none. */
+    /** Each owner costs some reads. So many differences mean a wrong bill, and a further loss stops its date. */
     private static final int MOST_OWNERS = 100_000;
 
+    private final Books books;
     private final ChannelNights nights;
     private final Facts facts;
     private final Bearings bearings;
@@ -40,6 +41,7 @@ final class Risks {
     private final Set<Id128> ended = new HashSet<>();
     private final List<Held> held = new ArrayList<>();
     private boolean isOverfull;
+    private LocalDate unjudged = LocalDate.MAX;
 
     /** Open or corrected item. */
     static final class Risk {
@@ -50,9 +52,12 @@ final class Risks {
         final Corrections.Booked corrections;
         /** Amount that its corrections lack. */
         final long uncorrected;
+        /** Amounts that merchants lose by it; negative = they gain. */
+        private final Map<Long, Owner.Share> shares = new LinkedHashMap<>();
         /** Amounts that merchants have still to give; negative = to get. */
         final Map<Long, Long> dues = new LinkedHashMap<>();
-        final List<Held> open = new ArrayList<>();
+        /** Amounts that are withheld for it, by account. */
+        final Map<Long, Held> open = new LinkedHashMap<>();
         /** Merchants whose shares were judged. */
         final Set<Long> merchants = new HashSet<>();
         /** True if a merchant has given or got money for it. */
@@ -77,7 +82,7 @@ final class Risks {
     }
 
     Risks(final Books books, final ChannelNights nights, final Facts facts) {
-
+        this.books = books;
         this.nights = nights;
         this.facts = facts;
         bearings = new Bearings(books, nights);
@@ -87,10 +92,14 @@ final class Risks {
     Set<Long> onOpen(final OpenItem item, final boolean isCarried, final Corrections.Booked corrections) {
         if (risks.size() >= MOST_OWNERS) {
             isOverfull = true;
+            if (item.owed() < 0 && !item.kind().isSummed() && item.since().isBefore(unjudged)) {
+                unjudged = item.since();
+            }
             return Set.of();
         }
         final Risk risk = new Risk(item, nights.owner(item), isCarried ? Break.State.CARRIED : Break.State.DIFFERENCE, corrections,
             item.owed(), item.owed() - corrections.amount());
+        risk.shares.putAll(shares(risk.owner, -risk.rest));
         risks.put(Corrections.uuid(item.id()), risk);
         return risk.owner == null ? Set.of() : risk.owner.shares().keySet();
     }
@@ -101,9 +110,11 @@ final class Risks {
      * @param owed 0 = the present bills do not have it
      */
     void onCorrected(final OpenItem item, final long owed, final Corrections.Booked corrections, final long uncorrected) {
-        if (!ended.contains(item.id()) && (owed != 0 || !isOverfull)) {
-            risks.computeIfAbsent(Corrections.uuid(item.id()), id -> new Risk(item, nights.owner(item),
-                uncorrected == 0 ? Break.State.IN_SUSPENSE : Break.State.DIFFERENCE, corrections, owed, uncorrected));
+        if (!ended.contains(item.id()) && (owed != 0 || !isOverfull) && !risks.containsKey(Corrections.uuid(item.id()))) {
+            final Risk risk = new Risk(item, nights.owner(item), uncorrected == 0 ? Break.State.IN_SUSPENSE : Break.State.DIFFERENCE,
+                corrections, owed, uncorrected);
+            risk.shares.putAll(shares(risk.owner, -owed));
+            risks.put(Corrections.uuid(item.id()), risk);
         }
     }
 
@@ -123,15 +134,27 @@ final class Risks {
 
     /** Returns true if a transfer has moved the money of an item, or can have. Booking it on its order would then move it twice. */
     boolean mayBeBorne(final OpenItem item, final Corrections.Booked corrections) throws IOException {
-        final Owner owner = nights.owner(item);
-        final int sign = -Long.signum(item.owed());
-        for (final Map.Entry<Long, Owner.Share> share : shares(item, owner, item.owed()).entrySet()) {
-            if (bearings.known(item, corrections, share.getKey()).amount() != 0
-                || bearings.find(item, share.getKey(), sign * share.getValue().borne(), sign * share.getValue().gross()) != null) {
-                return true;
+        final Map<Long, Long> dues = new HashMap<>();
+        shares(nights.owner(item), -item.owed()).forEach((account, share) -> dues.put(account, share.borne()));
+        final List<Transfer> known = bearings.known(item, corrections, dues.keySet());
+        return corrections.amount() != 0 || accounts(known).anyMatch(account -> Bearings.taken(known, account) != 0)
+            || stray(item, dues) != null;
+    }
+
+    /** Finds a transfer of a person that counts for no item, and has moved money the way that is due; null = there is none. */
+    Transfer stray(final OpenItem item, final Map<Long, Long> dues) throws IOException {
+        for (final Map.Entry<Long, Long> due : dues.entrySet()) {
+            final List<Transfer> unused = bearings.unused(item, due.getKey());
+            if (Long.signum(Bearings.taken(unused, due.getKey())) * Long.signum(due.getValue()) > 0) {
+                return unused.get(unused.size() - 1);
             }
         }
-        return corrections.amount() != 0;
+        return null;
+    }
+
+    /** First date of a loss whose owner was not looked up; the last of all dates if there is none. */
+    LocalDate unjudged() {
+        return unjudged;
     }
 
     /** Judges all items, and returns the claims. */
@@ -142,8 +165,11 @@ final class Risks {
         owned.stream().filter(risk -> risk.rest < 0).forEach(this::takeSameMovement);
         sales.forEach(this::shrinkUnconfirmed);
         // A transfer to the suspense account is first that of the oldest item in it.
-        for (final Risk risk : owned.stream().sorted(Comparator.comparing((final Risk each) -> each.state != Break.State.IN_SUSPENSE)
-            .thenComparing(each -> each.item.since())).toList()) {
+        // An item that no bill has needs no owner: all that was transferred for it must go back.
+        for (final Risk risk : risks.values().stream().filter(each -> each.owner != null || each.rest == 0)
+            .sorted(Comparator.comparing((final Risk each) -> each.state != Break.State.IN_SUSPENSE)
+                .thenComparing(each -> each.item.since()))
+            .toList()) {
             judge(risk);
         }
         Stream.concat(sales.stream(), risks.values().stream().filter(risk -> risk.owner == null).map(List::of))
@@ -166,7 +192,9 @@ final class Risks {
     private void takeSameMovement(final Risk risk) {
         final LocalDate date = facts.find(risk.item, risk.owner);
         if (date != null) {
-            shrink(risk, -risk.rest, date);
+            risk.shares.forEach((account, share) -> claim(risk, account, share.withheld(), risk.item.since(), date));
+            risk.shares.replaceAll((account, share) -> Owner.Share.NONE);
+            risk.rest = 0;
         }
     }
 
@@ -174,90 +202,139 @@ final class Risks {
         for (final Risk loss : sale) {
             if (loss.rest < 0 && loss.item.kind() == Kind.PAYMENT
                 && -loss.item.owed() == (loss.item.isUndoneSale() ? loss.owner.gross() : loss.item.ourAmount())) {
-                sale.stream().filter(gain -> gain.rest > 0 && gain.item.isUndoingOfOurs())
-                    .forEach(gain -> gain.rest -= shrink(loss, gain.rest, gain.item.since()));
-                facts.takeDebits(loss.owner, (amount, date) -> shrink(loss, amount, date));
+                for (final Risk gain : sale.stream().filter(each -> each.rest > 0 && each.item.isUndoingOfOurs()).toList()) {
+                    offset(gain, gain.owner, -shrink(loss, gain.owner, gain.rest, gain.item.since()));
+                }
+                facts.takeDebits(loss.owner, (step, amount) -> shrink(loss, loss.owner.of(books, step), amount, step.bookDate()));
             }
         }
     }
 
-    /** Lets a posting of a book date bear a loss, up to an amount. Returns what it has borne. */
-    private long shrink(final Risk loss, final long most, final LocalDate date) {
+    /** Lets a posting of a book date bear a loss, up to an amount, for those who have given its money. Returns what it has borne. */
+    private long shrink(final Risk loss, final Owner posting, final long most, final LocalDate date) {
         final long amount = Math.min(most, -loss.rest);
-        loss.rest += amount;
-        shares(loss.item, loss.owner, amount)
-            .forEach((account, share) -> claim(loss.item, loss.owner, loss.state, account, share.withheld(), loss.item.since(), date));
+        offset(loss, posting, amount);
+        shares(posting, amount).forEach((account, share) -> claim(loss, account, share.borne(), loss.item.since(), date));
         return amount;
     }
 
-    private void judge(final Risk risk) throws IOException {
-        final Map<Long, Owner.Share> shares = shares(risk.item, risk.owner, risk.rest);
-        for (final Map.Entry<Long, Owner.Share> share : shares.entrySet()) {
-            judge(risk, share.getKey(), share.getValue());
-        }
-        for (final Map.Entry<Long, Owner.Share> share : risk.rest < 0 ? shares.entrySet() : Set.<Map.Entry<Long, Owner.Share>>of()) {
-            // What an account does not bear itself is withheld until the others have borne theirs.
-            final long beyond = risk.isTouched && risk.dues.isEmpty() ? 0 : share.getValue().withheld() - share.getValue().borne();
-            final Held open = claim(risk.item, risk.owner, risk.state, share.getKey(),
-                Math.max(0, risk.dues.getOrDefault(share.getKey(), 0L)) + beyond, risk.owner.date(), null);
-            if (open != null) {
-                risk.open.add(open);
-            }
-        }
-        risk.merchants.addAll(shares.keySet());
-        risk.dues.forEach((account, due) -> {
-            if (due < 0 && risk.state != Break.State.CARRIED) {
-                add(risk.item, risk.owner, risk.state, account, due, risk.owner.date(), null);
-            }
-        });
+    private void offset(final Risk risk, final Owner posting, final long amount) {
+        risk.rest += amount;
+        shares(posting, -amount).forEach(
+            (account, share) -> risk.shares.merge(account, new Owner.Share(share.borne(), share.borne(), share.gross()),
+                Owner.Share::plus));
     }
 
-    private void judge(final Risk risk, final long account, final Owner.Share share) throws IOException {
-        final long target = -Long.signum(risk.rest) * share.borne();
-        final long gross = -Long.signum(risk.rest) * share.gross();
-        Bearings.Sum given = bearings.known(risk.item, risk.corrections, account);
-        if (given.amount() != target && given.amount() != gross && risk.state != Break.State.CARRIED) {
-            final Transfer found = bearings.find(risk.item, account, target - given.amount(), gross - given.amount());
-            if (found != null) {
-                bearings.use(risk.item, found);
-                given = given.plus(found, account);
+    /** Each account owes its share, less what transfers have taken from it. That is withheld, whatever has made it due. */
+    private void judge(final Risk risk) throws IOException {
+        final List<Transfer> given = bearings.known(risk.item, risk.corrections, risk.shares.keySet());
+        accounts(given).forEach(account -> risk.shares.putIfAbsent(account, Owner.Share.NONE));
+        for (final Map.Entry<Long, Owner.Share> share : risk.shares.entrySet()) {
+            final long due = due(risk, share.getKey(), given);
+            if (due != 0 && risk.state != Break.State.CARRIED) {
+                given.addAll(bearings.use(risk.item, share.getKey(), due, due + share.getValue().gross() - share.getValue().borne()));
             }
         }
-        risk.isTouched |= given.amount() != 0;
-        if (given.amount() != target && given.amount() != gross) {
-            risk.dues.put(account, target - given.amount());
+        given.sort(Comparator.comparingLong(Transfer::sequence));
+        for (final long account : risk.shares.keySet()) {
+            risk.merchants.add(account);
+            risk.isTouched |= Bearings.taken(given, account) != 0;
+            risk.dues.put(account, due(risk, account, given));
         }
-        claim(risk.item, risk.owner, risk.state, account, Math.min(target, given.amount()), risk.owner.date(), given.date());
+        risk.dues.values().removeIf(due -> due == 0);
+        final long owed = given.stream().anyMatch(each -> Bearings.isOfDecision(each) && accounts(List.of(each)).findAny().isPresent()) ? 0
+            : risk.item.owed();
+        risk.shares.keySet().forEach(account -> withhold(risk, account, given, owed));
+        // What an account does not bear itself is withheld until the others have borne theirs.
+        if (risk.rest < 0 && !(risk.isTouched && risk.dues.isEmpty())) {
+            risk.shares.forEach((account, share) -> open(risk, account, Math.max(0, share.withheld() - Math.max(0, share.borne())),
+                since(risk), owed));
+        }
+    }
+
+    /** A person can let a payee bear its part before fees, or divide the whole amount in another way. */
+    private long due(final Risk risk, final long account, final List<Transfer> given) {
+        final Owner.Share share = risk.shares.get(account);
+        final long taken = Bearings.taken(given, account);
+        final List<Transfer> byHand = given.stream().filter(transfer -> !Bearings.isOfDecision(transfer)).toList();
+        final boolean isGross = taken == share.gross() && Bearings.taken(byHand, account) != 0;
+        final boolean isWhole = risk.rest != 0 && accounts(byHand).findAny().isPresent()
+            && accounts(given).mapToLong(each -> Bearings.taken(given, each)).sum() == -risk.rest;
+        return isGross || isWhole ? 0 : share.borne() - taken;
+    }
+
+    /** A settlement sees only the transfers up to its cutoff, so each stretch between two has its own claim. */
+    private void withhold(final Risk risk, final long account, final List<Transfer> given, final long owed) {
+        final long due = risk.dues.getOrDefault(account, 0L);
+        long lacking = Math.min(risk.shares.get(account).borne(), due + Bearings.taken(given, account));
+        LocalDate since = since(risk);
+        for (final Transfer transfer : given) {
+            if (Bearings.taken(transfer, account) != 0) {
+                claim(risk, account, lacking, since, transfer.bookDate());
+                lacking -= Bearings.taken(transfer, account);
+                since = transfer.bookDate();
+            }
+        }
+        open(risk, account, due > 0 || risk.state != Break.State.CARRIED ? due : 0, since, owed);
+    }
+
+    /**
+     * Adds an open claim, or a gain.
+     *
+     * @param owed amount of the item; 0 = a decision has moved money, so only a run that has its bills can decide it again
+     */
+    private void open(final Risk risk, final long account, final long amount, final LocalDate since, final long owed) {
+        if (amount != 0) {
+            final Held open = add(risk, account, amount, since, null, owed);
+            if (amount > 0) {
+                risk.open.merge(account, open, (one, other) -> one.with(one.claim().amount() + other.claim().amount(), null));
+            }
+        }
     }
 
     private void addBorne(final OpenItem item, final LocalDate since, final LocalDate borne) {
-        final Owner owner = item.owed() < 0 && held.size() < MOST_OWNERS ? nights.owner(item) : null;
-        shares(item, owner, item.owed())
-            .forEach((account, share) -> claim(item, owner, Break.State.DIFFERENCE, account, share.withheld(), since, borne));
+        if (item.owed() < 0) {
+            final Risk risk = new Risk(item, nights.owner(item), Break.State.DIFFERENCE, null, item.owed(), 0);
+            shares(risk.owner, -risk.rest).forEach((account, share) -> claim(risk, account, share.withheld(), since, borne));
+        }
     }
 
-    /** Shares of the accounts that a plan pays. The owner can be null. */
-    private Map<Long, Owner.Share> shares(final OpenItem item, final Owner owner, final long amount) {
-        final Map<Long, Owner.Share> shares = owner == null ? new HashMap<>() : owner.divide(Math.abs(amount), item.kind() == Kind.PAYMENT);
+    /** Shares of the accounts that a plan pays, in a loss; negative = a gain. The owner can be null. */
+    private Map<Long, Owner.Share> shares(final Owner owner, final long loss) {
+        final Map<Long, Owner.Share> shares = owner == null ? new HashMap<>() : owner.divide(Math.abs(loss));
         shares.keySet().removeIf(account -> !nights.merchants().has(account));
+        shares.replaceAll((account, share) -> loss < 0 ? new Owner.Share(-share.borne(), -share.borne(), -share.gross()) : share);
         return shares;
     }
 
-    /** Adds a claim and returns it; null = it has no amount. */
-    private Held claim(final OpenItem item, final Owner owner, final Break.State state, final long account, final long amount,
-        final LocalDate since, final LocalDate borne) {
-        return amount <= 0 ? null : add(item, owner, state, account, amount, since, borne);
+    /** Merchants that some transfers touch. */
+    private Stream<Long> accounts(final List<Transfer> transfers) {
+        return transfers.stream().flatMap(transfer -> Stream.of(transfer.debitAccountId(), transfer.creditAccountId())).distinct()
+            .filter(account -> account != nights.channel().account() && account != nights.channel().suspense()
+                && nights.merchants().has(account));
     }
 
-    private Held add(final OpenItem item, final Owner owner, final Break.State state, final long account, final long amount,
-        final LocalDate since, final LocalDate borne) {
-        final Claim.Cause cause = switch (item.kind()) {
-            case PAYMENT -> state == Break.State.CARRIED ? Claim.Cause.SALE_NOT_YET_CONFIRMED : Claim.Cause.SALE_NOT_CONFIRMED;
+    private static LocalDate since(final Risk risk) {
+        return risk.owner == null ? risk.item.since() : risk.owner.date();
+    }
+
+    /** Adds a claim that was borne on a date, if it has an amount. */
+    private void claim(final Risk risk, final long account, final long amount, final LocalDate since, final LocalDate borne) {
+        if (amount > 0) {
+            add(risk, account, amount, since, borne, risk.item.owed());
+        }
+    }
+
+    private Held add(final Risk risk, final long account, final long amount, final LocalDate since, final LocalDate borne,
+        final long owed) {
+        final UUID id = Corrections.uuid(risk.item.id());
+        final Claim.Cause cause = switch (risk.item.kind()) {
+            case PAYMENT -> risk.state == Break.State.CARRIED ? Claim.Cause.SALE_NOT_YET_CONFIRMED : Claim.Cause.SALE_NOT_CONFIRMED;
             case REFUND -> Claim.Cause.REFUND;
-            default -> Claim.Cause.CHARGEBACK;
+            default -> risk.owner == null ? Claim.Cause.SALE_NOT_CONFIRMED : Claim.Cause.CHARGEBACK;
         };
-        held.add(new Held(new Claim(account, amount, cause, since, borne, owner.posting()), Corrections.uuid(item.id()), item.owed(),
-            item.since(), item.changed()));
+        held.add(new Held(new Claim(account, amount, cause, since, borne, risk.owner == null ? id : risk.owner.posting()), id, owed,
+            risk.item.since(), risk.item.changed()));
         return held.get(held.size() - 1);
     }
 }

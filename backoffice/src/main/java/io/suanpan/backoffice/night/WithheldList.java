@@ -118,7 +118,7 @@ final class WithheldList {
             .forEach(held -> covered.merge(key(held), held.claim().isOpen() ? Math.abs(held.claim().amount()) : 0, Long::sum));
         final Map<UUID, LocalDate> borne = new HashMap<>();
         earlier.stream().filter(held -> directory.has(Breaks.Choice.MERCHANT, held.item(), held.owed())).forEach(
-            held -> borne.computeIfAbsent(held.item(), item -> Bearings.decided(books, item, held.claim().account()).date()));
+            held -> borne.computeIfAbsent(held.item(), item -> Bearings.decidedOn(books, item, held.claim().account())));
         final List<Held> rest = new ArrayList<>();
         for (final Held held : earlier) {
             final LocalDate date = held.claim().isOpen() ? borne.get(held.item()) : held.claim().borne();

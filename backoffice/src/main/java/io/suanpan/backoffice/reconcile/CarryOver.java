@@ -3,12 +3,12 @@ package io.suanpan.backoffice.reconcile;
 import io.suanpan.backoffice.reconcile.bill.KeyParts;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
+import io.suanpan.engine.command.Id128;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.ListIterator;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Compares the differences of a book date with the items that earlier dates have left open, and passes on what is open afterwards. Both
@@ -26,7 +26,8 @@ public final class CarryOver implements Match.Listener {
     private final Set<Kind> booked;
     /** Items of the kinds whose sums are compared, oldest first: at most one for each date and kind. */
     private final List<OpenItem> summed = new ArrayList<>();
-    private Earlier books = (kind, parts, number, amount) -> false;
+    /** Null = only the open items are known. */
+    private Earlier books;
     private BillSums sums;
     private OpenItem next;
     private long arrived;
@@ -38,12 +39,13 @@ public final class CarryOver implements Match.Listener {
         OpenItem next() throws IOException;
     }
 
-    /** Sales and refunds in the books. */
-    @FunctionalInterface
+    /** Earlier book dates, beyond their open items. */
     public interface Earlier {
+        /** Counts the sales or refunds of a row that the books have from earlier dates, less their failures. */
+        int standing(Kind kind, KeyParts parts, String number, Id128 key, long amount);
 
-        /** Returns true if an earlier book date has made a sale or a refund, and it has not failed up to this one. */
-        boolean stands(Kind kind, KeyParts parts, String number, long amount);
+        /** Items with a key that a person has ended. Books and bills still differ by them. */
+        List<OpenItem> decided(Id128 key);
     }
 
     /** Receiver of open items. */
@@ -157,15 +159,15 @@ public final class CarryOver implements Match.Listener {
                 open.onItem(next);
             }
         }
+        final Confirmations confirmed = new Confirmations(books, items, matches.get(0).either());
         matches.removeIf(match -> Match.has(match.ours(), Status.UNDONE) && endsItsRefund(match.ours()));
-        matches.stream().filter(match -> Match.has(match.theirs(), Status.UNDONE)).forEach(match -> sums.onUndoing(match.theirs()));
+        matches.replaceAll(match -> confirmed.isUndoneOnlyByUs(match) ? match.onlyOurs(match.place()) : match);
+        matches.stream().filter(match -> Match.has(match.theirs(), Status.UNDONE)).forEach(match -> onUndoing(match.theirs(), confirmed));
         matches.removeIf(match -> !match.isDifference());
         final List<KeyParts> differing = matches.stream().filter(match -> match.outcome() != MatchOutcome.EQUAL).map(Match::parts).toList();
         // The others of its order show the duplicate.
         matches.removeIf(match -> match.outcome() == MatchOutcome.EQUAL && differing.stream().anyMatch(match.parts()::fits));
-        for (int i = 0; i < matches.size(); i++) {
-            matches.set(i, asFailure(matches.get(i)));
-        }
+        findFailures(confirmed);
         matches.removeIf(this::endsAnItem);
         matches.removeAll(List.copyOf(matches).stream().filter(this::changesItsItem).toList());
         matches.forEach(match -> items.add(new OpenItem(CorrectionFile.id(context, match), context.bookDate(), context.bookDate(), match)));
@@ -182,25 +184,28 @@ public final class CarryOver implements Match.Listener {
         return end(items.stream().filter(item -> item.isUndoneBy(failure)).toList());
     }
 
-    /** A failed row that only the bill has moves money back, if the books have its movement or its failure from an earlier date. */
-    private Match asFailure(final Match match) {
-        final Row row = match.theirs();
-        if (match.ours() != null || match.kind().isDispute() || row.status() != Status.FAILED || !awaiting(match).isEmpty()) {
-            return match;
+    /** A failed row moves money back if an earlier row has moved it, whatever the books and persons have made of that row. */
+    private void findFailures(final Confirmations confirmed) {
+        for (ListIterator<Match> each = matches.listIterator(); each.hasNext();) {
+            final Match match = each.next();
+            final Row row = match.theirs();
+            if (!Match.has(row, Status.FAILED) || match.kind().isDispute() || row.amount() == 0) {
+                continue;
+            }
+            if (confirmed.hasUnbooked(row) || (match.ours() == null && awaiting(match).isEmpty() && confirmed.has(row))) {
+                final Row undone = row.withStatus(Status.UNDONE);
+                onUndoing(undone, confirmed);
+                each.set(new Match(MatchOutcome.ONLY_THEIRS, null, undone, match.duplicate(), match.place()));
+                if (match.ours() != null && match.ours().moved() != 0) {
+                    each.add(match.onlyOurs(-1 - match.place()));
+                }
+            }
         }
-        final Match undone = new Match(match.outcome(), null, row.withStatus(Status.UNDONE), match.duplicate(), match.place());
-        if (awaiting(undone).isEmpty() && (isFailedAgain(row) || !books.stands(match.kind(), row.parts(), row.number(), row.amount()))) {
-            return match;
-        }
-        sums.onUndoing(undone.theirs());
-        return undone;
     }
 
-    /** A sale fails only once. */
-    private boolean isFailedAgain(final Row row) {
-        return row.kind() == Kind.PAYMENT && (row.amount() == 0
-            || Stream.concat(items.stream().map(OpenItem::match), matches.stream()).map(Match::theirs)
-                .anyMatch(other -> Match.has(other, Status.UNDONE) && other.amount() == row.amount() && other.parts().fits(row.parts())));
+    private void onUndoing(final Row row, final Confirmations confirmed) {
+        sums.onUndoing(row);
+        confirmed.onUndoing(row);
     }
 
     private boolean endsAnItem(final Match match) {

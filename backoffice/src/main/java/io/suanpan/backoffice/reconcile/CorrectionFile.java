@@ -1,10 +1,12 @@
 package io.suanpan.backoffice.reconcile;
 
+import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.text.JsonBytes;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.LocalDate;
 
 /**
  * Writes corrections for the channel's account: postings against a suspense account that would make it agree with the
@@ -38,8 +40,24 @@ public final class CorrectionFile implements Match.Listener {
 
     /** Id of the correction of a match. */
     static Id128 id(final ReconcileSettings context, final Match match) {
-        return OrderNumber
-            .hash("suanpan correction " + context.bookDate() + ' ' + context.account() + ' ' + match.either().key() + ' ' + match.place());
+        return id(context.bookDate(), context.account(), match.either().key(), match.place());
+    }
+
+    /** Finds the first date of the item that has a correction's id, searching backwards; null = none of these dates has it. */
+    public static LocalDate since(final Id128 id, final long account, final Id128 key, final LocalDate first, final LocalDate last) {
+        for (LocalDate date = last; !date.isBefore(first); date = date.minusDays(1)) {
+            for (final Kind kind : Kind.values()) {
+                final String text = kind.letter() + OrderNumber.hex(key);
+                if (id.equals(id(date, account, text, 0)) || id.equals(id(date, account, text, 1))) {
+                    return date;
+                }
+            }
+        }
+        return null;
+    }
+
+    private static Id128 id(final LocalDate date, final long account, final String key, final int place) {
+        return OrderNumber.hash("suanpan correction " + date + ' ' + account + ' ' + key + ' ' + place);
     }
 
     @Override

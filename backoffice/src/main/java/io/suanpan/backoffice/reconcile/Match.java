@@ -37,6 +37,11 @@ record Match(MatchOutcome outcome, Row ours, Row theirs, boolean duplicate, int 
         return !isDifference() && !has(ours, Status.UNDONE);
     }
 
+    /** Our side alone. The place decides the id of its item. */
+    Match onlyOurs(final int newPlace) {
+        return new Match(MatchOutcome.ONLY_OURS, ours, null, duplicate, newPlace);
+    }
+
     Row either() {
         return ours == null ? theirs : ours;
     }

@@ -182,7 +182,7 @@ final class Matcher {
         final boolean areSteps = !group.ours.isEmpty() && group.ours.stream().allMatch(Row::isOfCall)
             && group.theirs.stream().map(Row::parts).distinct().count() <= 1;
         if (!isDoubtful) {
-            undoFailedSales(group.theirs);
+            undoFailed(group.theirs);
         }
         final Group back = isDoubtful ? new Group() : failures(group);
         final boolean isDuplicate = isDoubtful || group.size() > 1;
@@ -194,9 +194,13 @@ final class Matcher {
         pair(back, false, false);
     }
 
-    /** A failure that follows its sale takes the money back. One before it, or with another number of the channel, is another attempt. */
-    private static void undoFailedSales(final List<Row> bill) {
-        if (bill.size() < 2 || bill.stream().noneMatch(row -> row.kind() == Kind.PAYMENT && row.status() == Status.FAILED)) {
+    /**
+     * A failure that follows its sale or refund moves the money back. One before it, or with another number of the channel, is another
+     * attempt.
+     */
+    private static void undoFailed(final List<Row> bill) {
+        if (bill.size() < 2
+            || bill.stream().noneMatch(row -> (row.kind() == Kind.PAYMENT || row.kind() == Kind.REFUND) && row.status() == Status.FAILED)) {
             return;
         }
         for (final Row sale : bill.stream().filter(row -> row.status() == Status.SUCCESS).toList()) {

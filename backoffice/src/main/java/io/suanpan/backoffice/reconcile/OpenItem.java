@@ -44,6 +44,12 @@ public final class OpenItem {
                 Boolean.parseBoolean(fields[3])));
     }
 
+    /** Item of which only the ledger's transfers are known. It has no amount. */
+    public static OpenItem unknown(final Id128 id, final LocalDate since) {
+        return new OpenItem(id, since, since,
+            match(new Row(Kind.OTHER.letter() + Row.noKey(0), Status.SUCCESS, 0, "", "", "", 0), null, false));
+    }
+
     /** The item as one line of text. */
     public String line() {
         return String.join(TAB, OrderNumber.hex(id), since.toString(), changed.toString(), Boolean.toString(match.duplicate()),
@@ -125,6 +131,9 @@ public final class OpenItem {
 
     /** Kind, number and the two sides, for people. */
     public String describe() {
+        if (kind() == Kind.OTHER && isOnlyOurs()) {
+            return "correction that the bills do not explain";
+        }
         return (isFailedSale() || isUndoneSale() ? "failed sale"
             : kind().text().replace('_', ' ') + " (" + match.outcome().text().replace('_', ' ') + ')')
             + (saleNo().isEmpty() ? "" : " " + saleNo());

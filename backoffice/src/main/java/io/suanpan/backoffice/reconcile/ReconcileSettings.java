@@ -45,7 +45,7 @@ public record ReconcileSettings(
         public static final Keys USUAL = new Keys(KeyField.USER_DATA_128, OrderNumber.HASH, false, false, null);
 
         /** Whether the reference of a posting, if it has one, is the number that is compared. */
-        boolean comparesReferences() {
+        public boolean comparesReferences() {
             return field == KeyField.USER_DATA_128 && form == OrderNumber.HASH && !byChannelNo;
         }
 

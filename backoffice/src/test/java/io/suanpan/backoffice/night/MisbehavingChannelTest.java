@@ -3,6 +3,7 @@ package io.suanpan.backoffice.night;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.night.Breaks.Choice;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
@@ -15,7 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Months with a channel that misbehaves, and an operator who changes plans, loses the night's directory and restores old copies of it. The
+ * Months with a channel that misbehaves, and an operator who changes plans, replaces bills, loses the night's directory and restores old copies of it. The
  * oracle knows only what money the channel has really moved, and reads the payouts from the bank files.
  */
 @Tag(Campaign.SCALED)
@@ -47,6 +48,9 @@ class MisbehavingChannelTest {
     private final List<Row> rows = new ArrayList<>();
     private final List<Sale> sales = new ArrayList<>();
     private final Set<Integer> delivered = new HashSet<>();
+    private final Set<Integer> replaced = new HashSet<>();
+    /** Calls that the gateway makes on a later day. */
+    private final Map<Integer, List<OrderCommand>> calls = new HashMap<>();
     private final Set<String> repeated = new HashSet<>();
     private final Map<Long, Long> paid = new TreeMap<>();
     private final List<String> story = new ArrayList<>();
@@ -56,20 +60,43 @@ class MisbehavingChannelTest {
     private int today;
 
     private enum Trouble {
-        NONE, FAILS, IS_LATE, IS_SMALLER, FAILS_LATER, IS_REPEATED,
-        /** The others are the loss of the payee alone, so they happen to sales without a commission. */
-        OUR_REFUND, REFUND_ONLY_OURS, PORTAL_REFUND, CHARGEBACK, WON_CHARGEBACK, TAKEN_BACK, REFUND_AND_CHARGEBACK
+        NONE, FAILS, FAILS_TWICE, IS_LATE, IS_LACKING, IS_SMALLER, IS_LARGER, FAILS_LATER, IS_REPEATED, BOOKED_LATE, BOOKED_LATE_AND_FAILS,
+        OUR_REFUND, OUR_REFUND_FAILS, REFUND_ONLY_OURS, REFUND_NEVER_MADE, PORTAL_REFUND, PORTAL_REFUND_FAILS,
+        CHARGEBACK, WON_CHARGEBACK, TAKEN_BACK, REFUND_AND_CHARGEBACK,
+        /** The first version of the bill is wrong. */
+        SHOWN_LARGER, SHOWN_FAILED, SHOWN_TAKEN_BACK,
+        /** Two sellers have a half each, and the first refunds its half. */
+        CART_FAILS, CART_TAKEN_BACK, CART_CHARGEBACK, CART_PORTAL_REFUND
     }
 
-    private record Sale(String number, long merchant, boolean hasCommission, int day, long amount) {
+    /** Versions of a bill that have a row. */
+    private enum Version {
+        BOTH, WRONG, RIGHT
+    }
+
+    /** The day is that of its booking. */
+    private record Sale(String number, List<Long> sellers, boolean hasCommission, int day, long amount) {
         long share(final long account, final long money) {
             final long commission = hasCommission ? money / 10 : 0;
-            return account == MARKET ? commission : account == merchant ? money - commission : 0;
+            return account == MARKET ? commission : sellers.contains(account) ? (money - commission) / sellers.size() : 0;
+        }
+
+        /** The part of one seller. */
+        Sale of(final int seller) {
+            return new Sale(number, List.of(sellers.get(seller)), hasCommission, day, amount);
         }
     }
 
-    /** Row of a bill, with the money that has really moved. */
-    private record Row(Sale sale, int day, String text, long money) {}
+    /** Row of a bill, with the money that it says has moved. Only sales and refunds move the commission. */
+    private record Row(Sale sale, int day, String kind, String step, long amount, boolean isFailed, long money, Version version) {
+        String line() {
+            return String.join(",", kind, sale.number, step, Long.toString(amount), isFailed ? "no\n" : "ok\n");
+        }
+
+        long share(final long account) {
+            return "PR".contains(kind) ? sale.share(account, money) : sale.sellers.contains(account) ? money : 0;
+        }
+    }
 
     @ParameterizedTest
     @MethodSource("plans")
@@ -103,57 +130,118 @@ class MisbehavingChannelTest {
             unit = minor, refunds = negative, statuses { ok = success, no = failed }
             kinds { P = payment, R = refund, C = chargeback, O = other }
             """);
-        plan = Shop.SETTLES + "channels.pay { key = user_data_128, bill = \"bill-{date}\" }\n"
-            + (settings.endsWith("rules") ? "channels.pay.book { from = " + Shop.FIRST + ", disputes = true, refunds = true }\n" : "");
+        plan = Shop.SETTLES + "channels.pay { key = user_data_128, stop-above = 1000000, bill = \"bill-{date}\" }\n"
+            + (settings.endsWith("rules") ? "channels.pay.book { from = " + Shop.FIRST + ", disputes = true, refunds = true }\n"
+                + "channels.pay.book.failed-refunds = true\n" : "");
         shop.plan(plan);
         shop.night();
     }
 
     private void sell(final Trouble trouble, final long amount) {
-        sell(trouble, MERCHANTS.get(random.nextInt(2)), amount, trouble.compareTo(Trouble.OUR_REFUND) < 0 && random.nextBoolean());
+        final int first = random.nextInt(2);
+        sell(trouble, trouble.name().startsWith("CART") ? List.of(MERCHANTS.get(first), MERCHANTS.get(1 - first))
+            : List.of(MERCHANTS.get(first)), amount, random.nextBoolean());
     }
 
-    private void sell(final Trouble trouble, final long merchant, final long amount, final boolean hasCommission) {
-        final Sale sale = new Sale("N" + sales.size(), merchant, hasCommission, today, amount);
-        final OrderCommand order = OrderCommand.pay(sale.number, Shop.CHANNEL, merchant, amount);
-        shop.send(hasCommission ? order.rule("market") : order);
+    private void sell(final Trouble trouble, final List<Long> sellers, final long amount, final boolean hasCommission) {
+        final int day = trouble.name().startsWith("BOOKED_LATE") ? today + 1 + random.nextInt(2) : today;
+        final Sale sale = new Sale("N" + sales.size(), sellers, hasCommission, day, amount);
+        final OrderCommand order = OrderCommand.pay(sale.number, amount).payer(Shop.CHANNEL, amount);
+        sellers.forEach(seller -> order.payee(seller, amount / sellers.size()));
+        call(day, hasCommission ? order.rule("market") : order);
         sales.add(sale);
-        tell(trouble + " " + sale);
         final int later = today + random.nextInt(3);
+        tell(trouble + " " + sale + " later " + later);
+        addSaleRows(trouble, sale, later);
+        addStepRows(trouble, sale, later);
+    }
+
+    private void addSaleRows(final Trouble trouble, final Sale sale, final int later) {
         switch (trouble) {
-            case FAILS -> rows.add(new Row(sale, today, "P,%s,," + amount + ",no", 0));
-            case IS_LATE -> row(sale, later + 1, "P", amount);
-            default -> row(sale, today, "P", trouble == Trouble.IS_SMALLER ? amount - PART : amount);
-        }
-        if (EnumSet.of(Trouble.OUR_REFUND, Trouble.REFUND_ONLY_OURS, Trouble.REFUND_AND_CHARGEBACK).contains(trouble)) {
-            shop.send(OrderCommand.refund(sale.number, "R" + sale.number).amount(PART));
+            case FAILS, FAILS_TWICE, CART_FAILS -> failed(sale, today, "P", sale.amount, 0);
+            case IS_LACKING -> failed(sale, later + 1, "P", sale.amount, 0);
+            case IS_LATE -> row(sale, later + 1, "P", sale.amount);
+            case IS_SMALLER -> row(sale, today, "P", sale.amount - PART);
+            case IS_LARGER -> row(sale, today, "P", sale.amount + PART);
+            case SHOWN_LARGER, SHOWN_FAILED -> {
+                final long shown = sale.amount + (trouble == Trouble.SHOWN_LARGER ? PART : 0);
+                final boolean isFailed = trouble == Trouble.SHOWN_FAILED;
+                rows.add(new Row(sale, today, "P", "", shown, isFailed, isFailed ? 0 : shown, Version.WRONG));
+                rows.add(new Row(sale, today, "P", "", sale.amount, false, sale.amount, Version.RIGHT));
+            }
+            default -> row(sale, today, "P", sale.amount);
         }
         switch (trouble) {
-            case FAILS_LATER -> rows.add(new Row(sale, later, "P,%s,," + amount + ",no", -amount));
+            case FAILS_TWICE -> failed(sale, later + 1, "P", sale.amount, 0);
+            case FAILS_LATER, BOOKED_LATE_AND_FAILS -> failed(sale, later, "P", sale.amount, -sale.amount);
             case IS_REPEATED -> {
                 repeated.add(sale.number);
-                rows.add(new Row(sale, later, "P,%s,," + amount + ",ok", 0));
+                rows.add(new Row(sale, later, "P", "", sale.amount, false, 0, Version.BOTH));
             }
-            case OUR_REFUND, PORTAL_REFUND -> row(sale, later, "R", -PART);
-            case CHARGEBACK, WON_CHARGEBACK, REFUND_AND_CHARGEBACK -> row(sale, later, "C", -PART);
-            case TAKEN_BACK -> row(sale, later, "O", -amount);
             default -> {
                 // The sale has no second row.
             }
         }
-        if (trouble == Trouble.WON_CHARGEBACK || trouble == Trouble.REFUND_AND_CHARGEBACK) {
-            row(sale, later + random.nextInt(2), trouble == Trouble.WON_CHARGEBACK ? "C" : "R",
-                trouble == Trouble.WON_CHARGEBACK ? PART : -PART);
+    }
+
+    private void addStepRows(final Trouble trouble, final Sale sale, final int later) {
+        final String refund = "R" + sale.number;
+        if (trouble.name().matches("(OUR_)?REFUND.*")) {
+            call(today, OrderCommand.refund(sale.number, refund).amount(PART));
+        }
+        if (sale.sellers.size() > 1) {
+            call(today, OrderCommand.refund(sale.number, "half" + sale.number).payee(sale.sellers.get(0)));
+            if (trouble != Trouble.CART_FAILS) {
+                rows.add(new Row(sale.of(0), today, "R", "half" + sale.number, -sale.amount / 2, false, -sale.amount / 2, Version.BOTH));
+            }
+        }
+        final Sale last = sale.of(sale.sellers.size() - 1);
+        switch (trouble) {
+            case OUR_REFUND, OUR_REFUND_FAILS, PORTAL_REFUND, PORTAL_REFUND_FAILS, CART_PORTAL_REFUND -> row(last, later, "R", -PART);
+            case CHARGEBACK, WON_CHARGEBACK, REFUND_AND_CHARGEBACK, CART_CHARGEBACK -> row(last, later, "C", -PART);
+            case TAKEN_BACK, CART_TAKEN_BACK -> row(last, later, "O", -sale.amount / sale.sellers.size());
+            case SHOWN_TAKEN_BACK ->
+                rows.add(new Row(sale, today, random.nextBoolean() ? "O" : "C", "", -PART, false, -PART, Version.WRONG));
+            case REFUND_NEVER_MADE -> {
+                failed(sale, later, "R", -PART, 0);
+                if (random.nextBoolean()) {
+                    call(today + random.nextInt(3), OrderCommand.failRefund(sale.number, refund));
+                }
+            }
+            default -> {
+                // The sale has no other row.
+            }
+        }
+        switch (trouble) {
+            case OUR_REFUND_FAILS, PORTAL_REFUND_FAILS -> failed(sale, later + random.nextInt(2), "R", -PART, PART);
+            case WON_CHARGEBACK -> row(sale, later + random.nextInt(2), "C", PART);
+            case REFUND_AND_CHARGEBACK -> row(sale, later + random.nextInt(2), "R", -PART);
+            default -> {
+                // Nothing follows.
+            }
+        }
+    }
+
+    private void call(final int day, final OrderCommand call) {
+        if (day == today) {
+            shop.send(call);
+        } else {
+            calls.computeIfAbsent(day, any -> new ArrayList<>()).add(call);
         }
     }
 
     private void row(final Sale sale, final int day, final String kind, final long money) {
-        rows.add(new Row(sale, day, kind + ",%s," + ("RC".contains(kind) ? kind + sale.number : "") + ',' + money + ",ok", money));
+        rows.add(new Row(sale, day, kind, "RC".contains(kind) ? kind + sale.number : "", money, false, money, Version.BOTH));
+    }
+
+    private void failed(final Sale sale, final int day, final String kind, final long amount, final long money) {
+        rows.add(new Row(sale, day, kind, kind.equals("R") ? kind + sale.number : "", amount, true, money, Version.BOTH));
     }
 
     private void closeDay() throws IOException {
         shop.cut();
         today++;
+        calls.getOrDefault(today, List.of()).forEach(shop::send);
         for (int day = 0; day < today; day++) {
             if (random.nextInt(4) > 0) {
                 deliver(day);
@@ -163,18 +251,32 @@ class MisbehavingChannelTest {
 
     private void deliver(final int day) throws IOException {
         if (delivered.add(day)) {
-            Files.createDirectory(shop.home.resolve("bill-" + Shop.day(day)));
-            for (int copies = 1 + random.nextInt(2); copies > 0; copies--) {
-                shop.write("bill-" + Shop.day(day) + "/" + copies + ".csv", rows.stream().filter(row -> row.day == day)
-                    .map(row -> row.text.replace("%s", row.sale.number) + '\n')
-                    .collect(Collectors.joining("", "kind,no,step,amount,state\n", "")));
-            }
-            tell("bill " + day);
+            writeBill(day);
         }
     }
 
+    private void replace(final int day) throws IOException {
+        if (delivered.contains(day) && replaced.add(day)) {
+            delete("bill-" + Shop.day(day));
+            writeBill(day);
+        }
+    }
+
+    private void writeBill(final int day) throws IOException {
+        Files.createDirectory(shop.home.resolve("bill-" + Shop.day(day)));
+        for (int copies = 1 + random.nextInt(2); copies > 0; copies--) {
+            shop.write("bill-" + Shop.day(day) + "/" + copies + ".csv", rows.stream().filter(row -> row.day == day && isShown(row))
+                .map(Row::line).collect(Collectors.joining("", "kind,no,step,amount,state\n", "")));
+        }
+        tell((replaced.contains(day) ? "new bill " : "bill ") + day);
+    }
+
+    private boolean isShown(final Row row) {
+        return row.version != (replaced.contains(row.day) ? Version.WRONG : Version.RIGHT);
+    }
+
     private void act() throws IOException {
-        switch (random.nextInt(12)) {
+        switch (random.nextInt(15)) {
             case 0 -> {
                 tell("lost directory");
                 delete("nights");
@@ -197,6 +299,18 @@ class MisbehavingChannelTest {
             case 9 -> {
                 night();
                 tell("proposals " + shop.correct());
+            }
+            case 10, 11 -> {
+                night();
+                decide(Integer.MAX_VALUE);
+            }
+            case 12, 13 -> {
+                if (random.nextBoolean()) {
+                    tell("lost directory");
+                    delete("nights");
+                }
+                replace(random.nextInt(today));
+                night();
             }
             default -> night();
         }
@@ -245,7 +359,11 @@ class MisbehavingChannelTest {
             final boolean isRepeat = each.owed() > 0 && repeated.contains(each.subject().substring(each.subject().lastIndexOf(' ') + 1));
             final Choice choice = isRepeat ? Choice.US : most < open.size() && random.nextInt(4) == 0 ? Choice.WAIT : Choice.MERCHANT;
             tell(choice + " " + each.text());
-            shop.breaks().decide(each.id().toString(), choice);
+            try {
+                shop.breaks().decide(each.id().toString(), choice);
+            } catch (final BadInputException e) { // the sale is not booked yet, or another decision has ended the break
+                assertTrue(e.getMessage().matches(".*(no merchant is known|is not the id of an open break).*"), () -> e + " " + story);
+            }
         }
     }
 
@@ -264,32 +382,36 @@ class MisbehavingChannelTest {
 
     /** Money in counts once its bill has come. Money out counts up to the settled day, unless its bill is missing and may be. */
     private long most(final long account, final int day) {
-        return rows.stream()
+        return rows.stream().filter(this::isShown)
             .filter(
                 row -> delivered.contains(row.day) ? row.money > 0 || row.day <= day : !paysWithoutBill && row.money < 0 && row.day <= day)
-            .mapToLong(row -> row.sale.share(account, row.money)).sum()
+            .mapToLong(row -> row.share(account)).sum()
             + sales.stream().filter(sale -> paysWithoutBill && !delivered.contains(sale.day))
-                .filter(sale -> rows.stream()
-                    .noneMatch(row -> row.sale.equals(sale) && row.money == sale.amount && delivered.contains(row.day)))
+                .filter(sale -> rows.stream().filter(row -> row.sale.equals(sale) && delivered.contains(row.day))
+                    .mapToLong(Row::money).sum() != sale.amount)
                 .mapToLong(sale -> sale.share(account, sale.amount)).sum();
     }
 
     /** Large sales end all debts, once the last row of a trouble has come. */
     private void end() throws IOException {
-        for (int i = 0; i < 7; i++) {
+        for (int i = 0; i < 8; i++) {
             if (i == 3) {
-                MERCHANTS.stream().limit(2).forEach(merchant -> sell(Trouble.NONE, merchant, 1_000 * PRICE, true));
+                MERCHANTS.stream().limit(2).forEach(merchant -> sell(Trouble.NONE, List.of(merchant), 1_000 * PRICE, true));
             }
             closeDay();
             for (int day = 0; day < today; day++) {
                 deliver(day);
+                if (i == 2) {
+                    replace(day);
+                }
             }
             night();
-            decide(i == 3 || i == 4 ? Integer.MAX_VALUE : 0);
+            decide(i >= 3 && i <= 5 ? Integer.MAX_VALUE : 0);
         }
         assertEquals(List.of(), shop.breaks().list(), story::toString);
         assertEquals(MERCHANTS.stream().collect(Collectors.toMap(account -> account,
-            account -> rows.stream().mapToLong(row -> row.sale.share(account, row.money)).sum())), paid, story::toString);
+            account -> rows.stream().filter(row -> row.version != Version.WRONG).mapToLong(row -> row.share(account)).sum())), paid,
+            story::toString);
     }
 
     private void tell(final String event) {

@@ -276,11 +276,13 @@ final class Shop implements AutoCloseable {
         final List<Long> amounts = new ArrayList<>();
         for (final String line : Files.readAllLines(home.resolve("nights/corrections-pay.ndjson"))) {
             final Map<String, String> command = FlatJson.of(line);
+            final String key = command.get("user_data_128");
             final long debit = Long.parseLong(command.get("debit_account_id"));
             final long amount = Long.parseLong(command.get("amount"));
             send(posting(Command.transfer(), debit, Long.parseLong(command.get("credit_account_id")), amount,
                 Integer.parseInt(command.get("code")))
-                .id(UUID.fromString(command.get("id"))));
+                .id(UUID.fromString(command.get("id")))
+                .userData128(key.contains("-") ? UUID.fromString(key) : new UUID(0, Long.parseUnsignedLong(key))));
             amounts.add(debit == CHANNEL ? amount : -amount);
         }
         return amounts.stream().sorted().toList();

@@ -73,7 +73,8 @@ public final class OrderSteps {
         return next;
     }
 
-    private static boolean hasMade(final OrderEvent event, final Transfer row) {
+    /** Returns true if a posting is a leg of a step. */
+    public static boolean hasMade(final OrderEvent event, final Transfer row) {
         return IntStream.rangeClosed(1, Payment.MAX_LEGS).anyMatch(leg -> LegIds.leg(Id128.of(event.id()), leg).equals(Id128.of(row.id())));
     }
 }

@@ -1,0 +1,77 @@
+package io.suanpan.backoffice.reconcile;
+
+import io.suanpan.backoffice.reconcile.bill.Kind;
+import io.suanpan.backoffice.reconcile.bill.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Counts the sales or refunds of one key that earlier bills have made and not failed. Equal pairs leave no trace, so the count is that of
+ * the books, plus the differences of all items, open or decided. For one book date.
+ */
+final class Confirmations {
+    private final CarryOver.Earlier books;
+    private final List<OpenItem> open;
+    private final Row any;
+    /** Rows of this date's bill that have moved money back. */
+    private final List<Row> undone = new ArrayList<>();
+
+    /**
+     * Begins with the items that were open before the date.
+     *
+     * @param books null = nothing else is known
+     * @param any   row with the key
+     */
+    Confirmations(final CarryOver.Earlier books, final List<OpenItem> open, final Row any) {
+        this.books = books;
+        this.open = List.copyOf(open);
+        this.any = any;
+    }
+
+    void onUndoing(final Row row) {
+        undone.add(row);
+    }
+
+    /** Returns true if the bills have the movement that a row fails. */
+    boolean has(final Row row) {
+        final int booked = books == null ? 0 : books.standing(row.kind(), row.parts(), row.number(), row.carried(), row.amount());
+        return booked + items(row).mapToInt(item -> theirs(item.theirs(), row) - ours(item.ours(), row)).sum() + undone(row) > 0;
+    }
+
+    /** Returns true if they have it, with that amount, in a row for which the books had no posting. */
+    boolean hasUnbooked(final Row row) {
+        return items(row).filter(item -> item.ours() == null && item.theirAmount() == row.amount())
+            .mapToInt(item -> theirs(item.theirs(), row)).sum() + undone(row) > 0;
+    }
+
+    /** Returns true if both sides fail a movement that only the books had, and a person has decided that. The bill then moves nothing. */
+    boolean isUndoneOnlyByUs(final Match match) {
+        return Match.has(match.ours(), Status.UNDONE) && Match.has(match.theirs(), Status.UNDONE)
+            && decided().anyMatch(item -> item.isUndoneBy(match.ours())) && !has(match.theirs());
+    }
+
+    private Stream<Match> items(final Row row) {
+        return Stream.concat(open.stream(), decided()).map(OpenItem::match).filter(item -> item.parts().fits(row.parts()));
+    }
+
+    private Stream<OpenItem> decided() {
+        return books == null ? Stream.empty()
+            : books.decided(any.carried()).stream().filter(item -> item.match().either().key().equals(any.key()));
+    }
+
+    private int undone(final Row row) {
+        return undone.stream().filter(each -> each.parts().fits(row.parts())).mapToInt(each -> theirs(each, row)).sum();
+    }
+
+    /** A bill can take a sale back in parts, so only a failure with the same amount is the same. */
+    private static int theirs(final Row side, final Row row) {
+        return Match.has(side, Status.UNDONE) && side.amount() != row.amount() ? 0 : ours(side, row);
+    }
+
+    /** Refunds can share a number, so their amounts tell them apart. */
+    private static int ours(final Row side, final Row row) {
+        return side == null || (row.kind() != Kind.PAYMENT && side.amount() != row.amount()) ? 0
+            : Long.signum(side.moved()) * row.kind().sign();
+    }
+}

@@ -1,0 +1,234 @@
+package io.suanpan.backoffice.night;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.night.Breaks.Choice;
+import io.suanpan.client.Account;
+import io.suanpan.client.Command;
+import io.suanpan.client.Fee;
+import io.suanpan.client.OrderCommand;
+import io.suanpan.engine.file.FileTree;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Stories of one order A of 1000, with decisions between its rows and postings. The marketplace gets 30 %. Nobody may be paid more than the
+ * channel has really moved for them, and each has exactly that when all breaks are decided.
+ */
+class DecisionsTest {
+    private static final long SELLER = 22_001;
+    private static final long MARKET = 12_001;
+    private static final Map<String, Long> ACCOUNTS = Map.of("merchant", Shop.MERCHANT, "seller", SELLER, "market", MARKET, "suspense",
+        Shop.SUSPENSE, "costs", Shop.COSTS);
+    private static final List<Long> PAID = List.of(Shop.MERCHANT, SELLER, MARKET);
+    private static final long LARGE = 100_000;
+    private static final String PLAN = Shop.SETTLES + """
+        channels.pay { key = user_data_128, stop-above = 5000 }
+        channels.pay.book { from = 2020-01-06, disputes = true, refunds = true, failed-refunds = true }
+        """;
+
+    private Shop shop;
+    private String plan = PLAN;
+    private String number = "A";
+    private int day;
+
+    @BeforeEach
+    void open(@TempDir final Path home) throws IOException {
+        shop = new Shop(home, PLAN);
+        List.of(SELLER, MARKET).forEach(shop::account);
+        shop.merchants(SELLER + ",Seller,2,default,", MARKET + ",Market,3,default,");
+        shop.send(Command.setRule("market", Fee.to(MARKET, 30).ratePpm(300_000)));
+        shop.send(Command.setRule("ours", Fee.to(Shop.COSTS, 30).ratePpm(20_000)));
+        shop.write("map.conf", """
+            columns { merchant-no = no, refund-no = step, dispute-no = step, amount = amount, kind = kind, status = state }
+            unit = minor, refunds = negative, statuses { ok = success, no = failed }
+            kinds { P = payment, R = refund, C = chargeback, O = other }
+            """);
+    }
+
+    @AfterEach
+    void close() {
+        shop.close();
+    }
+
+    /** A bill closes its day. Its rows have a kind and an amount, and a mark if they have failed. In a cart, the seller has 400. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # story                                                                                     | merchant | seller | market
+        # Rows before their booking
+        bill P1000; bill P1000!; pay; bill                                                          |    0 |   0 |   0
+        bill P1000; pay; bill P1000!                                                                |    0 |   0 |   0
+        bill P1000; pay; bill; bill P1000!                                                          |    0 |   0 |   0
+        pay; bill P1000 R-300; refund; bill R-300!                                                  |  700 |   0 | 300
+        # Rows and postings after a decision
+        pay; refund; bill P1000; decide                                                             |  700 |   0 | 300
+        pay; refund; bill P1000; decide; bill R-300!; bill                                          |  700 |   0 | 300
+        pay; refund; bill P1000; decide; fail; bill R-300!                                          |  700 |   0 | 300
+        pay; refund; bill P1000; decide; fail; bill; bill R-300!                                    |  700 |   0 | 300
+        pay; refund; bill P1000; decide; bill R-300                                                 |  490 |   0 | 210
+        pay; refund; bill P1000; decide; bill R-300; decide; bill R-300!                            |  700 |   0 | 300
+        pay; bill; decide; bill P1000!                                                              |    0 |   0 |   0
+        pay; bill; decide; lose; bill P1000!                                                        |    0 |   0 |   0
+        pay; bill; decide; bill P1000; decide; bill P1000!                                          |    0 |   0 |   0
+        pay; bill P1000; bill P1000!; correct; decide; bill P1000!                                  |    0 |   0 |   0
+        pay; bill P700; decide; bill P700!                                                          |    0 |   0 |   0
+        pay; bill; clear; bill P1000!                                                               |  700 |   0 | 300
+        pay; refund; bill P1000 R-300 R-300!                                                        |  700 |   0 | 300
+        # Replaced bills
+        pay; bill P1300; decide; replace 0 P1000                                                    |  700 |   0 | 300
+        pay; bill P1300; decide; replace 0 P1100                                                    |  770 |   0 | 330
+        pay; bill P1300; decide; bill; replace 0 P1000!                                             |    0 |   0 |   0
+        pay; bill P1300; decide; lose; replace 0 P1000                                              |  700 |   0 | 300
+        pay; bill P700; decide; lose; replace 0 P1000                                               |  700 |   0 | 300
+        pay; bill P1000 O300; decide; bill; lose; replace 0 P1000                                   |  700 |   0 | 300
+        pay; bill P1300; decide; replace 0 P1000; forget                                            |  700 |   0 | 300
+        # Carts
+        cart; refund-merchant; bill P1000 R-600; bill O-400                                         |    0 | -120 | 120
+        cart; refund-merchant; bill P1000 R-600; bill C-400                                         |    0 | -120 | 120
+        cart; refund-merchant; bill P1000 R-600; bill O-1000                                        | -600 | -120 | 120
+        cart; refund-merchant; bill P1000!                                                          |    0 |   0 |   0
+        cart; bill P1000!; refund-merchant; night                                                   |    0 |   0 |   0
+        cart; refund-merchant; bill P1000                                                           |  420 | 280 | 300
+        pay; refund-all-without-fees; bill P1000!                                                   |    0 |   0 |   0
+        # Transfers of persons
+        pay-fee; refund; bill P1000; bill; correct; move suspense merchant 294; move suspense costs 6    |  980 |   0 |   0
+        pay-fee; refund; bill P1000; bill; correct; move suspense merchant 300; move merchant costs 6    |  980 |   0 |   0
+        pay-fee; refund; bill P1000; bill; correct; move suspense merchant 200; move suspense merchant 94 |  980 |   0 |   0
+        pay; refund; bill P1000; bill; correct; move suspense merchant 210; move suspense market 90 |  700 |   0 | 300
+        pay; refund; bill P1000; bill; correct; move suspense merchant 300                          |  790 |   0 | 210
+        # Keys for which the ledger has no index
+        numbers; bill P1000; bill; bill P1000!                                                      |    0 |   0 |   0
+        numbers; bill P1000!; bill P1000!                                                           |    0 |   0 |   0
+        """)
+    void shouldPayWhatHasReallyMoved(final String story, final long merchant, final long seller, final long market) throws IOException {
+        for (final String act : story.split("; ", -1)) {
+            act(act.split(" ", -1));
+        }
+        final List<Long> real = List.of(LARGE + merchant, LARGE + seller, LARGE + market);
+        PAID.forEach(account -> shop.send(shop.posting(Command.transfer(), Shop.BANK, account, LARGE, 1)));
+        act("bill");
+        for (int i = 0; i < PAID.size(); i++) {
+            assertTrue(paid().get(i) <= real.get(i), paid() + " is paid for " + real);
+        }
+
+        act("decide");
+        act("bill");
+        act("decide");
+        act("bill");
+        assertEquals(List.of(real, List.of()), List.of(paid(), shop.breaks().list()));
+    }
+
+    @Test
+    void shouldRefuseADecisionWhileATransferOfAPersonCountsForNothing() throws IOException {
+        act("pay");
+        act("bill", "P1000!");
+        act("move", "merchant", "suspense", "500");
+        act("bill");
+        act("bill");
+
+        assertTrue(assertThrows(BadInputException.class, () -> act("decide")).getMessage().contains("counts for no break"));
+        act("move", "merchant", "suspense", "200");
+        act("decide");
+        assertEquals(List.of(0L, 0L, 0L), Stream.of(Shop.MERCHANT, MARKET, Shop.SUSPENSE).map(shop.ledger::balance).toList());
+    }
+
+    @Test
+    void shouldFindAProposedCorrectionThatANewBillDeniesAfterALostDirectory() throws IOException {
+        act("pay");
+        act("bill", "P700");
+        act("correct");
+        act("lose");
+        act("replace", "0", "P1000");
+
+        assertEquals(List.of(300L), shop.correct());
+    }
+
+    @Test
+    void shouldWithholdFromEachSellerWhatARowWithoutASellerCanTake() throws IOException {
+        act("cart");
+        act("bill", "P1000", "O-100");
+
+        assertEquals(List.of(320L, 180L, 270L), paid());
+    }
+
+    @Test
+    void shouldSettleNothingIfTheOwnerOfALossIsNotLookedUp() throws IOException {
+        act("pay");
+        shop.write("bill-" + Shop.FIRST + ".csv", IntStream.range(0, 100_000).mapToObj(row -> "O,,,1,ok\n")
+            .collect(Collectors.joining("", "kind,no,step,amount,state\nP,A,,1000,no\n", "")));
+        shop.cut();
+
+        assertTrue(shop.night(run -> run.accepting(Shop.FIRST)).json().contains("too many open items"));
+        assertEquals(List.of(0L, 0L, 0L), paid());
+    }
+
+    private void act(final String... words) throws IOException {
+        final OrderCommand sale = OrderCommand.pay("A", Shop.CHANNEL, Shop.MERCHANT, 1_000);
+        final OrderCommand refund = OrderCommand.refund("A", "R");
+        switch (words[0]) {
+            case "pay" -> shop.send(sale.rule("market"));
+            case "pay-fee" -> shop.send(sale.rule("ours"));
+            case "cart" -> shop.send(OrderCommand.pay("A", 1_000).payer(Shop.CHANNEL, 1_000).payee(Shop.MERCHANT, 600).payee(SELLER, 400)
+                .rule("market"));
+            case "numbers" -> {
+                plan += "channels.pay.key = user_data_64";
+                number = "7";
+                shop.plan(plan);
+                shop.pay(7, 1_000);
+            }
+            case "refund" -> shop.send(refund.amount(300));
+            case "refund-merchant" -> shop.send(refund.payee(Shop.MERCHANT));
+            case "refund-all-without-fees" -> shop.send(refund.keepFees());
+            case "fail" -> shop.send(OrderCommand.failRefund("A", "R"));
+            case "move" -> shop.move(ACCOUNTS.get(words[1]), ACCOUNTS.get(words[2]), Long.parseLong(words[3]), 70);
+            case "correct" -> shop.correct();
+            case "lose" -> FileTree.delete(shop.home.resolve("nights"));
+            case "forget" -> shop.plan(PLAN + "first-date = " + Shop.day(day));
+            case "decide", "clear" -> decide(words[0].equals("decide") ? Choice.MERCHANT : Choice.US);
+            case "bill" -> {
+                write(day++, Stream.of(words).skip(1));
+                shop.cut();
+                shop.night();
+                shop.plan(plan);
+            }
+            case "replace" -> {
+                write(Integer.parseInt(words[1]), Stream.of(words).skip(2));
+                shop.night();
+            }
+            case "night" -> shop.night();
+            default -> throw new IllegalArgumentException(words[0]);
+        }
+    }
+
+    private void decide(final Choice choice) throws IOException {
+        shop.night();
+        for (final Break each : shop.breaks().list()) {
+            shop.breaks().decide(each.id().toString(), choice);
+        }
+    }
+
+    private void write(final int date, final Stream<String> rows) throws IOException {
+        shop.write("bill-" + Shop.day(date) + ".csv", rows.map(row -> String.join(",", row.substring(0, 1), number,
+            row.matches("[RC].*") ? row.substring(0, 1) : "", row.replaceAll("[A-Z!]", ""), row.endsWith("!") ? "no\n" : "ok\n"))
+            .collect(Collectors.joining("", "kind,no,step,amount,state\n", "")));
+    }
+
+    private List<Long> paid() {
+        return PAID.stream().map(account -> shop.client.execute(Account.read(account)).debitsPending()).toList();
+    }
+}
