@@ -53,8 +53,9 @@ final class Shop implements AutoCloseable {
     static final String PROVES = "banks.156.statements = [\"camt-{yyyymmdd}.xml\"]\n";
 
     final TestLedger ledger = TestLedger.open(new MapHistory());
-    final SuanpanClient client = ledger.client();
     final Path home;
+    /** A test can connect to other books. */
+    SuanpanClient client;
 
     private final List<Long> accounts = new ArrayList<>();
     private int today;
@@ -67,6 +68,12 @@ final class Shop implements AutoCloseable {
     }
 
     Shop(final Path home, final String settings) throws IOException {
+        this(home, settings, null);
+    }
+
+    /** Keeps its books behind a client, unless that is null. */
+    Shop(final Path home, final String settings, final SuanpanClient other) throws IOException {
+        client = other == null ? ledger.client() : other;
         this.home = home;
         List.of(CHANNEL, BANK, MERCHANT, SUSPENSE, COSTS, 2909L)
             .forEach(this::account);
