@@ -116,6 +116,7 @@ final class BankBookings {
                 report.add(NightReport.Outcome.DONE, late.getKey() + " " + nights.channel().name() + ": NEEDS A PERSON: no statement has "
                     + "the remittance of " + bank.money().text(BigInteger.valueOf(late.getValue())) + ". Ask the channel. If it has come "
                     + "with another amount, book that, and add --accept " + late.getKey());
+                report.accept(nights.channel().name() + ": book the remittance that has really come, and accept it", late.getKey());
             }
         }
         return oldest;

@@ -75,6 +75,7 @@ final class Doubts {
                     report.add(NightReport.Outcome.DONE, date + " " + channel.name() + ": NEEDS A PERSON: " + text(words)
                         + ", and add --accept " + date + ". To end this check, add " + words[0] + " to the channel's setting ignore");
                     report.stop(Step.DIFFERENCES, date);
+                    report.accept(channel.name() + ": check the exception " + words[0] + ", and accept it", date);
                 }
             }
         }

@@ -11,6 +11,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,6 +42,9 @@ public final class NightReport {
     private final List<Message> messages = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final List<Task> tasks = new ArrayList<>();
+    /** Plan and options by which the commands of the tasks reach the node. */
+    private Path plan;
+    private String nodeOptions = "";
 
     /** End of a night. The last one that applies counts. */
     public enum Outcome {
@@ -117,7 +121,7 @@ public final class NightReport {
         messages.stream().filter(message -> message.outcome() != Outcome.DONE)
             .forEach(message -> out.printf(Locale.ROOT, "%n%s: %s%n", message.outcome().name().replace('_', ' '), message.text()));
         if (!tasks.isEmpty()) {
-            out.printf(Locale.ROOT, "%nTo decide, with merchant, us or wait as CHOICE:%n");
+            out.printf(Locale.ROOT, "%nTo do. For a break, CHOICE is merchant, us or wait:%n");
         }
         tasks.forEach(task -> out.printf(Locale.ROOT, "  %s%n    %s%n", task.text(), task.command()));
         out.flush();
@@ -167,7 +171,32 @@ public final class NightReport {
         warnings.add(text);
     }
 
-    /** Adds something that a person must decide, with the command for it. */
+    void name(final Path planFile, final String options) {
+        plan = planFile;
+        nodeOptions = options;
+    }
+
+    /** Beginning of a command that takes the night's plan. */
+    String command(final String verb) {
+        return "suanpan " + verb + " --plan " + plan + nodeOptions;
+    }
+
+    /** The same for a settlement plan. That command takes a TCP port as its node. */
+    String settleCommand(final Path settlement) {
+        return "suanpan settle --plan " + settlement + nodeOptions.replaceFirst(".*--tcp", " --node");
+    }
+
+    /** Adds the task of accepting a date, after a person has checked something. */
+    void accept(final String text, final LocalDate date) {
+        task(date + " " + text, command("night") + " --accept " + date);
+    }
+
+    /** Adds the task that follows a failed control total. */
+    void audit(final String text) {
+        task(text + ". Check the node's data directory", "suanpan audit --data DIRECTORY");
+    }
+
+    /** Adds something that a person must do, with the command for it. */
     void task(final String text, final String command) {
         tasks.add(new Task(text, command));
     }
@@ -186,6 +215,9 @@ public final class NightReport {
         } catch (final IOException | RuntimeException e) {
             add(Outcome.of(e), subject + ": " + (e instanceof FileSystemException ? e : e.getMessage()));
             stop(step, date.get());
+            if (e instanceof ChannelTotal.Unexplained) {
+                audit(date.get() + " " + subject + ": its control total has failed");
+            }
             return false;
         }
     }

@@ -45,8 +45,6 @@ public final class NightRun {
     private LocalDate last;
     private LocalDate accepted;
     private Set<String> cleared = Set.of();
-    /** Options by which the commands in the report reach the node. */
-    private String nodeOptions = "";
 
     /**
      * Creates a run. The client stays open.
@@ -64,6 +62,7 @@ public final class NightRun {
         this.settling = settling;
         days = new DayPostings(plan.directory().resolve("postings"), progress);
         report = new NightReport(plan.firstDate(), today);
+        report.name(plan.file(), "");
         last = report.newest();
     }
 
@@ -87,7 +86,7 @@ public final class NightRun {
 
     /** Adds options to the commands that the report proposes. */
     public NightRun naming(final String options) {
-        nodeOptions = options;
+        report.name(plan.file(), options);
         return this;
     }
 
@@ -204,7 +203,9 @@ public final class NightRun {
         report.attempt("proof", Step.PROVED, report::newest, () -> {
             final LocalDate overdue = bookings == null ? LocalDate.MAX : bookings.overdue(last, proof.newest(), report);
             directory.forgetProofs(ledger, overdue, report.today());
-            proof.run(last, channels.isChecked() ? Collections.min(List.of(open, overdue)) : plan.firstDate(),
+            final LocalDate unexplained = payouts.stream().filter(each -> each.plan().ledger() == ledger).map(Payouts::unexplained)
+                .min(LocalDate::compareTo).orElse(LocalDate.MAX);
+            proof.run(last, channels.isChecked() ? Collections.min(List.of(open, overdue, unexplained)) : plan.firstDate(),
                 payouts.stream().anyMatch(each -> each.plan().ledger() == ledger && each.hasUnusualPayouts()));
         });
         return isBooked ? Collections.min(List.of(proof.agreed(), last)) : LocalDate.EPOCH;
@@ -229,7 +230,7 @@ public final class NightRun {
     /** Ends the report with the breaks that a person must decide. Those of another plan's channel are that plan's tasks. */
     private void listBreaks() throws IOException {
         channels.writeLists();
-        final String command = "suanpan breaks --plan " + plan.file() + nodeOptions;
+        final String command = report.command("breaks");
         final List<Break> open = channels.breaks().stream().filter(each -> each.state() != Break.State.CARRIED && !each.isWaiting())
             .filter(each -> each.state() != Break.State.KEPT || plan.channels().stream().anyMatch(own -> own.name().equals(each.channel())))
             .filter(each -> each.state() != Break.State.UNRECONCILED || !each.since().isAfter(last)).toList();

@@ -15,6 +15,7 @@ import io.suanpan.backoffice.settle.bank.StatementLines;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Notices;
+import io.suanpan.backoffice.settle.stored.Remark;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.client.SuanpanClient;
@@ -135,8 +136,21 @@ final class Payouts {
         return runs().hasUnusualPayouts();
     }
 
+    /** Date of the newest settlement, if the control total of a merchant has failed in it; otherwise the last of all dates. */
+    LocalDate unexplained() {
+        final Runs runs = runs();
+        final Run run = runs.last();
+        return run != null && runs.remarked(run, Remark.UNEXPLAINED) > 0 ? run.bookDate() : LocalDate.MAX;
+    }
+
     /** Notes the state of each date. Merchants that a run has left out matter only until the next one, which tries them again. */
-    void note() {
+    void note() throws IOException {
+        final LocalDate unexplained = unexplained();
+        if (unexplained.isBefore(report.today())) {
+            directory.forgetProofs(plan.ledger(), unexplained, report.today());
+            report.dates().stream().filter(date -> !date.isBefore(unexplained)).forEach(date -> report.stop(Step.PROVED, date));
+            report.audit(unexplained + ": the control totals of merchants have failed");
+        }
         final Runs runs = runs();
         for (final LocalDate date : report.dates()) {
             final Run run = runs.covering(date);

@@ -4,6 +4,7 @@ import io.suanpan.backoffice.export.WholeFile;
 import io.suanpan.backoffice.settle.Unpaid;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.PayoutState;
 import io.suanpan.backoffice.sheet.Sheet;
 import io.suanpan.backoffice.sheet.SheetFormat;
 import io.suanpan.engine.acts.NightNote;
@@ -58,6 +59,10 @@ final class UnpaidList {
             if (urgentCount++ < SHOWN) {
                 urgent.append(
                     "\n  account " + item.account() + ", " + plan.money(item.amount()) + " since " + item.since() + ": " + item.reason());
+                if (item.state().equals(PayoutState.UNCLEAR.text()) || item.state().equals(PayoutState.MISMATCHED.text())) {
+                    report.task("payout " + item.payout() + " is " + item.state() + ". Ask the bank; STATE is paid, rejected or returned",
+                        report.settleCommand(plan.file()) + " --decide " + item.payout() + " --as STATE");
+                }
             }
         }
     }

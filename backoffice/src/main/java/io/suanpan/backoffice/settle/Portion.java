@@ -298,6 +298,7 @@ final class Portion {
                 : slip.takings.unexplained(slip.allClaims(schedule), begun.balance(), slip.kept - slip.released, slip.payout,
                     slip.merchant.terms().minimum(), most);
             if (unexplained != 0) {
+                slip.takings.isUnexplained = true;
                 slip.fail(Arrears.BAD_ACCOUNT, "its control total is off by " + plan.money(unexplained) + slip.takings.advice());
             }
         }

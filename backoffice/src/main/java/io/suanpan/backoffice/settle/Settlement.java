@@ -354,6 +354,9 @@ public final class Settlement {
         if (!isWhole) {
             return null;
         }
+        if (sweep.unexplained > 0) {
+            runs.with(plan, runs.of(date), Remark.UNEXPLAINED, sweep.unexplained);
+        }
         final Runs ended = runs.end(plan, runs.of(date), sweep.totals, sweep.bankFile, sweep.problems.count(), nonce);
         final List<Path> files = outbox.publish(ended);
         return ended.of(date).nonce() == nonce ? SettleReport.of(SettleReport.Outcome.SETTLED, plan, date, sweep, clearance, files) : null;

@@ -43,6 +43,8 @@ final class Sweep {
     Problems changes;
     /** Fingerprint of the bank file; 0 = there is none. */
     long bankFile;
+    /** Number of merchants whose control totals have failed. */
+    long unexplained;
 
     private final Books books;
     private final DayPostings days;
@@ -143,6 +145,7 @@ final class Sweep {
 
     private void onSlip(final Slip slip, final StatementFiles statements, final BankFile payouts) throws IOException {
         if (slip.problem != null) {
+            unexplained += slip.takings != null && slip.takings.isUnexplained ? 1 : 0;
             problems.add(slip.merchant.account() == 0 ? "a row" : "account " + slip.merchant.account(), slip.problem);
         } else if (slip.isListed()) {
             totals.onStatement(slip.takings.lines, slip.withheld);

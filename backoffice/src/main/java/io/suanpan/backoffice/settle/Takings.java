@@ -38,6 +38,8 @@ final class Takings {
 
     /** Transfers from the bank account that can be returns of payouts. */
     final List<StatementRow> fromBank = new ArrayList<>();
+    /** True if the rows or the amounts do not add up. */
+    boolean isUnexplained;
     private final Schedule schedule;
     private final long account;
     /** Last book date that is due; null = {@link #cursorNs} is given. */
@@ -308,6 +310,7 @@ final class Takings {
 
     private void onRow(final StatementRow row) {
         if (!chain(row)) {
+            isUnexplained = true;
             fail("the balances after posting " + row.id() + " do not fit the account's other postings" + advice());
             return;
         }
@@ -356,9 +359,9 @@ final class Takings {
     private void onPosting(final StatementRow row) {
         final LocalDate date = row.bookDate() == null ? LocalDate.EPOCH : row.bookDate();
         if (cutoff == null ? row.timestampNs() >= cursorNs : date.isAfter(cutoff)) {
-            notDue += change(row);
+            notDue += isPaidByHand(row) ? 0 : change(row);
             final Line line = schedule.plan.codes().line(row, change(row)); // a person can book a chargeback with any code
-            laterDebits += line != Line.FEES ? Math.max(0, -change(row)) : 0;
+            laterDebits += line != Line.FEES && !isPaidByHand(row) ? Math.max(0, -change(row)) : 0;
             cursorNs = Math.min(cursorNs, row.timestampNs());
         } else if (previous == null && date.isBefore(schedule.plan.start())) {
             isDone = true;
@@ -371,6 +374,12 @@ final class Takings {
             firstDue = row;
             lastDue = lastDue == null ? row : lastDue;
         }
+    }
+
+    /** After a restore, a person books a lost payout again. It was paid from earlier money, so it reduces what is due at once. */
+    private boolean isPaidByHand(final StatementRow row) {
+        return row.creditAccountId() == schedule.plan.bankAccount() && row.code() == schedule.plan.codes().payout()
+            && schedule.runs.sentBeforeRestore().isAfter(LocalDate.EPOCH);
     }
 
     /** Forgotten rows are in the balance. They are brought forward if all of them are known to be due. */

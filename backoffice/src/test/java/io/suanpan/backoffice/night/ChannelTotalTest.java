@@ -16,12 +16,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The control total of a channel, against whole nights whose code lacks one rule of the matching. */
+/** The control totals, against whole nights whose code lacks one rule. */
 class ChannelTotalTest {
     private static final long OTHER_CHANNEL = 11_001;
     private static final long MARKET = 12_001;
@@ -106,6 +107,26 @@ class ChannelTotalTest {
             shop.end();
             final NightReport report = shop.night();
             assertEquals("720 80", paid(shop), report::json);
+        }
+    }
+
+    @Test
+    void shouldNotProveADateWhoseMerchantDoesNotAddUp(@TempDir final Path home) throws Exception {
+        final Mutant mutant = new Mutant(home, "settle/calculation/Calculation", "(most, payable - kept)", "(most, payable - kept - 1)");
+
+        assertEquals(List.of("done", "done", 600L, false), provedNight(home.resolve("right")));
+        assertEquals(List.of("stopped", "stopped", 0L, true), mutant.call(getClass(), "provedNight", home.resolve(FAULT)));
+    }
+
+    /** Returns the state of the proof after two runs, what is paid, and whether a task asks for an audit. */
+    static List<Object> provedNight(final Path home) throws IOException {
+        try (Shop shop = new Shop(Files.createDirectory(home), Shop.SETTLES + Shop.PROVES)) {
+            shop.pay(1, 600);
+            shop.statement(0);
+            shop.end("1,600");
+            final NightReport first = shop.night();
+            return List.of(first.note(Shop.FIRST, Step.PROVED).state().text(), shop.night().note(Shop.FIRST, Step.PROVED).state().text(),
+                shop.held(), first.json().contains("\"command\":\"suanpan audit"));
         }
     }
 

@@ -49,6 +49,7 @@ class DoubtsTest {
         final NightReport first = shop.night();
         assertEquals(List.of(NightReport.Outcome.DONE, 100L), List.of(first.outcome(), shop.held()));
         assertTrue(first.json().contains("has no totals"), first::json);
+        assertTrue(first.json().contains("night.conf --accept " + Shop.FIRST), first::json);
         assertEquals("stopped stopped stopped", differences());
         shop.night(run -> run.accepting(Shop.day(0)));
         final Path bill = shop.bill(2);

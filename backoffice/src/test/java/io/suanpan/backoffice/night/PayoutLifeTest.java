@@ -71,7 +71,8 @@ class PayoutLifeTest {
             day(word.startsWith("?") ? word.substring(1) : word.matches("-?\\d+") ? word + ' ' + Shop.payout(0) : "0");
         }
         FileTree.delete(shop.home.resolve("nights"));
-        shop.night();
+        assertEquals("unclear".equals(state) || "mismatched".equals(state),
+            shop.night().json().contains("plan.conf --decide " + Shop.payout(0) + " --as STATE"));
         final Map<Boolean, List<List<String>>> rows = shop.unpaid().stream()
             .collect(Collectors.partitioningBy(row -> row.get(1).equals(Shop.payout(0))));
         assertEquals(state, rows.get(true).stream().map(row -> row.get(5)).findAny().orElse(null));

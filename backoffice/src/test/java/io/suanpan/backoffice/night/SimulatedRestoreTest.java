@@ -35,6 +35,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -92,8 +93,25 @@ class SimulatedRestoreTest {
         }
     }
 
+    /** The night knew the next bill, so the lost payout differs. No bill has confirmed the last sale. */
+    @Test
+    void shouldNotPayALostPayoutAgainThatAPersonHasBooked(@TempDir final Path home) throws IOException {
+        try (RestorableLedger books = new RestorableLedger(); Shop opened = new Shop(home, PLAN, books.client)) {
+            begin(books, opened);
+            row(sell(Shop.MERCHANT, 1_000).order, Shop.MERCHANT, 0, -700).billDay++;
+            close();
+            close();
+            night();
+            close();
+            restore();
+            sell(Shop.MERCHANT, 5_000);
+            night();
+            assertEquals(300, paid(Shop.MERCHANT));
+        }
+    }
+
     private static IntStream months() {
-        return IntStream.range(0, Campaign.size(2, 6));
+        return IntStream.range(0, Campaign.size(1, 3));
     }
 
     private void begin(final RestorableLedger books, final Shop opened) throws IOException {

@@ -39,6 +39,7 @@ public final class Plan {
     private static final String DATE = "must be a date such as 2026-11-24";
     private static final String CHARSET = "must be a character set, such as UTF-8 or GBK";
 
+    private final Path file;
     private final int ledger;
     private final String currency;
     private final int decimals;
@@ -60,6 +61,7 @@ public final class Plan {
     private final SortedMap<String, Terms> terms = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
     private Plan(final Path file, final Section plan) {
+        this.file = file;
         ledger = (int) plan.number("ledger", null, 1, Integer.MAX_VALUE);
         currency = Currencies.of(ledger).orElse(null);
         plan.require(currency != null, "ledger", "must be the number of a currency in ISO 4217, such as 156 or 978");
@@ -176,6 +178,10 @@ public final class Plan {
     /** First book date that a merchant's first statement lists. */
     public LocalDate start() {
         return start;
+    }
+
+    public Path file() {
+        return file;
     }
 
     /** Extension of the file that each merchant gets; null = none. */

@@ -25,5 +25,7 @@ public enum Remark {
     /** Of no run: a {@link Withholding}. The number names its notes, and {@code user_data_128} has its two dates. */
     WITHHELD,
     /** The decision to pay by the books, from the epoch day in the number on. The plan or a person has made it. */
-    UNRECONCILED
+    UNRECONCILED,
+    /** Number of merchants whose control totals have failed. */
+    UNEXPLAINED
 }
