@@ -270,6 +270,8 @@ export interface RefundOrder extends OfStep {
     by_channel?: boolean;
     /** In place of payee. Their amounts add up to the amount. */
     payees?: Party[];
+    /** True = the amount of a refund by the channel is all that the payers get, fees on top included. */
+    includes_fees?: boolean;
 }
 
 export interface CancelOrder extends OfOrder, Change {

@@ -51,7 +51,7 @@ const ENDED = new Map([["expired", "hold_expired"], ["cancelled", "order_cancell
 // Members that change the meaning of a command if they get lost.
 const DECISIVE = ["amount", "attempt", "dry_run", "fees", "final", "flags", "id", "previous_id", "reference", "rule", "whole"];
 const DECISIVE_OF_ORDERS = [...DECISIVE, "capture", "code", "fee", "fee_account", "metadata", "scope", "timeout_s", "payer", "payee",
-    "by_channel", "despite_refunds", "return_fee", "round"];
+    "by_channel", "includes_fees", "despite_refunds", "return_fee", "round"];
 
 const SEEN = /^[0-9a-f]{1,16}-[0-9]{1,19}-[0-9]{1,19}$/;
 const OTHER_BOOKS = ["urn:problem:suanpan:foreign_books", "urn:problem:suanpan:books_gone_back"];
@@ -128,7 +128,7 @@ class Call {
         } else if (result === "id_expired") {
             this.end("unknown", reason,
                 "id_expired: the node cannot know whether it has applied this id; look in its journal, and check your clock", answer);
-        } else if (isOnOrder && TAKEN.test(result)) {
+        } else if (isOnOrder && TAKEN.test(result) && !answer.replayed) {
             this.end("unknown", reason, `${result}: another call with this number may have moved money; read the order`, answer);
         } else if (result === "legs_exhausted" || (isOnOrder && result === "out_of_bounds")) {
             this.end(this.wasLost ? "unknown" : "not_applied", reason, reason, answer);

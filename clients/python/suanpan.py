@@ -374,6 +374,8 @@ class RefundOrder(OfStep, total=False):
     """True = the channel has already moved the money, so the call can overdraw."""
     payees: List[Party]
     """In place of payee. Their amounts add up to the amount."""
+    includes_fees: bool
+    """True = the amount of a refund by the channel is all that the payers get, fees on top included."""
 
 
 class CancelOrder(OfOrder, Change, total=False):
@@ -734,7 +736,7 @@ class _Call:
         elif result == "id_expired":
             status = Status.UNKNOWN
             text = "id_expired: the node cannot know whether it has applied this id; look in its journal, and check your clock"
-        elif is_on_order and _TAKEN.fullmatch(result):
+        elif is_on_order and _TAKEN.fullmatch(result) and not answer.get("replayed"):
             status, text = Status.UNKNOWN, f"{result}: another call with this number may have moved money; read the order"
         elif result == "legs_exhausted" or (is_on_order and result == "out_of_bounds"):
             status = Status.UNKNOWN if self.was_lost else Status.NOT_APPLIED

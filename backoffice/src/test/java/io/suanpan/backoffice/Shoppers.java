@@ -73,7 +73,7 @@ public final class Shoppers {
             OrderCall.pay(paid, 1, 4, 1_000).rule(RULE).byChannel(), OrderCall.cancel(paid).attempt(1),
             OrderCall.failRefund(paid, paid), OrderCall.refund(paid, "R").amount(100),
             ofParties(OrderCall.dispute(paid, "D").amount(1_007).despiteRefunds().fee(15, 6), note),
-            ofParties(OrderCall.refund(paid, "S").amount(50).keepFees().byChannel(), note), OrderCall.loseDispute(paid, "D"),
+            ofParties(OrderCall.refund(paid, "S").amount(50).keepFees().byChannel().includesFees(), note), OrderCall.loseDispute(paid, "D"),
             OrderCall.winDispute(paid, "D").amount(10).round(2).returnFee().metadata(note)).map(call -> scoped(call, 1).build())).toList();
     }
 

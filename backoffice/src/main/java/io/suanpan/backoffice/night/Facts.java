@@ -206,11 +206,8 @@ final class Facts {
     /** Null = a person must decide: the row is not the whole sale, or some of it has gone back. */
     private static OrderCommand failedSale(final OpenItem item, final BillOrders.Found found) {
         final OrderRecord order = found.order();
-        if (-item.owed() != order.net() + order.fee() || order.refunded() + order.disputed() + order.chargedBack() != 0) {
-            return null;
-        }
-        final OrderCommand all = OrderCommand.refund(found.number(), Movement.FAILED_SALE).byChannel();
-        return -item.owed() == order.captured() ? all.amount(order.captured()) : all; // only newer rules count fees on top in it
+        return -item.owed() == order.net() + order.fee() && order.refunded() + order.disputed() + order.chargedBack() == 0
+            ? OrderCommand.refund(found.number(), Movement.FAILED_SALE).amount(order.captured()).byChannel() : null;
     }
 
     /** Null = a person must decide: a dispute with that amount can be the same one under another number. */

@@ -56,6 +56,8 @@ public enum FrameFault {
     OUTCOME_MISSING("outcome: must be won or lost"),
     /** Only a win can be partial. */
     LOST_WITH_AMOUNT("amount: is the part that is won, so the outcome must be won"),
+    /** Only the channel decides what the fees on top return. */
+    FEES_INCLUDED_ALONE("includes_fees: needs by_channel and an amount"),
     /** A raise changes something. */
     NOTHING_RAISED("amount, timeoutS: one of them must not be 0"),
     /** An order has its accounts in its frame, or in extensions. */

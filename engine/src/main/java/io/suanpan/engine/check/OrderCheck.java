@@ -72,6 +72,10 @@ final class OrderCheck {
         if ((flags & OrderFrames.LOST) != 0 && amount != 0) {
             return FrameFault.LOST_WITH_AMOUNT;
         }
+        if (operation == Operation.REFUND_ORDER && (flags & OrderFrames.INCLUDES_FEES) != 0
+            && ((flags & OrderFrames.BY_CHANNEL) == 0 || amount == CommandFrame.ALL)) {
+            return FrameFault.FEES_INCLUDED_ALONE;
+        }
         final long payer = CommandFrame.debitAccountId(buffer, offset);
         final long payee = CommandFrame.creditAccountId(buffer, offset);
         final boolean hasAccounts = (flags & OrderFrames.HAS_PARTIES) == 0 ? payer > 0 && payee > 0 : (payer | payee) == 0;

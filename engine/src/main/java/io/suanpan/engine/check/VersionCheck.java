@@ -68,6 +68,9 @@ public final class VersionCheck {
         if ((operation == Operation.PAY_ORDER || operation == Operation.CAPTURE_ORDER) && Field.BY_CHANNEL.lo(buffer, offset) != 0) {
             return rules.has(RuleChange.CHANNEL_TAKES_MONEY);
         }
+        if (operation == Operation.REFUND_ORDER && Field.INCLUDES_FEES.lo(buffer, offset) != 0) {
+            return rules.has(RuleChange.REFUND_HAS_CHANNELS_AMOUNT);
+        }
         if (operation == Operation.REFUND_ORDER && Field.PAYEES.lo(buffer, offset) != 0) {
             return rules.has(RuleChange.REFUND_IN_SHARES);
         }

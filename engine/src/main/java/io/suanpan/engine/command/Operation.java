@@ -100,7 +100,8 @@ public enum Operation {
         Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.AMOUNT, Field.FINAL).and(Fields.OF_PARTY).and(Field.BY_CHANNEL)),
     /** Gives back all or part of an order. */
     REFUND_ORDER(34, OperationKind.BOOKING, Layout.ORDER,
-        Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.AMOUNT, Field.KEPT_FEES, Field.BY_CHANNEL).and(Fields.OF_PARTY).and(Field.PAYEES)),
+        Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.AMOUNT, Field.KEPT_FEES, Field.BY_CHANNEL).and(Fields.OF_PARTY)
+            .and(Field.PAYEES, Field.INCLUDES_FEES)),
     /** Undoes an order for ever, even if it has not arrived. */
     CANCEL_ORDER(35, OperationKind.BOOKING, Layout.ORDER, Fields.OF_ORDER.and(Field.CANCEL_ATTEMPT)),
     /** Takes all or part of an order back from its payees, until the dispute is closed. */

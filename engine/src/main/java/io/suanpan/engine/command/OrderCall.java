@@ -224,6 +224,12 @@ public final class OrderCall {
         return with(Field.BY_CHANNEL);
     }
 
+    /** Lets the amount of a refund {@link #byChannel} be all that the payers get, fees on top included. */
+    public OrderCall includesFees() {
+        flags |= OrderFrames.INCLUDES_FEES;
+        return with(Field.INCLUDES_FEES);
+    }
+
     /** Lets an outcome return the fee of its dispute. */
     public OrderCall returnFee() {
         flags |= OrderFrames.RETURN_FEE;

@@ -109,7 +109,7 @@ public enum RuleChange {
     SUCCESS_HAS_MONEY(7, "the next attempt after a refund or a won dispute can answer exists, and move nothing"),
     /** Each further cancellation of an order needs the next attempt. */
     CANCELLATION_HAS_ATTEMPTS(7, "a late repeat of a cancellation can move money again"),
-    /** The amount of a refund by the channel includes the fees on top. The event of each refund has those that it has returned. */
+    /** The amount of a refund by the channel can include the fees on top. The event of each refund has those that it has returned. */
     REFUND_HAS_CHANNELS_AMOUNT(7, "with a fee on top, a refund by the channel is refused or books another amount than the channel's"),
     /** The fees of each payee follow from its own sums. A refund's note leads to its postings where later calls need them. */
     PAYEES_PAY_OWN_FEES(7, "the fees of an order with several payees depend on the order of its captures and refunds"),
@@ -122,7 +122,11 @@ public enum RuleChange {
     /** The payees of a dispute share its fee. */
     PAYEES_SHARE_DISPUTE_FEE(7, "the first payee of an order pays the whole fee of a dispute"),
     /** A payment and a capture can be facts of the channel. */
-    CHANNEL_TAKES_MONEY(7, "a capture after the expiry or above the authorization, or a payment to a frozen account, cannot be booked");
+    CHANNEL_TAKES_MONEY(7, "a capture after the expiry or above the authorization, or a payment to a frozen account, cannot be booked"),
+    /** No closed account stops a fact of the channel. */
+    FACTS_PASS_CLOSED_ACCOUNTS(7, "a chargeback or another fact of the channel cannot be booked if one of its accounts is closed"),
+    /** An order notes a higher attempt that has answered {@code exists}, so that it is never evaluated as new. */
+    REPEAT_USES_ITS_ATTEMPT(7, "a higher attempt that has answered exists can move money after a failure or an expiry");
 
     private final int since;
     private final String fault;

@@ -103,7 +103,7 @@ enum ScriptParts {
             shape("OfOriginal", Operation.REFUND, "(?!fees).*"), shape("OfAccount", Operation.FREEZE, "account_id"),
             shape("OfDate", Operation.DAY_CUT, "book_date"), shape("OfRule", Operation.SET_RULE, "rule"),
             shape("Subject", Operation.LOOKUP_NAME, ".*"), shape("OfOrder", Operation.LOOKUP_ORDER, ".*"),
-            shape("OfStep", Operation.REFUND_ORDER, "(?!fees|by_channel|payees).*"));
+            shape("OfStep", Operation.REFUND_ORDER, "(?!fees|by_channel|payees|includes_fees).*"));
         final Map<String, Shape> shapes = new LinkedHashMap<>();
         bases.forEach(base -> shapes.put(base.name(), base.extending(bases)));
         OPERATIONS.forEach(operation -> shapes.put(name(operation), shape(name(operation), operation, ".*").extending(bases)));

@@ -157,6 +157,14 @@ class CallFramesTest {
             .forEach(batch -> assertTrue(isAccepted(batch, RulesVersion.V5) && !isAccepted(batch, RulesVersion.V4)));
     }
 
+    @Test
+    void shouldIncludeFeesOnlyInAnAmountOfTheChannel() {
+        final List<Command> fact = List.of(OrderCall.refund("1", "R").amount(5).byChannel().includesFees().build());
+        assertTrue(isAccepted(batch(fact), RulesVersion.V7) && !isAccepted(batch(fact), RulesVersion.V6));
+        assertTrue(Stream.of(OrderCall.refund("1", "R").amount(5), OrderCall.refund("1", "R").byChannel())
+            .noneMatch(call -> isAccepted(batch(List.of(call.includesFees().build())), RulesVersion.V7)));
+    }
+
     @ParameterizedTest
     @CsvSource({"ledgers=1, false", "guarded-only, false", "channel-facts, true"})
     void shouldLetOnlyAKeyForFactsBookWhatTheChannelHasTaken(final String bounds, final boolean isAllowed) {

@@ -12,6 +12,7 @@ import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderCall;
 import io.suanpan.engine.command.Party;
+import io.suanpan.engine.command.ReferenceIds;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.Rounding;
@@ -35,7 +36,6 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,8 +61,18 @@ final class OrderLawsTest {
     private static final int AGENT = 5;
     private static final int ACCOUNTS = 6;
 
+    private static final Set<ResultCode> BY_ACCOUNTS = EnumSet.of(ResultCode.DEBIT_ACCOUNT_CLOSED, ResultCode.CREDIT_ACCOUNT_CLOSED,
+        ResultCode.DEBIT_ACCOUNT_FROZEN, ResultCode.CREDIT_ACCOUNT_FROZEN, ResultCode.EXCEEDS_VELOCITY_AMOUNT);
+    private static final Set<Operation> WITH_ATTEMPTS = EnumSet.of(Operation.PAY_ORDER, Operation.CAPTURE_ORDER, Operation.RAISE_ORDER,
+        Operation.REFUND_ORDER);
+
     private final Map<Law, String> broken = new EnumMap<>(Law.class);
     private final List<Command> story = new ArrayList<>();
+    /** Calls that were done, and those with any answer that is final. */
+    private final Set<Command> done = new HashSet<>();
+    private final Set<Command> answered = new HashSet<>();
+    /** Amount that the payer has got under each number of a refund or a dispute. */
+    private final Map<String, Long> gotBack = new HashMap<>();
     private RandomGenerator random;
     private OrderRig rig;
     private RulesVersion last;
@@ -75,7 +85,7 @@ final class OrderLawsTest {
 
     /** Books that begin with older rules are switched in the middle of each story. */
     @ParameterizedTest
-    @EnumSource(value = RulesVersion.class, mode = EnumSource.Mode.EXCLUDE, names = {"V1", "V2", "V3"})
+    @EnumSource(RulesVersion.class)
     void shouldKeepAllLaws(final RulesVersion rules) {
         OrderOracleTest.forSeeds(OrderLawsTest.class, rules == RulesVersion.NEWEST ? STORIES : STORIES / 5, seed -> {
             tell(seed, rules, RulesVersion.NEWEST);
@@ -108,8 +118,12 @@ final class OrderLawsTest {
     private void liveThroughAnOrder() {
         open(fees());
         final List<Supplier<OrderCall>> sent = new ArrayList<>();
-        final Set<Command> answered = new HashSet<>();
-        final Map<String, Long> gotBack = new HashMap<>();
+        done.clear();
+        answered.clear();
+        gotBack.clear();
+        if (!rig.ledger().rules().has(RuleChange.ORDER_CALLS)) {
+            payWithAnId();
+        }
         final int switchAt = random.nextInt(CALLS / 2);
         for (int i = 0; i < CALLS; i++) {
             if (i == switchAt) {
@@ -120,53 +134,72 @@ final class OrderLawsTest {
                 final long draw = random.nextLong();
                 final boolean isFirst = i == 0;
                 sent.add(() -> call(new SplittableRandom(draw), isFirst));
-                send(sent.get(sent.size() - 1).get().build(), answered, gotBack);
+                send(sent.get(sent.size() - 1).get().build());
                 continue;
             }
             final OrderCall again = sent.get(random.nextInt(sent.size())).get();
             if (again.build().operation() != Operation.CLOSE_DISPUTE && random.nextBoolean()) {
                 again.attempt(2 + random.nextInt(2));
             }
-            send(again.build(), answered, gotBack);
+            send(again.build());
         }
-        story.stream().filter(answered::contains).distinct().toList().forEach(call -> send(call, answered, gotBack));
+        story.stream().filter(call -> call.order() != null).distinct().toList().forEach(this::send);
     }
 
-    /**
-     * Sends a call, and checks what it has moved.
-     *
-     * @param answered calls that were done, or that stay declined
-     * @param gotBack  what the payer has got under each number of a refund or a dispute
-     */
-    private void send(final Command call, final Set<Command> answered, final Map<String, Long> gotBack) {
+    /** Before there were calls on orders, a number was paid by a command with the id that follows from it. */
+    private void payWithAnId() {
+        final boolean hasFees = rig.ledger().rules().has(RuleChange.LEGS_AND_FEES);
+        final Operation operation = hasFees ? Operation.PAY : Operation.TRANSFER;
+        final Command payment = Command.of(operation).id(ReferenceIds.id(hasFees ? ReferenceIds.ENTRY : "transfer", "A", 1))
+            .debitAccountId(first)
+            .creditAccountId(first + 1).amount(SHARE).ledger(156).code(1).rule(hasFees ? "fees" + first : "").build();
+        assertEquals(ResultCode.OK, apply(payment).code());
+    }
+
+    /** Sends a call twice, and checks what it has moved. A call without a final answer can still move its money, once. */
+    private void send(final Command call) {
         if (!isKnown(call)) {
             return;
         }
         final List<Balances> before = balances();
-        final ResultCode code = apply(call).code();
+        final Result result = apply(call);
+        final ResultCode code = result.code();
         final List<Balances> after = balances();
+        final Result copy = apply(call);
+        require(after.equals(balances()) && (before.equals(after) || (code == ResultCode.OK && !answered.contains(call))),
+            Law.REPEAT_MOVES_NOTHING);
         final long back = net(after.get(PAYER)) - net(before.get(PAYER));
         final long allBack = gotBack.merge(call.order().stepNumber(), back, Long::sum);
-        if (answered.contains(call)) {
-            require(before.equals(after), Law.REPEAT_MOVES_NOTHING);
+        if (done.contains(call)) {
             return;
         }
         final Operation operation = call.operation();
         if (code == ResultCode.OK || (code.isTransient() && operation == Operation.PAY_ORDER)) {
+            done.add(call);
+        }
+        if (done.contains(call) || (code.isTransient() && WITH_ATTEMPTS.contains(operation))
+            || ((code == ResultCode.EXISTS || copy.replayed()) && rig.ledger().rules() == last)) {
             answered.add(call);
         }
-        final boolean isHigher = call.order().attempt() > 1 && story.stream().noneMatch(other -> answered.contains(other)
+        final boolean isHigher = call.order().attempt() > 1 && story.stream().noneMatch(other -> done.contains(other)
             && other.operation() == operation && other.order().attempt() > call.order().attempt());
         if (code == ResultCode.OK || (code == ResultCode.EXISTS && isHigher)) {
             require(hasHappened(call, after.get(PAYER), allBack), Law.SUCCESS_HAS_HAPPENED);
         }
-        final boolean isFact = operation == Operation.DISPUTE_ORDER
-            || (operation == Operation.REFUND_ORDER && (call.flags() & OrderFrames.BY_CHANNEL) != 0);
-        if (isFact && call.amount() > 0) {
-            final boolean isPossible = operation == Operation.REFUND_ORDER && call.order().stepPayee() == 0
-                && call.amount() <= -net(before.get(PAYER));
-            require(code == ResultCode.OK ? back == call.amount() : !isPossible || code != ResultCode.EXCEEDS_ORIGINAL_AMOUNT,
-                Law.FACT_MOVES_ITS_AMOUNT);
+        checkFact(call, result, -net(before.get(PAYER)), back);
+    }
+
+    private void checkFact(final Command call, final Result result, final long paid, final long back) {
+        final Operation operation = call.operation();
+        final boolean isDecision = operation == Operation.CANCEL_ORDER
+            || (WITH_ATTEMPTS.contains(operation) && (call.flags() & OrderFrames.BY_CHANNEL) == 0);
+        require(isDecision || result.replayed() || !BY_ACCOUNTS.contains(result.code()), Law.FACT_MOVES_ITS_AMOUNT);
+        final boolean isRefund = operation == Operation.REFUND_ORDER && !isDecision
+            && ((call.flags() & OrderFrames.INCLUDES_FEES) != 0 || last != RulesVersion.NEWEST);
+        if ((isRefund || operation == Operation.DISPUTE_ORDER) && call.amount() > 0) {
+            final boolean isPossible = isRefund && call.order().stepPayee() == 0 && call.amount() <= paid;
+            require(result.code() == ResultCode.OK ? back == call.amount()
+                : !isPossible || result.code() != ResultCode.EXCEEDS_ORIGINAL_AMOUNT, Law.FACT_MOVES_ITS_AMOUNT);
         }
     }
 
@@ -185,6 +218,9 @@ final class OrderLawsTest {
         return switch (isFirst ? 0 : draw.nextInt(17)) {
             case 0 -> {
                 final OrderCall pay = draw.nextBoolean() ? cart() : OrderCall.pay("A", first, first + 1, SHARE).rule("fees" + first);
+                if (draw.nextInt(8) == 0 && !isFirst) {
+                    pay.byChannel();
+                }
                 yield draw.nextBoolean() ? pay.authorize(100) : pay;
             }
             case 1, 2 -> part(OrderCall.capture("A", "C" + step).notFinal(), draw);
@@ -194,7 +230,11 @@ final class OrderLawsTest {
             case 5 -> part(OrderCall.refund("A", refund), draw);
             case 6 -> part(OrderCall.refund("A", refund).keepFees(), draw);
             case 7 -> part(OrderCall.refund("A", refund).byChannel(), draw);
-            case 8 -> OrderCall.refund("A", refund).byChannel().amount(SHARE + draw.nextInt(300));
+            case 8 -> {
+                final OrderCall notice = part(OrderCall.refund("A", refund).byChannel(), draw)
+                    .amount(draw.nextBoolean() ? SHARE + draw.nextInt(300) : 1 + draw.nextLong(SHARE / 2));
+                yield last == RulesVersion.NEWEST ? notice.includesFees() : notice;
+            }
             case 9, 10 -> OrderCall.failRefund("A", refund);
             case 11 -> part(OrderCall.dispute("A", "D" + step % 2).despiteRefunds().fee(15L * draw.nextInt(2), 0), draw);
             case 12 -> OrderCall.winDispute("A", "D" + step % 2);
@@ -211,7 +251,7 @@ final class OrderLawsTest {
         return draw.nextInt(3) == 0 ? step : step.amount(1 + draw.nextLong(SHARE / 2));
     }
 
-    /** Lets time pass, or freezes or closes an account until then. */
+    /** Lets time pass, closes an account until then, or changes a freeze or a limit. */
     private void disturb() {
         final int kind = random.nextInt(40);
         final long account = first + 1 + random.nextInt(ACCOUNTS - 1);
@@ -221,6 +261,12 @@ final class OrderLawsTest {
             apply(hold(account, first, 0).flags(TransferFlags.CLOSING_DEBIT).timeoutS(50).build());
         } else if (kind < 4) {
             rig.pass(60);
+        } else if (kind == 4) {
+            apply(hold(first, account, 0).flags(TransferFlags.CLOSING_DEBIT).timeoutS(50).build());
+        } else if (kind == 5) {
+            apply(Command.of(Operation.SET_VELOCITY).id(first).maxDebitAmount(random.nextInt(2)).build());
+        } else if (kind < 9) {
+            apply(Command.of(Operation.UNFREEZE).id(account).flags(AccountFlags.DEBIT_FROZEN | AccountFlags.CREDIT_FROZEN).build());
         }
     }
 
@@ -228,6 +274,9 @@ final class OrderLawsTest {
 
     /** Each seller has its own steps. Two carts get them all, mixed in different ways. Older rules can have made all but the last. */
     private void shipInTwoSequences() {
+        if (!rig.ledger().rules().has(RuleChange.ORDER_CALLS)) {
+            upgrade();
+        }
         final long feesSeed = random.nextLong();
         final long stepsSeed = random.nextLong();
         final List<List<Balances>> ends = new ArrayList<>();
@@ -254,13 +303,16 @@ final class OrderLawsTest {
             Law.FEES_IGNORE_THE_ORDER);
     }
 
-    private static List<OrderCall> stepsOf(final String number, final long seller, final RandomGenerator draw) {
+    private List<OrderCall> stepsOf(final String number, final long seller, final RandomGenerator draw) {
         final List<OrderCall> steps = new ArrayList<>();
         for (int parcel = draw.nextInt(2); parcel < 2; parcel++) {
             final String step = seller + "/" + parcel;
             final long amount = 1_000 + draw.nextLong(SHARE / 3);
             steps.add(OrderCall.capture(number, step).payee(seller).amount(amount).notFinal());
-            final OrderCall refund = OrderCall.refund(number, step).payee(seller).amount(amount - 100 - draw.nextInt(2) * 800L);
+            final long back = amount - 100 - draw.nextInt(2) * 800L;
+            final OrderCall refund = parcel == 0 && rig.ledger().rules().has(RuleChange.REFUND_IN_SHARES)
+                ? OrderCall.refund(number, step).payees(List.of(new Party(seller, back)))
+                : OrderCall.refund(number, step).payee(seller).amount(back);
             switch (draw.nextInt(6)) {
                 case 0, 1 -> steps.add(refund);
                 case 2 -> steps.add(refund.keepFees());
@@ -290,16 +342,16 @@ final class OrderLawsTest {
             final String number = "O" + i;
             final int kind = random.nextInt(i < 6 ? 3 : 6);
             if (kind == 0) {
-                apply(OrderCall.pay(number, first, payee, amount).build());
+                applyIfKnown(OrderCall.pay(number, first, payee, amount).build());
             } else if (kind == 1) {
-                apply(OrderCall.pay(number, first, payee, amount).authorize(random.nextInt(2) * 100).build());
+                applyIfKnown(OrderCall.pay(number, first, payee, amount).authorize(random.nextInt(2) * 100).build());
                 ends.addAll(List.of(OrderCall.cancel(number).build(), OrderCall.capture(number, "C").amount(amount / 2).build(),
                     OrderCall.raise(number, "T", i < 4 ? 1 : 2_000).build()));
             } else if (kind == 2) {
                 apply(hold(first, payee, amount).build());
                 ends.add(Command.of(Operation.RELEASE).reference(Id128.of(ids)).id(++ids).amount(CommandFrame.ALL).build());
             } else if (!ends.isEmpty()) {
-                Stream.of(ends.get(random.nextInt(ends.size()))).filter(this::isKnown).forEach(this::apply);
+                applyIfKnown(ends.get(random.nextInt(ends.size())));
                 rig.pass(i < 6 ? 0 : 10);
             }
             final Balances paid = balances().get(2);
@@ -325,7 +377,12 @@ final class OrderLawsTest {
     private void open(final List<Fee> fees) {
         LongStream.range(first, first + ACCOUNTS)
             .forEach(id -> apply(Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(156).code(1).build()));
-        apply(Command.of(Operation.SET_RULE).rule("fees" + first).fees(fees).build());
+        final CommandBuilder rule = Command.of(Operation.SET_RULE).rule("fees" + first);
+        if (isKnown(rule.fees(fees).build())) {
+            apply(rule.build());
+        } else {
+            applyIfKnown(rule.fees(List.of(Fee.to(first + PLATFORM, 2).withFixed(30))).build());
+        }
     }
 
     private OrderCall cart() {
@@ -347,6 +404,12 @@ final class OrderLawsTest {
 
     private boolean isKnown(final Command call) {
         return VersionCheck.refusal(OrderStream.frames(List.of(call)), rig.ledger().rules()) == null;
+    }
+
+    private void applyIfKnown(final Command command) {
+        if (isKnown(command)) {
+            apply(command);
+        }
     }
 
     private void done(final OrderCall call) {

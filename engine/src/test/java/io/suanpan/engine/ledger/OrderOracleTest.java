@@ -114,6 +114,21 @@ class OrderOracleTest {
         oracle.requireSameState();
     }
 
+    /** The note of the refund without fees does not lead to its postings, and they have left the memory. */
+    @Test
+    void shouldDivideTheFeesOfAnOldCartAfterARefundWithoutFees() {
+        final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.V6, 0);
+        oracle.apply(List.of(Command.of(Operation.SET_RULE).rule("card").fees(List.of(Fee.to(6, 2).withFixed(40))).build()));
+        Stream.of(OrderCall.pay("A", List.of(new Party(1, 400)), List.of(new Party(3, 200), new Party(4, 200))).rule("card").authorize(0),
+            OrderCall.capture("A", "3").payee(3), OrderCall.capture("A", "4").payee(4),
+            OrderCall.refund("A", "R").keepFees().payees(List.of(new Party(3, 100)))).forEach(oracle::apply);
+        upgrade(oracle);
+        oracle.age();
+        oracle.apply(OrderCall.refund("A", "S").payee(4).amount(100));
+        assertEquals(List.of(80L, 90L, 30L), List.of(available(oracle, 3), available(oracle, 4), available(oracle, 6)));
+        oracle.requireSameState();
+    }
+
     /** The second capture has returned a part of the first one's fee to the other seller. */
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})

@@ -1,7 +1,6 @@
 package io.suanpan.engine.model;
 
 import io.suanpan.engine.command.Command;
-import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderState;
 import io.suanpan.engine.command.Reversed;
@@ -32,7 +31,7 @@ final class ModelFacts {
 
     /** Returns true if the amount of a refund is what the payers get. */
     boolean isOfChannel(final Command call) {
-        return order.number().state().rules() >= 7 && (call.flags() & OrderFrames.BY_CHANNEL) != 0 && call.amount() != CommandFrame.ALL;
+        return (call.flags() & OrderFrames.INCLUDES_FEES) != 0;
     }
 
     /** Part of a refund's amount that the fees on top return. */

@@ -33,8 +33,8 @@ final class ModelNetChecks {
     }
 
     /** First decline, with its figures; null = there is none. */
-    Result judge(final Stamped call, final boolean isForced) {
-        for (final ModelMove move : all) {
+    Result judge(final Stamped call, final boolean isForced, final boolean passesClosed) {
+        for (final ModelMove move : passesClosed ? List.<ModelMove>of() : all) {
             final ResultCode closed = ModelChecks.closed(state.account(move.debit()), state.account(move.credit()));
             if (closed != null) {
                 return call.decline(closed);

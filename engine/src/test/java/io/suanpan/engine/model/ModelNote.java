@@ -28,6 +28,8 @@ import java.util.stream.IntStream;
  * @param figures why its amount was declined; null = it was not
  */
 record ModelNote(OrderEvent event, Command call, Figures figures, int ledger, long dueNs, boolean leads) {
+    /** Code of the note of a higher attempt. */
+    static final int REPEAT = 258;
     private static final int TEXT_BYTES = 56;
 
     ModelNote(final OrderEvent event, final Command call, final Figures figures) {

@@ -17,6 +17,7 @@ import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.wire.OrderFrames;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,8 @@ final class ModelOrder {
     private ModelNote opening;
     /** Expiries of its earlier attempts. */
     private final List<OrderEvent> expiries = new ArrayList<>();
+    /** Highest attempts of repeats, by the timestamps of their events. */
+    private final Map<Long, Integer> repeats = new HashMap<>();
     private boolean isRetried;
     private long raisedDueNs;
     private Map<String, String> metadata = Map.of();
@@ -165,9 +168,26 @@ final class ModelOrder {
         };
     }
 
+    /** Returns true if a repeat uses up its attempt, because the event can still fail or expire. */
+    boolean canEnd(final ModelNote done) {
+        final boolean reserves = done.isDone(Kind.AUTHORIZATION) || done.isDone(Kind.RAISE);
+        final boolean givesBack = done.isDone(Kind.CANCELLATION) || (done.isDone(Kind.REFUND) && events.contains(done));
+        return state.rules() >= 7 && !needsIds() && (postings.isEmpty() ? reserves : givesBack);
+    }
+
+    /** Highest attempt that an event has used up. A cancellation follows the earlier attempts of its refund. */
+    int lastAttempt(final ModelNote note) {
+        final ModelNote before = !note.isDone(Kind.CANCELLATION) || note.event().number().isEmpty() ? null
+            : events.stream().limit(events.indexOf(note)).filter(other -> other.event().number().equals(number.text()))
+                .filter(other -> other.event().kind() == Kind.REFUND || other.event().kind() == Kind.CANCELLATION)
+                .reduce(null, (earlier, later) -> later);
+        return Math.max(Math.max(note.event().attempt(), repeats.getOrDefault(note.event().timestamp(), 0)),
+            before == null ? 0 : lastAttempt(before));
+    }
+
     /** Attempt with which it can be cancelled from version 7 on. */
     int nextCancellation() {
-        return events.stream().filter(note -> note.isDone(Kind.CANCELLATION)).mapToInt(note -> note.event().attempt())
+        return events.stream().filter(note -> note.isDone(Kind.CANCELLATION)).mapToInt(this::lastAttempt)
             .reduce(0, (before, attempt) -> Math.max(before + 1, attempt)) + 1;
     }
 
@@ -185,7 +205,8 @@ final class ModelOrder {
     /** Returns true if each payee's fees follow from its own sums. */
     boolean knowsFeesByPayee() {
         return hasFeesByPayee() && (hasMoreThanRates() || refunded() > refundedWithoutFees())
-            && refundsWithoutFees().allMatch(note -> note.call().order().stepPayee() != 0 || note.hasPostings());
+            && events.stream().filter(note -> note.isDone(Kind.REFUND) && note.has(OrderFrames.KEEP_FEES) && !note.hasPostings()).skip(16)
+                .allMatch(note -> note.call().order().stepPayee() != 0 || end(note) != null);
     }
 
     Stream<ModelNote> refundsWithoutFees() {
@@ -517,6 +538,8 @@ final class ModelOrder {
             final ModelNote note = state.note(record);
             if (note != null) {
                 read(note);
+            } else if (record.content().code() == ModelNote.REPEAT) {
+                repeats.put(record.content().amount(), record.content().ledger());
             } else if (notes == 0) {
                 metadata = record.content().order().metadata();
             }

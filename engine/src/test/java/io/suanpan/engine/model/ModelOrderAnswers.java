@@ -63,7 +63,7 @@ final class ModelOrderAnswers {
         if (last == null) {
             return code == ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED ? 1 : 0;
         }
-        return order.hasEnded(last) && last.event().attempt() < ModelNumber.MOST_ATTEMPTS ? last.event().attempt() + 1 : 0;
+        return order.hasEnded(last) && order.lastAttempt(last) < ModelNumber.MOST_ATTEMPTS ? order.lastAttempt(last) + 1 : 0;
     }
 
     private static OrderRecord record(final ModelOrder order, final boolean isRead, final int nextAttempt) {

@@ -86,15 +86,15 @@ final class ModelOrderCall {
             return refuse(ResultCode.OUTCOME_CHANGED);
         }
         if (isRepeat(last, ofState)) {
-            return repeat(last);
+            return repeat(last, endsChain);
         }
         if (ofState == ResultCode.ORDER_CANCELLED || order.needsIds()) {
             return refuse(ofState == ResultCode.ORDER_CANCELLED ? ofState : ResultCode.ORDER_NEEDS_IDS);
         }
         final boolean countsCancellations = kind() == Kind.CANCELLATION && state.rules() >= 7;
-        final int next = countsCancellations ? order.nextCancellation() : last == null ? 1 : last.event().attempt() + 1;
+        final int next = countsCancellations ? order.nextCancellation() : last == null ? 1 : order.lastAttempt(last) + 1;
         if (countsCancellations && attempt < next) {
-            return repeatOvertakenCancellation();
+            return repeatOvertakenCancellation(endsChain);
         }
         final boolean isCounted = hasAttempts() || kind() == Kind.CANCELLATION;
         if (isCounted && attempt < next) {
@@ -115,17 +115,25 @@ final class ModelOrderCall {
 
     // Repeats
 
-    private Result repeat(final ModelNote last) {
+    private Result repeat(final ModelNote last, final boolean endsChain) {
         final ResultCode difference = isPayment ? differenceOfPayment() : differenceOfStep(last);
         if (difference != null) {
             return refuse(difference);
         }
         final ResultCode code = order.repeat(last, attempt);
-        return code == ResultCode.EXISTS && attempt > last.event().attempt() && order.isShort(last)
-            ? refuse(ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED) : ModelOrderAnswers.of(stamped, order, code, last, true);
+        final boolean isShort = code == ResultCode.EXISTS && attempt > last.event().attempt() && order.isShort(last);
+        return replay(isShort ? ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED : code, last, endsChain);
     }
 
-    private Result repeatOvertakenCancellation() {
+    private Result replay(final ResultCode code, final ModelNote last, final boolean endsChain) {
+        final Result answer = ModelOrderAnswers.of(stamped, order, code, last, true);
+        if (code == ResultCode.EXISTS && !endsChain && attempt > order.lastAttempt(last) && order.canEnd(last)) {
+            new ModelOrderRecords(order, stamped, rule).repeat(last, attempt);
+        }
+        return answer;
+    }
+
+    private Result repeatOvertakenCancellation(final boolean endsChain) {
         final ModelNote last = order.events().stream().filter(note -> note.isDone(Kind.CANCELLATION)).reduce((one, later) -> later)
             .orElseThrow();
         if (!order.hasEnded(last) && order.takenByDisputes() > 0) {
@@ -133,7 +141,7 @@ final class ModelOrderCall {
         }
         final boolean holds = !order.hasEnded(last)
             && order.postings().stream().allMatch(leg -> leg.role() == ModelMove.DISPUTE_FEE || leg.left() == 0);
-        return ModelOrderAnswers.of(stamped, order, holds ? ResultCode.EXISTS : ResultCode.REFUND_FAILED, last, true);
+        return replay(holds ? ResultCode.EXISTS : ResultCode.REFUND_FAILED, last, endsChain);
     }
 
     private ModelNote last() {
@@ -151,7 +159,7 @@ final class ModelOrderCall {
             return ofState == ResultCode.EXISTS && !(isPayment && order.needsIds());
         }
         return last != null && (last.isOutcome() ? attempt == last.event().attempt()
-            : !order.hasEnded(last) || (last.isDone(Kind.RAISE) && attempt <= last.event().attempt()));
+            : !order.hasEnded(last) || (last.isDone(Kind.RAISE) && attempt <= order.lastAttempt(last)));
     }
 
     /** Dispute, refund or authorization that a fact is about; null = it was not made. */
@@ -182,13 +190,13 @@ final class ModelOrderCall {
     }
 
     private ResultCode differenceOfStep(final ModelNote first) {
-        final boolean isSameAmount = command.amount() == first.call().amount() || command.amount() == first.event().amount()
-            || (kind() == Kind.REFUND && stamped.has(OrderFrames.BY_CHANNEL)
-                && command.amount() == first.event().amount() + first.event().fee());
+        final boolean isSameAmount = kind() == Kind.REFUND && stamped.has(OrderFrames.INCLUDES_FEES)
+            ? command.amount() == first.event().amount() + first.event().fee()
+            : command.amount() == first.call().amount() || command.amount() == first.event().amount();
+        final int ignored = kind() == Kind.REFUND ? OrderFrames.BY_CHANNEL | OrderFrames.INCLUDES_FEES
+            : kind() == Kind.CAPTURE ? OrderFrames.BY_CHANNEL : 0;
         return ModelChecks.first(
-            when(kind() != first.event().kind()
-                || ((command.flags() ^ first.call().flags())
-                    & ~(kind() == Kind.REFUND || kind() == Kind.CAPTURE ? OrderFrames.BY_CHANNEL : 0)) != 0,
+            when(kind() != first.event().kind() || ((command.flags() ^ first.call().flags()) & ~ignored) != 0,
                 ResultCode.EXISTS_WITH_DIFFERENT_FLAGS),
             when(!isSameAmount || terms.fee() != first.call().order().fee()
                 || !shares(terms.payees()).equals(shares(first.call().order().payees())), ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT),
@@ -203,7 +211,7 @@ final class ModelOrderCall {
 
     /** Finds the amount and the moves; null = nothing is wrong. */
     private ResultCode plan() {
-        final ModelOrderMoves planner = new ModelOrderMoves(state, rule);
+        final ModelOrderMoves planner = new ModelOrderMoves(state, rule, isFact());
         if (!isPayment && !hasNamedParties()) {
             return ResultCode.PARTY_NOT_FOUND;
         }
@@ -297,7 +305,7 @@ final class ModelOrderCall {
                 && (order.events().stream().skip(order.events().indexOf(failed)).anyMatch(note -> note.isDone(Kind.CAPTURE))
                     || (order.events().stream().filter(note -> note.isDone(Kind.CAPTURE)).count() > 1 && order.knowsFeesByPayee()))
                 && order.events().stream().noneMatch(note -> note.isDone(Kind.CANCELLATION) && !order.hasEnded(note));
-            final List<ModelMove> all = isCountedOn ? new ModelOrderMoves(state, rule).failRefund(order, moves, amount) : moves;
+            final List<ModelMove> all = isCountedOn ? new ModelOrderMoves(state, rule, isFact()).failRefund(order, moves, amount) : moves;
             moves = order.holds().size() + order.postings().size() + all.size() > MOST_LEGS ? moves : all;
             moves = order.isMade() ? moves : List.of(); // before version 6, of a forgotten payment
             return when(amount == 0 && failed.event().fee() == 0, ResultCode.REFUND_NOT_FOUND);
@@ -379,7 +387,7 @@ final class ModelOrderCall {
 
     /** Null = no account refuses the moves. */
     private ResultCode judgeAccounts() {
-        declined = new ModelNetChecks(state, moves).judge(stamped, isForced);
+        declined = new ModelNetChecks(state, moves).judge(stamped, isForced, state.rules() >= 7 && isFact());
         if (declined != null) {
             figures = declined.figures();
             return declined.code();
@@ -496,6 +504,11 @@ final class ModelOrderCall {
         final List<Kind> counted = kind() == Kind.DISPUTE ? List.of(Kind.DISPUTE) : List.of(Kind.CAPTURE, Kind.RAISE, Kind.REFUND);
         final long count = order.events().stream().filter(note -> counted.contains(note.event().kind())).count();
         return count >= (kind() == Kind.DISPUTE ? MOST_DISPUTES : MOST_STEPS);
+    }
+
+    private boolean isFact() {
+        return stamped.has(OrderFrames.BY_CHANNEL) || isFailure() || kind() == Kind.DISPUTE
+            || command.operation() == Operation.CLOSE_DISPUTE;
     }
 
     private boolean isFailure() {

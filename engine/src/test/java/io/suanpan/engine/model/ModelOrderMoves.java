@@ -36,9 +36,11 @@ final class ModelOrderMoves {
     private final Map<Long, Long> moreRefundedOf = new HashMap<>();
     /** For each fee that follows the sums of the payees: what each payer must pay in addition. */
     private final Map<Integer, Map<Long, Long>> changesOfPayees = new TreeMap<>();
+    private final boolean isFact;
     private boolean isByChannel;
 
-    ModelOrderMoves(final ModelState state, final ModelFeeRules.Version rule) {
+    ModelOrderMoves(final ModelState state, final ModelFeeRules.Version rule, final boolean isFact) {
+        this.isFact = isFact;
         this.state = state;
         this.rule = rule;
         this.fees = rule == null ? List.of() : rule.fees();
@@ -433,7 +435,7 @@ final class ModelOrderMoves {
     }
 
     private boolean isClosed(final long account) {
-        return state.account(account).has(AccountFlags.CLOSED);
+        return !isFact && state.account(account).has(AccountFlags.CLOSED);
     }
 
     private Fee fee(final int number) {

@@ -92,6 +92,10 @@ final class ModelOrderRecords {
         post(note.event().id(), moves, kind, timeoutS);
     }
 
+    void repeat(final ModelNote event, final int attempt) {
+        insertText(Command.of(Operation.REFERENCE).amount(event.event().timestamp()).ledger(attempt).code(ModelNote.REPEAT), call);
+    }
+
     private boolean sharesFees() {
         return state.rules() >= 6 && !order.postings().isEmpty() && order.hasMoreThanRates();
     }

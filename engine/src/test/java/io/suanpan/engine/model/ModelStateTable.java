@@ -45,7 +45,7 @@ final class ModelStateTable {
             case "unless by_channel" -> (command.flags() & OrderFrames.BY_CHANNEL) == 0;
             case "unless despite_refunds" -> (command.flags() & OrderFrames.DESPITE_REFUNDS) == 0 || order.captured() == 0;
             case "until the next attempt" ->
-                !order.hasEnded(order.opening()) || command.order().attempt() <= order.opening().event().attempt();
+                !order.hasEnded(order.opening()) || command.order().attempt() <= order.lastAttempt(order.opening());
             default -> throw new AssertionError("the table of states has an unknown condition: " + cell[1]);
         };
         if (applies && cell[0].equals("hold_expired")) { // a repeat, whose content is compared first

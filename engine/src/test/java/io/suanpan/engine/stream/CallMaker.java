@@ -146,7 +146,9 @@ final class CallMaker {
         final int kind = random.nextInt(100);
         final String step = hasAllFacts && stream.chance(10) ? number : stepNumber(number);
         if (hasAllFacts && stream.chance(12)) {
-            return withParties(kind < 50 ? OrderCall.refund(number, step).amount(1 + stream.amount(3_000)).byChannel()
+            final OrderCall refund = OrderCall.refund(number, step).amount(1 + stream.amount(3_000)).byChannel();
+            sometimes(takesMoney ? 60 : 0, refund::includesFees);
+            return withParties(kind < 50 ? refund
                 : kind < 75 ? OrderCall.dispute(number, step).amount(1 + random.nextInt(30))
                 : OrderCall.raise(number, step, 500).attempt(2));
         }

@@ -42,7 +42,7 @@ public final class OrderCommand extends Request<Outcome> {
     /** Members that only some calls have. */
     private enum Member {
         ORDER_NUMBER, AMOUNT, ATTEMPT, RULE, CODE, CAPTURE, METADATA, FINAL, FEES, FEE, PAYER, PAYEE, DESPITE_REFUNDS, RETURN_FEE, ROUND,
-        BY_CHANNEL;
+        BY_CHANNEL, INCLUDES_FEES;
 
         private final String text = name().toLowerCase(Locale.ROOT);
         private final long operations = Operation.having(text);
@@ -205,6 +205,12 @@ public final class OrderCommand extends Request<Outcome> {
     public OrderCommand byChannel() {
         require(Member.BY_CHANNEL);
         return flag(Layout.BY_CHANNEL);
+    }
+
+    /** Lets the amount of a refund {@link #byChannel} be all that the payers get, fees on top included. */
+    public OrderCommand includesFees() {
+        require(Member.INCLUDES_FEES);
+        return flag(Layout.INCLUDES_FEES);
     }
 
     /** Lets an outcome return the fee of its dispute. */

@@ -139,8 +139,9 @@ public final class Outcome {
     }
 
     private static Outcome ofRefusedCall(final Reason code, final byte[] result, final boolean wasLost, final boolean hasAttempts) {
+        final boolean isReplayed = (result[Layout.RESULT_MARKS] & Layout.REPLAYED) != 0;
         if (code.text().startsWith("exists_") || code == Reason.ORDER_NEEDS_IDS
-            || code == Reason.PREVIOUS_ATTEMPT_NOT_DECLINED) {
+            || (code == Reason.PREVIOUS_ATTEMPT_NOT_DECLINED && !isReplayed)) {
             return new Outcome(Status.UNKNOWN, code, code.text() + ": another call with this number may have moved money; read the order",
                 0,
                 result, Legs.NONE);
@@ -148,7 +149,6 @@ public final class Outcome {
         if (code == Reason.OUT_OF_BOUNDS) { // the ledger has not looked for a repeat
             return new Outcome(wasLost ? Status.UNKNOWN : Status.NOT_APPLIED, code, code.text(), 0, result, Legs.NONE);
         }
-        final boolean isReplayed = (result[Layout.RESULT_MARKS] & Layout.REPLAYED) != 0;
         return refused(code, 0, result, wasLost && !isReplayed && !(hasAttempts ? code.isFinal() : code == Reason.ORDER_CANCELLED));
     }
 

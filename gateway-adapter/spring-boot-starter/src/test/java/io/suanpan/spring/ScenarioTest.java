@@ -309,6 +309,7 @@ class ScenarioTest {
                 case "fees" -> call.keepFees();
                 case "despite_refunds" -> call.despiteRefunds();
                 case "by_channel" -> call.byChannel();
+                case "includes_fees" -> call.includesFees();
                 case "dry_run" -> call.dryRun();
                 default -> assertTrue(member.matches("op|scope|(order_)?number|paye[re]|outcome"), member);
             }

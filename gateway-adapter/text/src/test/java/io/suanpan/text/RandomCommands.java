@@ -97,6 +97,7 @@ final class RandomCommands {
             case STEP_PAYER -> call.payer(amount() | 1);
             case STEP_PAYEE -> call.payee(amount() | 1);
             case BY_CHANNEL -> call.byChannel();
+            case INCLUDES_FEES -> call.amount(amount() | 1).byChannel().includesFees();
             case DESPITE_REFUNDS -> call.despiteRefunds();
             case RETURN_FEE -> call.returnFee();
             case ROUND -> call.round(1 + random.nextInt(OrderFrames.MOST_ATTEMPTS));

@@ -9,6 +9,8 @@ public final class OrderNotes {
     public static final int TEXT = 0;
     public static final int TERMS = 256;
     public static final int METADATA = 257;
+    /** A repeat has used up a higher attempt of an earlier event. The attempt stands where an event has its own. */
+    public static final int REPEAT = 258;
 
     /** First word of the text in a note, and the number of its words. */
     public static final int TEXT_AT = RecordTable.AMOUNT;
@@ -31,10 +33,18 @@ public final class OrderNotes {
     public static final int CODE = RecordTable.USER_DATA_64;
     public static final int SHARES = RecordTable.USER_DATA_32_TIMEOUT;
 
+    /** Word of a repeat with the timestamp of its event. */
+    public static final int REPEATED_NS = RecordTable.AMOUNT;
+
     private OrderNotes() {}
 
     /** Code in the word {@link RecordTable#TERMS} of a note. */
     public static int code(final long terms) {
         return (char) (terms >>> Integer.SIZE);
+    }
+
+    /** Flags in that word. */
+    public static int flags(final long terms) {
+        return (int) (terms >>> (Integer.SIZE + Character.SIZE));
     }
 }

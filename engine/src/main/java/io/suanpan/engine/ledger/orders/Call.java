@@ -84,6 +84,11 @@ final class Call {
         readText(source.buffer(), source.offset(number), words, 0);
     }
 
+    /** Attempt that it asks for, from 1. */
+    int attempt() {
+        return step.kind == OrderEvent.Kind.CANCELLATION ? Math.max(1, namedAttempt) : step.attempt;
+    }
+
     /** Code of the postings of a payment. */
     int code() {
         return code(namedCode);

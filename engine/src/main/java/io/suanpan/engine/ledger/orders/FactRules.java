@@ -85,7 +85,7 @@ final class FactRules {
             order.legs.divide(step.amount - most);
         }
         plan.giveBack(Move.Kind.REFUND, order.legs);
-        plan.force();
+        plan.recordFact();
         return step.fee == 0 ? ResultCode.OK : chargeFee();
     }
 
@@ -114,7 +114,7 @@ final class FactRules {
             }
         }
         if ((mayOverdraw && books.rules().has(RuleChange.ALL_FACTS)) || (dispute.end != null && step.won() <= dispute.end.won())) {
-            plan.force();
+            plan.recordFact();
         }
         return ResultCode.OK;
     }
@@ -194,7 +194,7 @@ final class FactRules {
     /** Plans the opposite of the postings that were read. Freed holds stay free, and only an outcome charges a dispute's fee again. */
     private void undo() {
         plan.clear();
-        plan.force();
+        plan.recordFact();
         step.amount = 0;
         for (int i = 0; i < taken.count(); i++) {
             final Leg posting = taken.get(i);

@@ -1,6 +1,5 @@
 package io.suanpan.engine.ledger.orders;
 
-import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.ledger.books.AccountTable;
@@ -221,7 +220,7 @@ final class FeePlanner {
     }
 
     private void chargeArrear(final int payer, final int fee, final long due) {
-        final boolean isClosed = books.accounts.has(payer, AccountFlags.CLOSED) || books.accounts.has(receivers[fee], AccountFlags.CLOSED);
+        final boolean isClosed = plan.isShutOut(payer) || plan.isShutOut(receivers[fee]);
         if (due > 0 && payer != receivers[fee] && !isClosed && order.holds.count() + order.legs.count() + plan.count() < Order.MOST_LEGS) {
             add(Move.Kind.TRANSFER, payer, fee, due);
             plan.allowDebit(payer, due);

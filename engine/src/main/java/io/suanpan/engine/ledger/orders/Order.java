@@ -177,6 +177,7 @@ final class Order {
                 call.readOrderNumber(step.number);
                 final Step before = findBefore(i, OrderEvent.Kind.REFUND, step.number);
                 step.attempt = Math.max(step.attempt, before == null ? 1 : before.attempt + 1);
+                step.repeatedAs = Math.max(step.repeatedAs, before == null ? 0 : before.repeatedAs);
             }
         }
     }
@@ -245,7 +246,7 @@ final class Order {
         int next = 1;
         for (int i = 0; i < stepCount; i++) {
             if (steps[i].kind == OrderEvent.Kind.CANCELLATION) {
-                next = Math.max(next, steps[i].attempt) + 1;
+                next = Math.max(next, steps[i].lastAttempt()) + 1;
             }
         }
         return next;
@@ -405,7 +406,12 @@ final class Order {
     /** Returns true if it has room for no further capture, raise or refund. */
     boolean isFull() {
         return count(OrderEvent.Kind.CAPTURE) + count(OrderEvent.Kind.RAISE) + count(OrderEvent.Kind.REFUND) >= MOST_STEPS
-            || notes + refundPostings >= MOST_NOTES;
+            || hasNoRoomForNotes();
+    }
+
+    /** Returns true if only facts and cancellations may add notes. */
+    boolean hasNoRoomForNotes() {
+        return notes + refundPostings >= MOST_NOTES;
     }
 
     int count(final OrderEvent.Kind kind) {

@@ -393,6 +393,7 @@ final class OrderReader implements NamedRecords.Visitor {
             case OrderNotes.TEXT -> textWords = appendText(text, textWords);
             case OrderNotes.METADATA -> metadataWords = appendText(event.isAttemptToPay() ? order.metadata : event.metadata, metadataWords);
             case OrderNotes.TERMS -> onTerms();
+            case OrderNotes.REPEAT -> onRepeat();
             default -> onEvent();
         }
         return RecordRows.link(records.words, at);
@@ -425,6 +426,14 @@ final class OrderReader implements NamedRecords.Visitor {
         order.opening = event;
         order.isRetried = true;
         isFollowed = false;
+    }
+
+    private void onRepeat() {
+        for (int i = 0; i < order.stepCount; i++) {
+            if (order.steps[i].timestamp == records.words[at + OrderNotes.REPEATED_NS]) {
+                order.steps[i].repeatedAs = records.ledger(at);
+            }
+        }
     }
 
     private void onTerms() {

@@ -138,6 +138,14 @@ final class OrderWriter {
         postings();
     }
 
+    /** Notes that a repeat of an event has used up a higher attempt. */
+    void repeat(final Step event, final int attempt) {
+        final int at = beginNote(call.now);
+        records.words[at + OrderNotes.REPEATED_NS] = event.timestamp;
+        records.words[at + RecordTable.TERMS] = RecordTable.terms(attempt, OrderNotes.REPEAT, 0);
+        enter(at);
+    }
+
     private void changePostings() {
         for (int i = 0; i < plan.count(); i++) {
             final Move move = plan.get(i);

@@ -154,11 +154,19 @@ public final class Orders {
             code = applyNew(endsChain);
             reader.read(NumberUse.NONE, null);
         }
+        final boolean usesAttempt = code == ResultCode.EXISTS && !endsChain && usesHigherAttempt();
+        if (usesAttempt && order.hasNoRoomForNotes()) {
+            repeated = null;
+            code = ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED;
+        }
         isAnswered = order.state() != null && !isGuessed();
         if (isAnswered) {
             answers.write(results, result, code, repeated == null ? call.step : repeated)
                 .marks((short) (repeated == null ? 0 : ResultFrame.REPLAYED)).postings((short) plan.count()).nextAttempt(nextAttempt(code))
                 .bound((short) (code == ResultCode.OUT_OF_BOUNDS ? confinement.passed() : 0));
+        }
+        if (usesAttempt && repeated != null) {
+            writer.repeat(repeated, call.attempt());
         }
         return code;
     }
@@ -253,7 +261,7 @@ public final class Orders {
             return ResultCode.ORDER_NEEDS_IDS;
         }
         if (isCancellation) {
-            return judgeCancellation(Math.max(1, call.namedAttempt));
+            return judgeCancellation(call.attempt());
         }
         return hasAttempts() ? judgeAttempt(last, call.step.attempt) : null;
     }
@@ -277,7 +285,7 @@ public final class Orders {
 
     /** Null = an attempt follows the last one, which has ended or is null. */
     private ResultCode judgeAttempt(final Step last, final int attempt) {
-        final int ended = last == null ? 0 : last.attempt;
+        final int ended = last == null ? 0 : last.lastAttempt();
         if (attempt <= ended) {
             repeated = last;
             return !last.isDone() ? last.result : last.isAttemptToPay() ? ResultCode.AUTHORIZATION_FAILED : ResultCode.REFUND_FAILED;
@@ -308,7 +316,7 @@ public final class Orders {
         if (last.isOutcome()) {
             return call.step.attempt <= last.attempt;
         }
-        return last.isDone() && (!hasEnded(last) || (last.end == null && call.step.attempt <= last.attempt));
+        return last.isDone() && (!hasEnded(last) || (last.end == null && call.step.attempt <= last.lastAttempt()));
     }
 
     /** Returns true if an attempt was declined, has failed or has expired. */
@@ -332,7 +340,6 @@ public final class Orders {
         repeated = code == ResultCode.EXISTS ? last : null;
         final ResultCode lapse = repeated != null && tellsWhatHolds() ? lapse(last) : null;
         if (lapse == null && repeated != null && asksForReturnedMoney(last)) {
-            repeated = null;
             return ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED;
         }
         return lapse == null ? code : lapse;
@@ -347,6 +354,18 @@ public final class Orders {
             case PAYMENT, AUTHORIZATION, RAISE -> order.legs.left(Roles.SALE) + order.holds.left(Roles.SALE) < order.amount();
             case CAPTURE -> order.legs.left(Roles.SALE) < order.legs.amount(Roles.SALE);
             case DISPUTE -> done.end != null && done.end.won() > 0;
+            default -> false;
+        };
+    }
+
+    /** Returns true if a repeat has an attempt that would be evaluated as new after a failure or an expiry of its event. */
+    private boolean usesHigherAttempt() {
+        if (call.attempt() <= repeated.lastAttempt() || order.needsIds || !books.rules().has(RuleChange.REPEAT_USES_ITS_ATTEMPT)) {
+            return false;
+        }
+        return switch (repeated.kind) {
+            case AUTHORIZATION, RAISE -> order.legs.count() == 0;
+            case REFUND, CANCELLATION -> order.legs.count() > 0 && !repeated.equals(order.plainRefund);
             default -> false;
         };
     }
@@ -415,7 +434,7 @@ public final class Orders {
         if (last == null) {
             return code == ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED ? 1 : 0;
         }
-        return hasEnded(last) && last.attempt < OrderFrames.MOST_ATTEMPTS ? last.attempt + 1 : 0;
+        return hasEnded(last) && last.lastAttempt() < OrderFrames.MOST_ATTEMPTS ? last.lastAttempt() + 1 : 0;
     }
 
     /** A decline for a reason that can pass is written too, if the call has attempts and is in no chain. So its repeat moves no money. */

@@ -1,12 +1,12 @@
 package io.suanpan.engine.ledger.orders;
 
-import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.FeeRules;
 import io.suanpan.engine.ledger.books.Roles;
+import io.suanpan.engine.ledger.recall.OrderWalk;
 import io.suanpan.engine.ledger.rules.FeeAmounts;
 import io.suanpan.engine.ledger.rules.Leg;
 import io.suanpan.engine.ledger.rules.LegWalk;
@@ -47,15 +47,18 @@ final class PayeeFees {
     }
 
     /**
-     * Returns true if they need it now. Until a refund, mere rates are in proportion without it. It cannot serve an order of which older
-     * rules have made a refund without fees, if the note does not tell from whom.
+     * Returns true if they need it now. Until a refund, mere rates are in proportion without it. It must know from whom each refund without
+     * fees has taken. The notes of older rules do not lead to those postings, so only the first of them are recalled.
      */
     boolean areNeeded() {
         if (!mayApply() || (order.refundedWithFees() == 0 && FeeAmounts.hasOnlyRates(books.feeRules, order.rule))) {
             return false;
         }
+        int followed = 0;
         for (int i = 0; i < order.stepCount; i++) {
-            if (isWithoutFees(order.steps[i]) && order.steps[i].payee == 0 && !order.steps[i].leadsToPostings) {
+            final Step step = order.steps[i];
+            final boolean isFollowed = step.isDone() && OrderWalk.isRefundToFollow(step.kind.number(), step.flags) && !step.leadsToPostings;
+            if (isFollowed && ++followed > OrderWalk.MOST_FOLLOWED_REFUNDS && isWithoutFees(step) && step.payee == 0) {
                 return false;
             }
         }
@@ -138,7 +141,7 @@ final class PayeeFees {
             net[payee] -= wanted;
         }
         final long paid = order.payees.accounts[payee] == fees.receiver(fee) ? wanted : paid(fee, rows[payee]);
-        dues[fee][payee] = books.accounts.has(rows[payee], AccountFlags.CLOSED) ? 0 : wanted - paid;
+        dues[fee][payee] = plan.isShutOut(rows[payee]) ? 0 : wanted - paid;
         return paid + dues[fee][payee];
     }
 

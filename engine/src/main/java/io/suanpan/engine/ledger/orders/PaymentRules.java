@@ -84,7 +84,7 @@ final class PaymentRules {
             return ResultCode.OVERFLOWS_TIMEOUT;
         }
         if (call.step.isTakenByChannel()) {
-            plan.force();
+            plan.recordFact();
         }
         if (!call.has(OrderFrames.AUTHORIZE)) {
             planSale(Move.Kind.TRANSFER);

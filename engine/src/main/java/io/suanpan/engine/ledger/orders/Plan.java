@@ -5,6 +5,7 @@ import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.Roles;
@@ -68,6 +69,7 @@ final class Plan {
     private int count;
     private int accountCount;
     private boolean isForced;
+    private boolean passesClosed;
 
     Plan(final Books books, final PostingChecks checks, final VelocityRules velocities, final Confinement confinement) {
         this.books = books;
@@ -83,11 +85,23 @@ final class Plan {
         count = 0;
         accountCount = 0;
         isForced = false;
+        passesClosed = false;
     }
 
     /** Lets no freeze, guard or limit stop these moves. */
     void force() {
         isForced = true;
+    }
+
+    /** As {@link #force}, for what the channel has already done. No closed account stops that either. */
+    void recordFact() {
+        isForced = true;
+        passesClosed = books.rules().has(RuleChange.FACTS_PASS_CLOSED_ACCOUNTS);
+    }
+
+    /** Returns true if an account is closed, and so would stop these moves. */
+    boolean isShutOut(final int row) {
+        return !passesClosed && accounts.has(row, AccountFlags.CLOSED);
     }
 
     /** Lets no freeze and no guard of an account stop a part of its debits. */
@@ -236,7 +250,7 @@ final class Plan {
             }
         }
         ResultCode code = ResultCode.OK;
-        for (int i = 0; i < count && code == ResultCode.OK; i++) {
+        for (int i = 0; i < count && code == ResultCode.OK && !passesClosed; i++) {
             code = moves[i].kind == Move.Kind.RELEASE ? code : checks.judgeClosed(moves[i].debit, moves[i].credit);
         }
         return code;

@@ -23,6 +23,8 @@ final class Step {
     ResultCode result;
     /** Of an outcome, its round. */
     int attempt;
+    /** Highest attempt with which a repeat has answered {@code exists}; 0 = none is noted. */
+    int repeatedAs;
     int flags;
     long amount;
     /** Amount that the call has named, or {@code CommandFrame.ALL}. */
@@ -62,6 +64,7 @@ final class Step {
         kind = of;
         result = ResultCode.OK;
         attempt = 1;
+        repeatedAs = 0;
         flags = 0;
         amount = 0;
         asked = 0;
@@ -91,6 +94,11 @@ final class Step {
 
     boolean isDone() {
         return result == ResultCode.OK;
+    }
+
+    /** Highest attempt that it has used up. */
+    int lastAttempt() {
+        return Math.max(attempt, repeatedAs);
     }
 
     boolean isAttemptToPay() {

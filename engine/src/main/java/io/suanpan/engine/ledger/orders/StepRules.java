@@ -1,6 +1,5 @@
 package io.suanpan.engine.ledger.orders;
 
-import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.OrderState;
@@ -45,7 +44,11 @@ final class StepRules {
 
     /** Compares the call with the event that has its number, and was done. A channel reports our own steps too. */
     ResultCode compare(final Step first) {
-        final int ignored = step.kind == OrderEvent.Kind.REFUND || step.kind == OrderEvent.Kind.CAPTURE ? OrderFrames.BY_CHANNEL : 0;
+        final int ignored = switch (step.kind) {
+            case REFUND -> OrderFrames.BY_CHANNEL | OrderFrames.INCLUDES_FEES;
+            case CAPTURE -> OrderFrames.BY_CHANNEL;
+            default -> 0;
+        };
         if (first.kind != step.kind || (first.flags | ignored) != (step.flags | ignored)) {
             return ResultCode.EXISTS_WITH_DIFFERENT_FLAGS;
         }
@@ -64,11 +67,10 @@ final class StepRules {
         return Arrays.equals(step.metadata, first.metadata) ? ResultCode.EXISTS : ResultCode.EXISTS_WITH_DIFFERENT_METADATA;
     }
 
-    /** The channel's notice of a refund has the fees on top too. */
     private boolean hasSameAmount(final Step first) {
         final boolean isSame = step.asked == first.asked || step.asked == first.amount;
         if (step.kind == OrderEvent.Kind.REFUND) {
-            return isSame || (call.has(OrderFrames.BY_CHANNEL) && step.asked == first.amount + first.fee);
+            return call.has(OrderFrames.INCLUDES_FEES) ? step.asked == first.amount + first.fee : isSame;
         }
         return isSame && step.fee == first.fee;
     }
@@ -113,7 +115,7 @@ final class StepRules {
             return ResultCode.ORDER_NOT_AUTHORIZED;
         }
         order.holds.divide(Math.max(0, excess - freed));
-        plan.force();
+        plan.recordFact();
         return planCapture(reserved);
     }
 
@@ -172,7 +174,7 @@ final class StepRules {
         step.amount = step.asked == CommandFrame.ALL ? left : step.asked;
         final boolean isFact = call.has(OrderFrames.BY_CHANNEL);
         final long most = isFact ? facts.weighUnrefunded() : left;
-        final long onTop = hasChannelsAmount() ? facts.refundableOnTop() : 0;
+        final long onTop = call.has(OrderFrames.INCLUDES_FEES) ? facts.refundableOnTop() : 0;
         if (step.amount - most > onTop || step.amount == 0) {
             return ruling.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, most + onTop, 0);
         }
@@ -186,7 +188,7 @@ final class StepRules {
         if (isFact) {
             facts.weighUnrefunded();
             order.legs.divide(Math.max(0, step.amount - left));
-            plan.force();
+            plan.recordFact();
         }
         finishRefund(ofFees, Roles.SALE);
         return ResultCode.OK;
@@ -197,7 +199,7 @@ final class StepRules {
             return ResultCode.ORDER_DISPUTED;
         }
         if (books.rules().has(RuleChange.CANCELLATION_HAS_ATTEMPTS)) {
-            step.attempt = Math.max(1, call.namedAttempt);
+            step.attempt = call.attempt();
         }
         step.amount = order.legs.left(Roles.SALE) + order.holds.left(Roles.SALE);
         for (int i = 0; i < order.legs.count(); i++) {
@@ -231,7 +233,7 @@ final class StepRules {
             }
         }
         if (call.has(OrderFrames.BY_CHANNEL)) {
-            plan.force();
+            plan.recordFact();
         }
         finishRefund(0, Roles.SALE + 1);
         return order.isFull() ? ResultCode.STEPS_EXHAUSTED : ResultCode.OK;
@@ -256,12 +258,6 @@ final class StepRules {
         return expiry == 0 ? 0 : (int) Math.max(1, (expiry - call.now + Order.NS_A_SECOND - 1) / Order.NS_A_SECOND);
     }
 
-    /** Returns true if the amount of a refund is all that the payers get, fees on top included. */
-    private boolean hasChannelsAmount() {
-        return call.has(OrderFrames.BY_CHANNEL) && step.asked != CommandFrame.ALL
-            && books.rules().has(RuleChange.REFUND_HAS_CHANNELS_AMOUNT);
-    }
-
     /**
      * Plans a refund whose dues of the sale are set.
      *
@@ -279,7 +275,7 @@ final class StepRules {
         if (books.rules().has(RuleChange.CLOSED_ACCOUNTS_KEEP_FEES)) {
             leaveOutClosedAccounts();
         }
-        if (hasChannelsAmount()) {
+        if (call.has(OrderFrames.INCLUDES_FEES)) {
             order.legs.returnOnTop(onTop);
         }
         step.fee = books.rules().has(RuleChange.REFUND_HAS_CHANNELS_AMOUNT) ? order.legs.dueOnTop() : 0;
@@ -296,9 +292,7 @@ final class StepRules {
     private void leaveOutClosedAccounts() {
         for (int i = 0; i < order.legs.count(); i++) {
             final Leg leg = order.legs.get(i);
-            final boolean isClosed = books.accounts.has(leg.debit, AccountFlags.CLOSED)
-                || books.accounts.has(leg.credit, AccountFlags.CLOSED);
-            if (isClosed && Roles.isFee(leg.role) && !leg.isOnTop) {
+            if ((plan.isShutOut(leg.debit) || plan.isShutOut(leg.credit)) && Roles.isFee(leg.role) && !leg.isOnTop) {
                 leg.due = 0;
             }
         }

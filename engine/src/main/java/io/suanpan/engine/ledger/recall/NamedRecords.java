@@ -45,6 +45,7 @@ public final class NamedRecords {
     private IntToLongFunction visited;
     private boolean heedsOrders;
     private boolean failsCancellations;
+    private boolean hasFeesByPayee;
     private boolean hasOlderRecords;
     private boolean hasOrders;
     private int legs;
@@ -69,6 +70,7 @@ public final class NamedRecords {
         visited = lastRecord;
         heedsOrders = rules.has(RuleChange.NUMBERS_ARE_ORDERS);
         failsCancellations = rules.has(RuleChange.ALL_FACTS);
+        hasFeesByPayee = rules.has(RuleChange.PAYEES_PAY_OWN_FEES);
         hasOlderRecords = withOlderRecords;
         visitor = target;
         hasOrders = rules.has(RuleChange.LEGS_AND_FEES);
@@ -152,6 +154,9 @@ public final class NamedRecords {
     private void visitCall(final FrameWindow commands, final int call, final int number) {
         final UnsafeBuffer buffer = commands.buffer();
         walk.begin(floors.of(number), floors.of(number + 1));
+        if (hasFeesByPayee) {
+            walk.wantRefundsWithoutFees();
+        }
         if (CommandFrame.operation(buffer, call) == Operation.FAIL_REFUND.number() && number + 1 < commands.count()) {
             walk.withRefund(hasOlderRecords, buffer, commands.offset(number + 1),
                 failsCancellations && haveSameText(buffer, commands.offset(number), commands.offset(number + 1)));

@@ -22,6 +22,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>One thread; allocates nothing.
  */
 public final class OrderWalk {
+    /** Most refunds without fees whose postings are listed although their notes do not lead to them. One batch must recall them all. */
+    public static final int MOST_FOLLOWED_REFUNDS = 16;
+
     private final OrderIds ids;
     private final NamedRecords.Visitor visitor;
 
@@ -38,6 +41,8 @@ public final class OrderWalk {
     private int refundAt;
     /** Whether the postings of cancellations are wanted too. */
     private boolean wantsCancellations;
+    /** Number of further refunds without fees whose postings are wanted. */
+    private int refundsToFollow;
     /** First posting of the note before, if that was a refund; 0 = it was none. */
     private long refundLo;
     private long refundHi;
@@ -48,11 +53,22 @@ public final class OrderWalk {
         this.visitor = visitor;
     }
 
+    /** Returns true if a note with a code and flags is that of a refund without fees. */
+    public static boolean isRefundToFollow(final int code, final int flags) {
+        return code == OrderEvent.Kind.REFUND.number() && (flags & OrderFrames.KEEP_FEES) != 0;
+    }
+
     /** Turns to another order, whose number and whose refund's number have these {@linkplain RecordHistory#floor floors}. */
     public void begin(final long ofOrder, final long ofRefund) {
         floorOfOrder = ofOrder;
         floorOfRefund = ofRefund;
         floorOfNotes = Long.MAX_VALUE;
+        refundsToFollow = 0;
+    }
+
+    /** Adds the postings of the order's first refunds without fees. They tell what each payee has refunded with its fees. */
+    void wantRefundsWithoutFees() {
+        refundsToFollow = MOST_FOLLOWED_REFUNDS;
     }
 
     /** Notes that the visitor has found a record that is not {@linkplain Recalls#isYoung young}. So notes can be in the history. */
@@ -146,6 +162,10 @@ public final class OrderWalk {
             final long lo = ids.noteLo(note);
             final long hi = ids.noteHi(note);
             lead = visitor.visit(lo, hi);
+            if (lead == RecordRows.LAST && refundsToFollow > 0 && isOfRefundToFollow()) {
+                refundsToFollow--;
+                lead = RecordRows.MADE;
+            }
             final boolean isRefund = lead == RecordRows.MADE // the id of its first posting can follow from its number
                 && OrderNotes.code(visited.applyAsLong(RecordTable.TERMS)) == OrderEvent.Kind.REFUND.number();
             final long firstLo = isRefund ? visited.applyAsLong(OrderNotes.FIRST_LO) : OrderIds.postingLo(hi, lo);
@@ -157,6 +177,12 @@ public final class OrderWalk {
                 withLegs(firstLo, firstHi);
             }
         }
+    }
+
+    private boolean isOfRefundToFollow() {
+        final long terms = visited.applyAsLong(RecordTable.TERMS);
+        return isRefundToFollow(OrderNotes.code(terms), OrderNotes.flags(terms))
+            && (visited.applyAsLong(OrderNotes.FIRST_LO) | visited.applyAsLong(OrderNotes.FIRST_HI)) != 0;
     }
 
     /** The note behind that of a refund has the beginning of its number. */
