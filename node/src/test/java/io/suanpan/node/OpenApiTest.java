@@ -324,6 +324,9 @@ class OpenApiTest {
             command.remove("id");
             command.put("reference", "ORDER-9");
         }
+        if (member.equals("includes_fees") && "refund_order".equals(command.get("op"))) {
+            command.put("by_channel", true);
+        }
         command.remove(member);
         if (value != null) {
             command.put(member, json(value));
