@@ -25,6 +25,7 @@ final class BillOrders {
     private final Merchants merchants;
     private final boolean hasUniqueNumbers;
     private final KeyedPostings keyed;
+    private final boolean needsCapture;
 
     /** Order, with its scope; null = it has none. */
     record Found(String scope, String number, OrderRecord order) {
@@ -48,11 +49,21 @@ final class BillOrders {
     }
 
     BillOrders(final Books books, final Channel channel, final Merchants merchants) {
+        this(books, channel, merchants, true);
+    }
+
+    private BillOrders(final Books books, final Channel channel, final Merchants merchants, final boolean needsCapture) {
+        this.needsCapture = needsCapture;
         this.merchants = merchants;
         this.books = books;
         this.channel = channel;
         this.hasUniqueNumbers = channel.format().bill(channel.money().currency(), null).hasUniqueNumbers();
         this.keyed = new KeyedPostings(books, channel);
+    }
+
+    /** The same search, which also finds orders that have captured nothing. */
+    BillOrders withUnpaid() {
+        return new BillOrders(books, channel, merchants, false);
     }
 
     /**
@@ -84,8 +95,8 @@ final class BillOrders {
     Found read(final String scope, final String number) {
         final OrderRecord order = ReferenceFrames.isValid(number) && (scope == null || OrderFrames.isScope(scope))
             ? books.order(scope, number) : null;
-        return order != null && order.captured() > 0 && order.payers().containsKey(channel.account()) ? new Found(scope, number, order)
-            : null;
+        return order != null && (order.captured() > 0 || !needsCapture) && order.payers().containsKey(channel.account())
+            ? new Found(scope, number, order) : null;
     }
 
     /** Counts the sales or refunds of a row that the dates before one have made, less their failures. */

@@ -26,9 +26,10 @@ import java.util.function.LongFunction;
  * @param kinds    transfer codes of chargebacks, fees and remittances, whoever books them
  * @param failures whether failed refunds are booked on their orders
  * @param refunds  whether the channel's own refunds and its failed sales are
+ * @param captures whether the captures that only the channel has are
  */
 record BillRules(LocalDate from, Map<Kind, Long> accounts, boolean disputes, SortedMap<Integer, Kind> kinds, boolean failures,
-    boolean refunds) {
+    boolean refunds, boolean captures) {
     /** {@code user_data_128} of these transfers. They belong to an earlier bill, so they are not compared. */
     static final UUID MARK = id("suanpan bill");
 

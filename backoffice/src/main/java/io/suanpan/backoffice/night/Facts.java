@@ -30,6 +30,9 @@ import java.util.stream.Stream;
  * is reconciled. Until then, the order's timeline shows that it is booked. For one review.
  */
 final class Facts {
+    /** Each search costs some reads. So many sales that the books lack mean a wrong bill. */
+    private static final int MOST_SALES = 100_000;
+
     private final Books books;
     private final Channel channel;
     private final BillOrders orders;
@@ -37,6 +40,7 @@ final class Facts {
     private final NightReport report;
     /** Steps that stand for an item already. */
     private final Set<UUID> claimed = new HashSet<>();
+    private int sales;
 
     /** Kind of a fact. */
     private enum Fact {
@@ -44,12 +48,16 @@ final class Facts {
         CHARGEBACK_REVERSAL,
         REFUND,
         FAILED_REFUND,
-        FAILED_SALE;
+        FAILED_SALE,
+        CAPTURE;
 
         /** Null = the item is none. */
         static Fact of(final OpenItem item) {
             if (item.isFailedSale() || item.isUndoneSale()) {
                 return FAILED_SALE;
+            }
+            if (item.isSaleBeyondOurs()) {
+                return CAPTURE;
             }
             if (item.failedRefund() > 0) {
                 return FAILED_REFUND;
@@ -77,7 +85,8 @@ final class Facts {
     /** Finds the step that the books have for an item already. Returns its book date; null = they lack it. */
     LocalDate find(final OpenItem item) {
         final Fact fact = Fact.of(item);
-        final BillOrders.Found found = fact == null ? null : orders.order(item.parts(), item.saleNo());
+        final boolean isSought = fact != null && (fact != Fact.CAPTURE || ++sales <= MOST_SALES);
+        final BillOrders.Found found = isSought ? orders.order(item.parts(), item.saleNo()) : null;
         return found == null ? null : claim(item, fact, found);
     }
 
@@ -93,18 +102,21 @@ final class Facts {
             case FAILED_REFUND -> channel.rules().failures();
             case REFUND -> channel.rules().refunds();
             case FAILED_SALE -> channel.rules().refunds() && !isYoung && item.isFailedSale();
+            case CAPTURE -> channel.rules().captures() && !isYoung && sales <= MOST_SALES;
         };
     }
 
     /** Books an item on its order, if nothing is in doubt. Returns the book date of its step; null = it is not booked. */
     LocalDate book(final OpenItem item) {
         final Fact fact = Fact.of(item);
-        final BillOrders.Found found = fact == null ? null : orders.order(item.parts(), item.saleNo());
+        final BillOrders.Found found = fact == null ? null
+            : (fact == Fact.CAPTURE ? orders.withUnpaid() : orders).order(item.parts(), item.saleNo());
         final OrderCommand call = found == null ? null : switch (fact) {
             case CHARGEBACK, CHARGEBACK_REVERSAL -> dispute(item, found);
             case FAILED_REFUND -> failure(item, found);
             case REFUND -> refund(item, found);
             case FAILED_SALE -> failedSale(item, found);
+            case CAPTURE -> ChannelCaptures.call(books, item, found);
         };
         if (call == null) {
             return null;
@@ -121,7 +133,8 @@ final class Facts {
     /** Passes on the steps that have taken from a sale, and their amounts, if no bill was compared with it and no item has taken it. */
     void takeDebits(final Owner owner, final BiConsumer<OrderEvent, Long> debits) {
         if (owner.order() != null) {
-            moves(owner.order()).stream().filter(move -> move.fact != Fact.CHARGEBACK_REVERSAL && move.fact != Fact.FAILED_REFUND)
+            moves(owner.order()).stream().filter(move -> move.fact != Fact.CHARGEBACK_REVERSAL && move.fact != Fact.FAILED_REFUND
+                && move.fact != Fact.CAPTURE)
                 .filter(
                     move -> owner.order().done(OrderEvent.Kind.REFUND_FAILED, Objects.toString(move.step.number(), "")).findAny().isEmpty())
                 .filter(move -> claimed.add(move.step.id())).forEach(move -> debits.accept(move.step, move.amount));
@@ -167,6 +180,7 @@ final class Facts {
         for (final OrderEvent step : found.order().timeline().stream().filter(each -> each.result() == Reason.OK).toList()) {
             switch (step.kind()) {
                 case DISPUTE -> moves.add(new Move(step, Fact.CHARGEBACK, step.amount()));
+                case PAYMENT, CAPTURE -> moves.add(new Move(step, Fact.CAPTURE, step.isByChannel() ? step.amount() : 0));
                 case REFUND_FAILED -> moves.add(new Move(step, Fact.FAILED_REFUND, step.amount()));
                 case REFUND, CANCELLATION -> moves.add(Movement.FAILED_SALE.equals(step.number())
                     ? new Move(step, Fact.FAILED_SALE, step.amount()) : new Move(step, Fact.REFUND, step.amount() + step.fee()));
@@ -175,7 +189,7 @@ final class Facts {
                     moves.add(new Move(step, more > 0 ? Fact.CHARGEBACK_REVERSAL : Fact.CHARGEBACK, Math.abs(more)));
                 }
                 default -> {
-                    // The others give nothing back.
+                    // The others move no money.
                 }
             }
         }

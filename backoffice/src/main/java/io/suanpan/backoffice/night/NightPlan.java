@@ -177,7 +177,7 @@ public final class NightPlan {
     }
 
     private static BillRules rules(final Section given, final long account) {
-        final Section book = given.section("book", "from", "fees", "remittances", "disputes", "failed-refunds", "refunds");
+        final Section book = given.section("book", "from", "fees", "remittances", "disputes", "failed-refunds", "refunds", "captures");
         final Map<Kind, Long> accounts = new EnumMap<>(Kind.class);
         final SortedMap<Integer, Kind> kinds = new TreeMap<>();
         for (final Kind kind : List.of(Kind.CHARGEBACK, Kind.FEE, Kind.REMITTANCE)) {
@@ -195,7 +195,8 @@ public final class NightPlan {
         return new BillRules(given.has("book") ? book.value("from", null, NightPlan::date, DATE) : LocalDate.MAX, accounts,
             book.value("disputes", "false", Map.of("true", true, "false", false)::get, "must be true or false"), kinds,
             book.value("failed-refunds", "false", Map.of("true", true, "false", false)::get, "must be true or false"),
-            book.value("refunds", "false", Map.of("true", true, "false", false)::get, "must be true or false"));
+            book.value("refunds", "false", Map.of("true", true, "false", false)::get, "must be true or false"),
+            book.value("captures", "false", Map.of("true", true, "false", false)::get, "must be true or false"));
     }
 
     private static ReconcileSettings.Keys keys(final Section given) {

@@ -169,6 +169,7 @@ public final class CarryOver implements Match.Listener {
         matches.removeIf(match -> match.outcome() == MatchOutcome.EQUAL && differing.stream().anyMatch(match.parts()::fits));
         findFailures(confirmed);
         matches.removeIf(this::endsAnItem);
+        matches.removeIf(match -> match.theirs() == null && end(items.stream().filter(item -> item.isCompletedBy(match.ours())).toList()));
         matches.removeAll(List.copyOf(matches).stream().filter(this::changesItsItem).toList());
         matches.forEach(match -> items.add(new OpenItem(CorrectionFile.id(context, match), context.bookDate(), context.bookDate(), match)));
         for (final OpenItem item : items) {

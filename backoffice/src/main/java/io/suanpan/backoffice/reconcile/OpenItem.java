@@ -109,6 +109,11 @@ public final class OpenItem {
         return kind() == Kind.PAYMENT && Match.has(match.ours(), Status.SUCCESS) && Match.has(match.theirs(), Status.FAILED);
     }
 
+    /** Returns true if the bill has paid a sale that the books lack, or more of it. A row that can be a copy does not count. */
+    public boolean isSaleBeyondOurs() {
+        return kind() == Kind.PAYMENT && Match.has(match.theirs(), Status.SUCCESS) && owed() > 0 && !match.duplicate();
+    }
+
     /** Returns true if no bill has a row for it. */
     public boolean isOnlyOurs() {
         return match.theirs() == null;
@@ -217,6 +222,12 @@ public final class OpenItem {
     boolean isUndoneBy(final Row failure) {
         return Match.has(match.ours(), Status.SUCCESS) && match.ourAmount() == failure.amount() && match.parts().fits(failure.parts())
             && (match.theirs() == null || match.theirs().moved() == 0);
+    }
+
+    /** Returns true if a later capture of ours is exactly what the bill has paid beyond the item's own. */
+    boolean isCompletedBy(final Row capture) {
+        return isSaleBeyondOurs() && Match.has(match.ours(), Status.SUCCESS) && capture.isOfCall() && capture.moved() == owed()
+            && match.parts().fits(capture.parts());
     }
 
     private static boolean isUndoing(final Match match) {

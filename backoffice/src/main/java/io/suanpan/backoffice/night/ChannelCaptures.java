@@ -1,0 +1,56 @@
+package io.suanpan.backoffice.night;
+
+import io.suanpan.backoffice.reconcile.OpenItem;
+import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.client.OrderCommand;
+import io.suanpan.client.OrderEvent;
+import io.suanpan.client.OrderRecord;
+import io.suanpan.client.OrderState;
+import io.suanpan.client.Outcome;
+import io.suanpan.client.Reason;
+
+/**
+ * Captures that only a channel's bill has: after the end of an authorization, or above what we have captured. They give a merchant
+ * money, so the row must fit the order in only one way.
+ */
+final class ChannelCaptures {
+    /** Number of the capture. An order gets at most one. */
+    private static final String NUMBER = "captured-at-channel";
+
+    private ChannelCaptures() {}
+
+    /** Call that books an item; null = a person must decide. */
+    static OrderCommand call(final Books books, final OpenItem item, final BillOrders.Found found) {
+        final OrderRecord order = found.order();
+        final boolean hasKnownShares = order.payees().size() == 1 || (order.captured() == 0 && item.owed() == order.amount());
+        if (!hasKnownShares || !(isLate(item, order) || isLarger(item, found))) {
+            return null;
+        }
+        return movesItsAmount(books, capture(item, found).scope(found.scope())) ? capture(item, found) : null;
+    }
+
+    /** An order that still reserves money can get our own capture. */
+    private static boolean isLate(final OpenItem item, final OrderRecord order) {
+        return order.captured() == 0 && (order.state() == OrderState.EXPIRED || order.reason() == Reason.AUTHORIZATION_FAILED);
+    }
+
+    /** The row must have been compared with the order's only capture. A further row can be a copy of an earlier one. */
+    private static boolean isLarger(final OpenItem item, final BillOrders.Found found) {
+        return item.ourAmount() == found.order().captured() && found.order().reserved() == 0
+            && found.done(OrderEvent.Kind.CAPTURE).count() == 1;
+    }
+
+    /** A fee on top would take more from the channel than its row has. Older rules refuse the trial. */
+    private static boolean movesItsAmount(final Books books, final OrderCommand call) {
+        try {
+            final Outcome trial = books.send(call.dryRun());
+            return trial.status() == Outcome.Status.SUCCEEDED && trial.order().net() + trial.order().fee() == trial.order().captured();
+        } catch (final IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private static OrderCommand capture(final OpenItem item, final BillOrders.Found found) {
+        return OrderCommand.capture(found.number(), NUMBER).amount(item.owed()).byChannel();
+    }
+}
