@@ -23,14 +23,14 @@ final class ChannelCaptures {
     static OrderCommand call(final Books books, final OpenItem item, final BillOrders.Found found) {
         final OrderRecord order = found.order();
         final boolean hasKnownShares = order.payees().size() == 1 || (order.captured() == 0 && item.owed() == order.amount());
-        if (!hasKnownShares || !(isLate(item, order) || isLarger(item, found))) {
+        if (!hasKnownShares || !(isLate(order) || isLarger(item, found))) {
             return null;
         }
         return movesItsAmount(books, capture(item, found).scope(found.scope())) ? capture(item, found) : null;
     }
 
     /** An order that still reserves money can get our own capture. */
-    private static boolean isLate(final OpenItem item, final OrderRecord order) {
+    private static boolean isLate(final OrderRecord order) {
         return order.captured() == 0 && (order.state() == OrderState.EXPIRED || order.reason() == Reason.AUTHORIZATION_FAILED);
     }
 

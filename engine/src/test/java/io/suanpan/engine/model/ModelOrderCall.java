@@ -190,9 +190,9 @@ final class ModelOrderCall {
     }
 
     private ResultCode differenceOfStep(final ModelNote first) {
-        final boolean isSameAmount = kind() == Kind.REFUND && stamped.has(OrderFrames.INCLUDES_FEES)
+        final boolean isSameAmount = (kind() == Kind.REFUND && stamped.has(OrderFrames.INCLUDES_FEES))
             ? command.amount() == first.event().amount() + first.event().fee()
-            : command.amount() == first.call().amount() || command.amount() == first.event().amount();
+            : (command.amount() == first.call().amount() || command.amount() == first.event().amount());
         final int ignored = kind() == Kind.REFUND ? OrderFrames.BY_CHANNEL | OrderFrames.INCLUDES_FEES
             : kind() == Kind.CAPTURE ? OrderFrames.BY_CHANNEL : 0;
         return ModelChecks.first(
