@@ -41,9 +41,17 @@ final class Machines implements AutoCloseable {
     private final Process[] processes = new Process[COUNT];
     private final Path[] logs = new Path[COUNT];
     private final Path home;
+    private final int basePort;
+    private final String moreSettings;
 
     Machines(final Path home) {
+        this(home, BASE_PORT, "");
+    }
+
+    Machines(final Path home, final int basePort, final String moreSettings) {
         this.home = home;
+        this.basePort = basePort;
+        this.moreSettings = moreSettings;
     }
 
     /** Writes the settings of a machine and starts it, without waiting. An empty list makes a standalone node. */
@@ -53,9 +61,10 @@ final class Machines implements AutoCloseable {
     }
 
     void configure(final int machine, final List<Integer> list) throws IOException {
-        Files.writeString(config(machine), SETTINGS + "node.data = \"" + data(machine) + "\"\nhttp.port = " + (BASE_PORT + machine) + '\n'
-            + (list.isEmpty() ? "" : "cluster { member-id = " + list.indexOf(machine) + ", members = " + quoted(addresses(list))
-                + ", http-addresses = " + quoted(urls(list)) + " }"));
+        Files.writeString(config(machine),
+            SETTINGS + moreSettings + "node.data = \"" + data(machine) + "\"\nhttp.port = " + (basePort + machine) + '\n'
+                + (list.isEmpty() ? "" : "cluster { member-id = " + list.indexOf(machine) + ", members = " + quoted(addresses(list))
+                    + ", http-addresses = " + quoted(urls(list)) + " }"));
     }
 
     /** Starts a machine with the settings that it has. */
@@ -159,11 +168,11 @@ final class Machines implements AutoCloseable {
     }
 
     String addresses(final List<Integer> list) {
-        return list.stream().map(machine -> "127.0.0.1:" + (BASE_PORT + machine * MemberAddress.PORTS)).collect(Collectors.joining(","));
+        return list.stream().map(machine -> "127.0.0.1:" + (basePort + machine * MemberAddress.PORTS)).collect(Collectors.joining(","));
     }
 
     String urls(final List<Integer> list) {
-        return list.stream().map(machine -> "http://127.0.0.1:" + (BASE_PORT + machine)).collect(Collectors.joining(","));
+        return list.stream().map(machine -> "http://127.0.0.1:" + (basePort + machine)).collect(Collectors.joining(","));
     }
 
     private static String quoted(final String list) {
@@ -178,7 +187,7 @@ final class Machines implements AutoCloseable {
             final List<String> lines = log(machine).lines().filter(line -> !line.startsWith("\t")).toList();
             System.out
                 .println(machine + " said: " + String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size())));
-            IoUtil.delete(new File(new MemberAddress("127.0.0.1", BASE_PORT + machine * MemberAddress.PORTS).driverDirectory()), true);
+            IoUtil.delete(new File(new MemberAddress("127.0.0.1", basePort + machine * MemberAddress.PORTS).driverDirectory()), true);
         }
     }
 }

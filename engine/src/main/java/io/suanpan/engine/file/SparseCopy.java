@@ -26,13 +26,19 @@ public final class SparseCopy {
 
     /** Copies the files of a directory whose names are wanted; those below it are left out. */
     public void directory(final Path from, final Path to, final Predicate<String> wanted) throws IOException {
+        directory(from, to, wanted, this::file);
+    }
+
+    /** The same, with another way to copy each file. */
+    public static void directory(final Path from, final Path to, final Predicate<String> wanted, final IndexFiles.Copier copier)
+        throws IOException {
         Files.createDirectories(to);
         final List<Path> files;
         try (Stream<Path> all = Files.list(from)) {
             files = all.filter(file -> FileLookup.isRegularFile(file) && wanted.test(file.getFileName().toString())).sorted().toList();
         }
         for (final Path file : files) {
-            file(file, to.resolve(file.getFileName()));
+            copier.copy(file, to.resolve(file.getFileName()));
         }
     }
 

@@ -1,6 +1,6 @@
 /**
- * Backup of a cluster by a process that is not a member: runs until it is asked to end, and reports its status. Runs on
- * the calling thread.
+ * Copies of a cluster's books: a backup, the history of a new standby, and the fetch of a member that lacks purged log. They run on the
+ * calling thread.
  */
 @Internal
 package io.suanpan.node.backup;

@@ -1,5 +1,6 @@
 package io.suanpan.node.cluster;
 
+import io.suanpan.engine.background.BytePace;
 import io.suanpan.node.cluster.HistoryFiles.HistoryFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,6 +51,7 @@ public final class HistoryFetch {
     private HistoryFiles list;
     private int next;
     private long bytes;
+    private BytePace pace = new BytePace(BytePace.UNLIMITED);
     private String obstacle;
     private String summary;
 
@@ -76,6 +78,12 @@ public final class HistoryFetch {
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot read the history in " + directory, e);
         }
+    }
+
+    /** Limits the rate. */
+    public HistoryFetch pace(final BytePace value) {
+        pace = value;
+        return this;
     }
 
     /**
@@ -188,7 +196,7 @@ public final class HistoryFetch {
             present = list.snapshot();
             obstacle = null;
             summary = String.format(Locale.ROOT, "of the snapshot at %,d, from member %d, %,.1f MiB", present, member,
-                list.files().stream().mapToLong(HistoryFile::bytes).sum() / MIB);
+                bytesOf(list.files()) / MIB);
             source = null;
             return;
         }
@@ -199,6 +207,7 @@ public final class HistoryFetch {
             if (piece != null) {
                 part.append(file, piece);
                 bytes += piece.length;
+                pace.take(piece.length);
                 obstacle = null;
                 answeredNs = System.nanoTime();
             }
@@ -244,6 +253,15 @@ public final class HistoryFetch {
     /** Description of the last copy that this process has completed; null = none. */
     public String summary() {
         return summary;
+    }
+
+    /** Part of the current list that is in complete files, from 0 to 1. */
+    public double progress() {
+        return list == null ? 0 : (double) bytesOf(list.files().subList(0, next)) / Math.max(1, bytesOf(list.files()));
+    }
+
+    private static long bytesOf(final List<HistoryFile> files) {
+        return files.stream().mapToLong(HistoryFile::bytes).sum();
     }
 
     /** Bytes that this process has fetched. */

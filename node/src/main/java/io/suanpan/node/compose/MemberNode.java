@@ -25,6 +25,7 @@ import io.suanpan.replication.client.ClusterClient;
 import io.suanpan.replication.member.ClusterDurability;
 import io.suanpan.replication.member.ClusterMember;
 import io.suanpan.replication.member.ClusterMemberContext;
+import io.suanpan.replication.member.MemberParts;
 import io.suanpan.replication.member.NetworkContext;
 import io.suanpan.replication.service.FaultHandler;
 import io.suanpan.replication.wire.EgressMessage;
@@ -136,11 +137,13 @@ public final class MemberNode extends WatchedNode {
                 .onTermination(() -> onFault.accept(new IllegalStateException("the cluster has ended this member")))
                 .onOutOfReach(onFault::accept)
                 .journal(settings.journal().durability(Durability.PROCESS).closeAfterMs(settings.archiveAfterMs()));
+            final long reserveBytes = settings.disk().reserveBytes();
             final ClusterDurability byDefault = DefaultDurability.note(directory);
             if (!settings.hasClusterDurability()) {
                 context.durability(byDefault);
             }
             follow(settings.threads(), context.network());
+            context.upkeep().roomBytes(() -> directory.resolve(MemberParts.ARCHIVE).toFile().getUsableSpace() - reserveBytes);
             context.service().ledger(ledger).keys(keys).faultHandler(onFatal).history(history(settings, ledger, directory))
                 .copiedBytes(settings.snapshot().copiedBytes());
             return join(context, settings);

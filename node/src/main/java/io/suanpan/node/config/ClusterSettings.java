@@ -26,6 +26,9 @@ public final class ClusterSettings {
     /** First port of a member whose address has no port. */
     public static final int DEFAULT_BASE_PORT = 9_100;
 
+    /** At a lower rate, the pauses of a copy would pass Aeron's timeouts. */
+    private static final long LEAST_FETCH_BYTES = 1 << 20;
+
     private final SettingsReader reader;
 
     ClusterSettings(final SettingsReader reader) {
@@ -102,6 +105,12 @@ public final class ClusterSettings {
     /** Largest lag with which a member is still ready, in bytes of the log. */
     public long readyLagBytes() {
         return reader.bytes("cluster.ready-lag-bytes");
+    }
+
+    /** Highest rate at which a member fetches the books of the others; 0 = it does not. */
+    public long fetchBytesPerSecond() {
+        final long bytes = reader.bytes("cluster.fetch-bytes-per-second");
+        return bytes == 0 ? 0 : Math.max(LEAST_FETCH_BYTES, bytes);
     }
 
     /** Checks that members and HTTP addresses fit together. The message begins with the name of a setting. */
@@ -181,6 +190,7 @@ public final class ClusterSettings {
         forward();
         checksMembers();
         readyLagBytes();
+        fetchBytesPerSecond();
         if (!members().isEmpty()) {
             member();
             reader.together("cluster", this::requireAddresses);

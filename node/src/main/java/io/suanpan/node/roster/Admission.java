@@ -92,6 +92,22 @@ final class Admission {
         return !own.isComplete() || others.values().stream().anyMatch(other -> other.hasJoined() && other.hasList(own.members()));
     }
 
+    /**
+     * Ids of the members from which one may fetch the books, the leader last; empty = it must not fetch now.
+     *
+     * @param isBehind it has found that it lacks purged log. An empty member knows that from the leader's log
+     */
+    static List<Integer> sources(final Standing self, final Map<Integer, Standing> others, final boolean isBehind) {
+        final boolean isEmpty = self.roster().state().compareTo(State.SEEDED) < 0;
+        final boolean isDue = others.values().stream()
+            .anyMatch(other -> other.place() == Standing.Place.LEADER && (isBehind || (isEmpty && other.logStart() > 0)));
+        if (!isDue || others.values().stream().anyMatch(other -> other.hasJoined() && other.hasOtherBooksThan(self))) {
+            return List.of();
+        }
+        return others.keySet().stream().filter(id -> others.get(id).hasJoined())
+            .sorted(Comparator.comparing(id -> others.get(id).place())).toList();
+    }
+
     private static State best(final List<Standing> all) {
         return all.stream().map(one -> one.roster().state()).max(Comparator.naturalOrder()).orElseThrow();
     }

@@ -135,6 +135,24 @@ public final class RosterKeeper implements AutoCloseable {
         return false;
     }
 
+    /** See {@link Admission#sources}. For an empty member, the answers of the last {@link #mayVote} count. */
+    public List<Integer> sources(final boolean isBehind) {
+        if (isBehind) {
+            others = askOthers();
+        }
+        return Admission.sources(standing(), others, isBehind);
+    }
+
+    /** Reason why no member can give this one the books, by their last answers; null = none. Any thread. */
+    public String fetchObstacle() {
+        final Standing self = standing();
+        final List<Standing> voters = others.values().stream().filter(Standing::votes).toList();
+        if (voters.stream().anyMatch(self::hasOtherBooksThan)) {
+            return "they have the books of another ledger, or a restore lies between them";
+        }
+        return voters.isEmpty() ? "none of them answers at its port +5" : null;
+    }
+
     /** Silence proves nothing: the member may be slow or cut off, and have the books. Only a trial on one machine can know more. */
     private boolean maySilentOnesRun() {
         return System.nanoTime() - startNs < PATIENCE_NS || !IntStream.range(0, roster.members().size())

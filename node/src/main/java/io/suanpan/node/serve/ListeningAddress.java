@@ -9,6 +9,7 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 
 /** Address of the HTTP server, with the checks and messages for a port that is not available. */
 final class ListeningAddress {
@@ -41,8 +42,8 @@ final class ListeningAddress {
     }
 
     /** Occupies the port while the node waits, and tells what for. Null = the settings allow any port. */
-    StartingDoor hold(final String activity) throws IOException {
-        return http.port() == 0 ? null : hold(new StartingDoor(http, () -> 0, () -> activity));
+    StartingDoor hold(final DoubleSupplier progress, final Supplier<String> activity) throws IOException {
+        return http.port() == 0 ? null : hold(new StartingDoor(http, progress, activity));
     }
 
     private StartingDoor hold(final StartingDoor door) throws IOException {

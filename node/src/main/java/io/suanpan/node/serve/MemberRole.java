@@ -1,11 +1,12 @@
 package io.suanpan.node.serve;
 
-import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.http.HttpContext;
 import io.suanpan.http.Meter;
 import io.suanpan.http.StartingDoor;
 import io.suanpan.journal.queue.ChronicleFiles;
+import io.suanpan.node.backup.FetchDirectory;
+import io.suanpan.node.backup.MemberFetch;
 import io.suanpan.node.cluster.ClusterGrowth;
 import io.suanpan.node.cluster.ClusterUpgrade;
 import io.suanpan.node.cluster.HistoryCopy;
@@ -26,11 +27,14 @@ import io.suanpan.node.snapshots.SnapshotMeters;
 import io.suanpan.replication.member.ClusterMember;
 import io.suanpan.replication.member.ClusterMemberContext;
 import io.suanpan.replication.member.MemberParts;
+import io.suanpan.replication.upkeep.OutOfReachException;
 import io.suanpan.standalone.notes.TaskNotes;
 import io.suanpan.standalone.watch.StandstillWatch;
 import io.suanpan.standalone.watch.WatchedNode;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -49,6 +53,8 @@ public final class MemberRole extends NodeRole {
 
     private Run run;
     private RosterKeeper roster;
+    private FetchDirectory fetched;
+    private MemberFetch fetch;
     private MemberNode node;
     private MemberView view;
     private SizesResource sizes;
@@ -60,20 +66,24 @@ public final class MemberRole extends NodeRole {
     boolean awaitTurn(final Run begun, final ShutdownSignal shutdown) throws IOException, InterruptedException {
         run = begun;
         final ClusterMemberContext member = run.settings().cluster().member();
+        fetched = new FetchDirectory(run.data());
+        fetched.install();
         MemberNode.check(run.settings(), run.data(), run.http().keys());
         if (member.network().embeddedDriver()) {
             ListeningAddress.requireFree(member.members().get(member.memberId()));
         }
         roster = RosterKeeper.open(run.settings(), run.data());
-        if (roster.mayVote()) {
+        fetch = new MemberFetch(roster.settings(), fetched);
+        if (!fetched.exists() && roster.mayVote()) {
             return true;
         }
-        final StartingDoor door = new ListeningAddress(run.http()).hold("it waits until it may vote; its log says why");
+        final StartingDoor door = new ListeningAddress(run.http()).hold(fetch::progress,
+            () -> Objects.requireNonNullElse(fetch.activity(), "it waits until it may vote; its log says why"));
         try (door) {
             ChronicleFiles.loadBeforeShutdown();
             shutdown.install();
             while (!shutdown.await(WAIT_MS)) {
-                if (roster.mayVote()) {
+                if (!fetchIfDue(shutdown) && roster.mayVote()) {
                     return true;
                 }
             }
@@ -81,10 +91,44 @@ public final class MemberRole extends NodeRole {
         }
     }
 
+    /** Returns false if the member need not or cannot fetch the books now. With fetched books, it has no votes, and is admitted anew. */
+    private boolean fetchIfDue(final ShutdownSignal shutdown) throws IOException, InterruptedException {
+        final List<Integer> sources = roster.sources(fetched.exists());
+        if (sources.isEmpty() || fetch.obstacle() != null) {
+            return false;
+        }
+        if (fetch.run(sources, shutdown::await)) {
+            roster.close();
+            fetched.install();
+            roster = RosterKeeper.open(run.settings(), run.data());
+        }
+        return true;
+    }
+
+    /** Lets the next run fetch the books if the member is out of reach. Any other fault stops it. */
+    private void onFault(final Throwable fault) {
+        if (!(fault instanceof OutOfReachException behind)) {
+            run.onFault().accept(fault);
+            return;
+        }
+        try {
+            final String own = fetch.obstacle();
+            final String obstacle = own == null ? roster.fetchObstacle() : own;
+            if (obstacle != null) {
+                throw new IOException(obstacle);
+            }
+            fetched.create();
+            LOG.warn("This member cannot join: {}", behind.reason());
+            awayMs = 0;
+        } catch (final IOException e) {
+            run.onFault().accept(new IOException(fault.getMessage() + ". It cannot fetch the books of the others: " + e.getMessage(), e));
+        }
+    }
+
     @Override
     void open(final Run begun, final Consumer<WatchedNode> opened) {
         ChronicleFiles.loadBeforeShutdown();
-        node = MemberNode.open(roster.settings(), run.data(), run.http().keys(), run.onFault());
+        node = MemberNode.open(roster.settings(), run.data(), run.http().keys(), this::onFault);
         opened.accept(node);
         roster.watch(node.member(), () -> awayMs = 0);
         roster.probe(node::leaderId, node.context().timeouts().heartbeatTimeoutNs());
@@ -137,6 +181,11 @@ public final class MemberRole extends NodeRole {
 
     @Override
     void onReady() {
+        try {
+            fetched.delete(); // it has joined without them
+        } catch (final IOException e) {
+            LOG.warn("Cannot delete the books that this member has begun to fetch: {}", e.toString());
+        }
         final Thread thread = new Thread(() -> grow(run.settings().sizes(node.ledger().parameters())), "suanpan-grow");
         thread.setDaemon(true);
         thread.start();

@@ -1,5 +1,7 @@
 package io.suanpan.replication.backup;
 
+import io.suanpan.engine.api.Internal;
+import io.suanpan.engine.background.BytePace;
 import io.suanpan.replication.member.LogContext;
 import io.suanpan.replication.member.MemberAddress;
 import java.util.concurrent.TimeUnit;
@@ -9,6 +11,7 @@ public final class BackupContext extends LogContext<BackupContext> {
     private MemberAddress address = new MemberAddress("localhost", 9_190);
     private String key = "";
     private long queryIntervalNs = TimeUnit.SECONDS.toNanos(5);
+    private long bytesPerSecond = BytePace.UNLIMITED;
 
     /**
      * Sets the address at which members reach this backup. It uses the ports for consensus, catch-up and archive
@@ -44,5 +47,17 @@ public final class BackupContext extends LogContext<BackupContext> {
 
     public long queryIntervalNs() {
         return queryIntervalNs;
+    }
+
+    /** Sets the highest rate of snapshots and history. The log has no limit, because the copy must catch up with it. */
+    @Internal
+    public BackupContext bytesPerSecond(final long value) {
+        bytesPerSecond = value;
+        return this;
+    }
+
+    @Internal
+    public long bytesPerSecond() {
+        return bytesPerSecond;
     }
 }

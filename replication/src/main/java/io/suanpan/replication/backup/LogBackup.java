@@ -7,6 +7,8 @@ import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.driver.MediaDriver;
+import io.suanpan.engine.api.Internal;
+import io.suanpan.engine.background.BytePace;
 import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.replication.driver.DriverCounters;
 import io.suanpan.replication.driver.LogCopy;
@@ -30,6 +32,7 @@ import io.suanpan.replication.upkeep.CopyPurge;
 import java.io.File;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -49,6 +52,7 @@ public final class LogBackup implements AutoCloseable {
     private final BackupContext context;
     private final MemberParts parts;
     private final BackupEvents events;
+    private final AtomicLong snapshotBytes = new AtomicLong();
     private final CopyProgress progress = new CopyProgress();
     private final Termination termination = new Termination(this::onTermination);
     private LogDirectory files;
@@ -58,7 +62,7 @@ public final class LogBackup implements AutoCloseable {
     private AeronArchive localArchive;
     private SourceLog sourceLog;
     private ClusterBackup backup;
-    private AtomicCounter state;
+    private volatile AtomicCounter state;
     private CopyPurge purge;
     private RecordedLog log;
     private boolean live;
@@ -109,7 +113,7 @@ public final class LogBackup implements AutoCloseable {
         files.open(ClusterDurability.CLUSTER_DISK);
         new ClusterFiles(context.directory()).checkCopy();
         driver = parts.launchDriver(context.members());
-        archive = ArchiveStart.launch(parts::archive);
+        archive = ArchiveStart.launch(this::archive);
         aeron = Aeron.connect(parts.driverClock().client(driver.aeronDirectoryName(), ERRORS));
         localArchive = AeronArchive.connect(parts.archiveClient().aeron(aeron).ownsAeronClient(false));
         purge = new CopyPurge(
@@ -120,6 +124,16 @@ public final class LogBackup implements AutoCloseable {
         }
         backup = ClusterBackup.launch(backup());
         state = new DriverCounters(driver.aeronDirectoryName()).of(backup.context().stateCounter());
+    }
+
+    private Archive.Context archive() {
+        return parts.archive().idleStrategySupplier(() -> new SnapshotPace(parts.threads().idle(Part.ARCHIVE),
+            new BytePace(context.bytesPerSecond()), this::isCopyingSnapshot, snapshotBytes));
+    }
+
+    private boolean isCopyingSnapshot() {
+        final AtomicCounter counter = state;
+        return counter != null && counter.get() == ClusterBackup.State.SNAPSHOT_RETRIEVE.code();
     }
 
     private ClusterBackup.Context backup() {
@@ -212,6 +226,12 @@ public final class LogBackup implements AutoCloseable {
     /** Opens the copied recordings for another thread. Returns the client, which must be closed before this backup. */
     public AeronArchive openArchive() {
         return AeronArchive.connect(parts.withConnection(parts.archiveClient()));
+    }
+
+    /** About the bytes of snapshots that have arrived since the start. */
+    @Internal
+    public long snapshotBytes() {
+        return snapshotBytes.get();
     }
 
     /** Cores of the threads. */

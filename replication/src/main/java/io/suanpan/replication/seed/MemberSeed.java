@@ -3,6 +3,7 @@ package io.suanpan.replication.seed;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.exceptions.AeronException;
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.IndexFiles;
@@ -65,12 +66,22 @@ public final class MemberSeed {
      * @throws io.suanpan.journal.file.DirectoryInUseException     if a process uses the directory to copy
      */
     public static SeedReport seed(final Path from, final Path to, final JournalContext journal) {
+        return seed(from, to, journal, false);
+    }
+
+    /** As {@link #seed}, with hard links to the files of the history. Never open the history in {@code from} afterwards. */
+    @Internal
+    public static SeedReport seedLinked(final Path from, final Path to, final JournalContext journal) {
+        return seed(from, to, journal, true);
+    }
+
+    private static SeedReport seed(final Path from, final Path to, final JournalContext journal, final boolean links) {
         final MemberSeed seed = new MemberSeed(from, to, journal);
         seed.requirePlaces();
         final LogDirectory lock = new LogDirectory(from);
         boolean done = false;
         try {
-            final SeedReport report = seed.make(lock.powerFailed());
+            final SeedReport report = seed.make(lock.powerFailed(), links);
             done = true;
             return report;
         } catch (final IOException e) {
@@ -117,7 +128,7 @@ public final class MemberSeed {
         }
     }
 
-    private SeedReport make(final boolean powerFailed) throws IOException {
+    private SeedReport make(final boolean powerFailed, final boolean links) throws IOException {
         copyLog(copy, from, part);
         final Path queue = from.resolve(JournalContext.QUEUE_DIRECTORY);
         if (FileLookup.isDirectory(queue)) {
@@ -128,8 +139,9 @@ public final class MemberSeed {
         }
         final Path history = from.resolve(MemberParts.HISTORY);
         if (FileLookup.isDirectory(history)) {
-            copy.directory(history, part.resolve(MemberParts.HISTORY), name -> !name.equals("LOCK"));
-            IndexFiles.copy(history, part.resolve(MemberParts.HISTORY), copy::file);
+            final IndexFiles.Copier copier = links ? (file, link) -> Files.createLink(link, file) : copy::file;
+            SparseCopy.directory(history, part.resolve(MemberParts.HISTORY), name -> !name.equals("LOCK"), copier);
+            IndexFiles.copy(history, part.resolve(MemberParts.HISTORY), copier);
         }
         final SeedReport report = examine(
             powerFailed ? new RestartPoint(from.resolve(MemberParts.CLUSTER).toFile()).read() : Long.MAX_VALUE);

@@ -37,6 +37,11 @@ final class LogPurge {
         return bound != KeptSnapshots.NONE && log.hasFilesBelow(bound);
     }
 
+    /** Returns true if the log that only other members can need is larger than the room that is left on the disk. */
+    boolean outgrows(final LogExtent log, final long roomBytes) {
+        return isWorthwhile(log) && log.floor(ownBound()) - log.start() > roomBytes;
+    }
+
     /** Purges the leader's log. With {@code forced} it ignores members that are down. */
     PurgeOutcome lead(final boolean forced) {
         final long bound = ownBound();
@@ -52,10 +57,10 @@ final class LogPurge {
         }
         if (!followers.down().isEmpty() && !forced) {
             return PurgeOutcome.refused(names(followers.down()) + " down, and may need the log. With --force the log is purged"
-                + " anyway, and a member that still needs it must be seeded from a backup");
+                + " anyway, and a member that still needs it fetches the books of the others");
         }
         return purge(Math.min(bound, followers.slowest()), followers.down().isEmpty() ? null
-            : names(followers.down()) + " down, and must be seeded from a backup if its log ends before that");
+            : names(followers.down()) + " down, and must be seeded or fetch the books if its log ends before that");
     }
 
     private static String names(final List<Integer> ids) {

@@ -1,11 +1,22 @@
 package io.suanpan.replication.upkeep;
 
+import io.suanpan.engine.api.Internal;
+
 /** Thrown when the other members have purged a part of the log that this member lacks. No member can send it now. */
 public final class OutOfReachException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    private final String reason;
+
     private OutOfReachException(final int memberId, final String reason) {
         super("member " + memberId + " cannot join: " + reason + ". Empty its directory and seed it from a backup");
+        this.reason = reason;
+    }
+
+    /** Part of the log that the member lacks. */
+    @Internal
+    public String reason() {
+        return reason;
     }
 
     /** The others' logs begin after the end of this member's log. */

@@ -191,7 +191,8 @@ public final class Upkeep implements Agent, AutoCloseable {
         if (!purge.isWorthwhile(log) || (member.leads() && !context.purges())) {
             return;
         }
-        final PurgeOutcome outcome = member.leads() ? purge.lead(false) : purge.follow();
+        final PurgeOutcome outcome = member.leads()
+            ? purge.lead(member.isReadOnly() || purge.outgrows(log, context.roomBytes().getAsLong())) : purge.follow();
         finish(outcome);
         if (outcome.kind() == PurgeOutcome.Kind.REFUSED && member.leads() && !outcome.reason().equals(toldOf)) {
             toldOf = outcome.reason();
@@ -204,6 +205,9 @@ public final class Upkeep implements Agent, AutoCloseable {
             toldOf = "";
             log = log.from(outcome.logStart());
             LOG.info("Deleted {} files of the log. The log now begins at position {}", outcome.files(), outcome.logStart());
+            if (outcome.reason() != null) {
+                LOG.warn("The log was purged although {}", outcome.reason());
+            }
         }
     }
 

@@ -1,7 +1,9 @@
 package io.suanpan.replication.upkeep;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.settings.Context;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Settings for automatic cluster snapshots, and for how many snapshots and how much of the log are kept. Set them, then
@@ -16,6 +18,7 @@ public final class UpkeepContext extends Context<UpkeepContext> {
     private int keep = 2;
     private boolean purges;
     private int segmentBytes = 128 << 20;
+    private LongSupplier roomBytes = () -> Long.MAX_VALUE;
 
     /**
      * Sets the number of commands after which the leader requests a snapshot.
@@ -83,6 +86,18 @@ public final class UpkeepContext extends Context<UpkeepContext> {
 
     public boolean purges() {
         return purges;
+    }
+
+    /** Sets the source of the space that the disk has left. A leader keeps at most that much log for members that are down. */
+    @Internal
+    public UpkeepContext roomBytes(final LongSupplier value) {
+        roomBytes = value;
+        return this;
+    }
+
+    @Internal
+    public LongSupplier roomBytes() {
+        return roomBytes;
     }
 
     /**

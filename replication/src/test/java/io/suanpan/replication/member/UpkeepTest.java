@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
@@ -122,6 +123,26 @@ class UpkeepTest {
                 && fault.contains("purged theirs up to " + 2 * SEGMENT_BYTES), fault);
             rig.stop(down);
             assertEquals(List.of(), rig.faults());
+        }
+    }
+
+    @Test
+    void shouldPurgePastAMemberThatIsDownBeforeTheDiskFills() {
+        final AtomicLong room = new AtomicLong(SEGMENT_BYTES);
+        final AtomicLong looks = new AtomicLong();
+        try (ClusterRig rig = new ClusterRig(directory, 3).upkeep(() -> settings().purges(true).roomBytes(() -> {
+            looks.incrementAndGet();
+            return room.get();
+        })).startAll(); PlainClient client = new PlainClient(rig.addresses())) {
+            open(client);
+            rig.stop((rig.awaitLeader() + 1) % 3);
+            load(client, MESSAGES_A_FILE);
+            rig.takeSnapshot();
+            ClusterRig.await("it has decided", () -> looks.get() > 1);
+            assertEquals(List.of(0L, 0L), rig.logStarts());
+
+            room.decrementAndGet();
+            ClusterRig.await("both purge", () -> rig.logStarts().stream().allMatch(start -> start == SEGMENT_BYTES));
         }
     }
 

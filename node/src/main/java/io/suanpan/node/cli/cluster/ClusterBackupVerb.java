@@ -1,6 +1,5 @@
 package io.suanpan.node.cli.cluster;
 
-import io.suanpan.node.backup.BackupRun;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.OutputFormat;
 import io.suanpan.node.cli.Verb;

@@ -1,4 +1,4 @@
-package io.suanpan.node.backup;
+package io.suanpan.node.cli.cluster;
 
 import io.suanpan.node.cluster.HistoryFetch;
 import io.suanpan.replication.backup.BackupStatus;
