@@ -1,5 +1,6 @@
 package io.suanpan.replication.driver;
 
+import io.aeron.driver.MediaDriver;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -14,15 +15,21 @@ import org.agrona.concurrent.SleepingIdleStrategy;
  * Threads of one member that commands pass: their cores, and their waiting. With doorbells, only the media driver polls, because nothing
  * announces a packet. The others sleep, and a thread that has worked wakes those that come after it.
  *
- * <p>A sleep ends after a millisecond in any case. So only speed depends on the bells. Thread-safe; waiting allocates nothing.
+ * <p>A sleep ends after a millisecond in any case. So only speed depends on the bells. A follower without clients does not ring for commits,
+ * because no answer waits for its ledger. Thread-safe; waiting allocates nothing.
  */
 public final class MemberThreads {
     private static final long SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long IN_USE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Map<Part, Bell> bells = new EnumMap<>(Part.class);
     private final Supplier<IdleStrategy> polling;
     private final BooleanSupplier leads;
     private final Consumer<Part> pinning;
+    private final Arrivals arrivals = new Arrivals();
+
+    /** Time of the last command or read at this member. */
+    private volatile long usedNs = System.nanoTime();
 
     /** Threads, in the order in which they get cores. A standby has the first four: its copy takes the place of the consensus. */
     public enum Part {
@@ -57,13 +64,22 @@ public final class MemberThreads {
         return leads == null ? polling.get() : new Waiting(part);
     }
 
+    /** Lets the media driver tell what it has received. Call it before the driver starts. */
+    public MediaDriver.Context listenTo(final MediaDriver.Context driver) {
+        if (leads != null) {
+            arrivals.listenTo(driver);
+        }
+        return driver;
+    }
+
     /** Lets the other threads wake a part only while it expects work. */
     public void expectsWork(final Part part, final BooleanSupplier condition) {
         bells.get(part).expectsWork = condition;
     }
 
-    /** Wakes a part, or ends its next sleep at once. Call it after the work has become visible. */
+    /** Wakes a part for a client, or ends its next sleep at once. Call it after the work has become visible. */
     public void wake(final Part part) {
+        usedNs = System.nanoTime();
         LockSupport.unpark(bells.get(part).thread);
     }
 
@@ -75,12 +91,14 @@ public final class MemberThreads {
             case CONSENSUS -> {
                 ring(Part.DRIVER, true);
                 ring(Part.ARCHIVE, isLeader);
-                ring(Part.LEDGER, true);
+                ring(Part.LEDGER, isLeader || isInUse());
             }
             case DRIVER, RECEIVER -> {
-                ring(Part.ARCHIVE, !isLeader);
-                ring(Part.CONSENSUS, true);
-                ring(Part.CLIENT, !isLeader);
+                final int kinds = arrivals.take();
+                final boolean hasOther = (kinds & Arrivals.OTHER) != 0;
+                ring(Part.ARCHIVE, !isLeader && (hasOther || (kinds & Arrivals.LOG) != 0));
+                ring(Part.CONSENSUS, hasOther || ((kinds & Arrivals.CONSENSUS) != 0 && (isLeader || isInUse())));
+                ring(Part.CLIENT, !isLeader && hasOther);
             }
             case ARCHIVE -> ring(Part.CONSENSUS, true);
             case LEDGER -> {
@@ -92,8 +110,12 @@ public final class MemberThreads {
 
     private void ring(final Part part, final boolean isNext) {
         if (isNext && bells.get(part).expectsWork.getAsBoolean()) {
-            wake(part);
+            LockSupport.unpark(bells.get(part).thread);
         }
+    }
+
+    private boolean isInUse() {
+        return System.nanoTime() - usedNs < IN_USE_NS;
     }
 
     private static final class Bell {

@@ -113,7 +113,7 @@ public final class MemberParts {
         }
         LastAddresses.OF_THIS_PROCESS
             .learn(Stream.concat(Stream.of(context.address()), members.stream()).map(MemberAddress::host).toList());
-        return MediaDriver.launch(driver());
+        return MediaDriver.launch(threads.listenTo(driver()));
     }
 
     /** Settings of the media driver. Launch it first if it runs in this process. */
