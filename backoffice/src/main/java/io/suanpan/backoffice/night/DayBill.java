@@ -2,7 +2,6 @@ package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.input.FileStamp;
 import io.suanpan.backoffice.parts.Workers;
-import io.suanpan.backoffice.settle.stored.AwaitedBill;
 import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,16 +48,6 @@ record DayBill(List<Path> files, Path missing, boolean isNoPart) {
             own.stream().filter(file -> file.equals(path) || !file.toString().endsWith(".part")).forEach(files::add);
         }
         return new DayBill(List.copyOf(files), missing, isNoPart);
-    }
-
-    /** Looks at all places in which the bill of a date can appear. */
-    static List<AwaitedBill> look(final Channel channel, final LocalDate date) throws IOException {
-        final List<AwaitedBill> places = new ArrayList<>();
-        for (final DatedPath name : channel.bill()) {
-            places.add(AwaitedBill.look(date, name.of(date)));
-            places.add(AwaitedBill.look(date, none(name.of(date))));
-        }
-        return places;
     }
 
     private static Path none(final Path bill) {

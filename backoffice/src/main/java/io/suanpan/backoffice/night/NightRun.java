@@ -7,7 +7,6 @@ import io.suanpan.backoffice.settle.AccountLists;
 import io.suanpan.backoffice.settle.Unlisted;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.plan.Plan;
-import io.suanpan.backoffice.settle.stored.AwaitedBill;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.acts.NightNote.Step;
@@ -215,13 +214,6 @@ public final class NightRun {
     private void withhold(final Plan of) throws IOException {
         Drafts.note(of, plan.file(), !channels.of(of).isEmpty());
         channels.publish(of);
-        final List<AwaitedBill> awaited = new ArrayList<>();
-        for (final ChannelNights nights : channels.of(of)) {
-            if (!nights.next().isAfter(last)) {
-                awaited.addAll(DayBill.look(nights.channel(), nights.next()));
-            }
-        }
-        AwaitedBill.note(of, last, awaited);
         if (!channels.of(of).isEmpty() && of.billWarning() != null) {
             report.warn(of.billWarning());
         }

@@ -70,9 +70,9 @@ record Clearance(Withholding withholding, List<Part> heldBack, LocalDate unrecon
     private static String reasonToWait(final Books books, final Plan plan, final Runs runs, final LocalDate date, final Part part,
         final Reconciler.Result result) throws IOException {
         final String name = part.account() == Withholding.UNNAMED ? "its channels" : "account " + part.account();
-        final boolean isAwaited = AwaitedBill.isStillAwaited(plan, date);
         // The night of release 0.6 names no plan, so later bills cannot be compared.
-        final boolean isOfOldNight = part.account() == Withholding.UNNAMED && part.next().equals(date) && isAwaited;
+        final boolean isOfOldNight = part.account() == Withholding.UNNAMED && part.next().equals(date)
+            && AwaitedBill.isStillAwaited(plan, date);
         if (!result.lacking().contains(part.account()) && !isOfOldNight) {
             return "no end-of-day run has reconciled " + name + " from " + part.next() + " on";
         }
@@ -82,9 +82,6 @@ record Clearance(Withholding withholding, List<Part> heldBack, LocalDate unrecon
         }
         if (plan.paysWithoutBills() || !date.isAfter(runs.sentBeforeRestore())) {
             return null;
-        }
-        if (!isAwaited) {
-            return missing + "no end-of-day run has found that yet";
         }
         return hasGoneBack(books, runs, part) ? missing + "an earlier run has had it" : null;
     }

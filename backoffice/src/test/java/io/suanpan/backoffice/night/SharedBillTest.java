@@ -137,21 +137,21 @@ class SharedBillTest {
         }
     }
 
-    /** The sales are 100 on the first date and 20 on the second, and no bill has come. Release 0.6 has decided as the first rows do. */
+    /** The sales are 100 on the first date and 20 on the second, and no bill has come. Without the setting, release 0.5 has paid in each row. */
     @ParameterizedTest
     @CsvSource(textBlock = """
         # setting, the night has tried dates, then, settled date, paid
-        ,     0, nothing,          0,   0
+        ,     0, nothing,          0, 100
         ,     1, nothing,          0, 100
-        ,     1, nothing,          1,   0
+        ,     1, nothing,          1, 120
         ,     2, nothing,          1, 120
-        ,     2, a bad bill comes, 1,   0
-        ,     2, the bill comes,   1,   0
+        ,     2, a bad bill comes, 1, 120
+        ,     2, the bill comes,   1, 120
         pay,  0, nothing,          1, 120
         pay,  2, the bill comes,   1, 120
         wait, 2, nothing,          1,   0
         """)
-    void shouldPayWithoutABillOnlyWhereTheLastReleaseDid(final String setting, final int tried, final String then, final int date,
+    void shouldPayWithoutABillUnlessThePlanWaits(final String setting, final int tried, final String then, final int date,
         final long paid, @TempDir final Path home) throws IOException {
         try (Shop shop = shop(home, "")) {
             shop.terms(setting == null ? "" : "missing-bill = " + setting);

@@ -268,7 +268,6 @@ class WithheldTest {
 
     @Test
     void shouldPayOnlyTheMissingBillByTheBooksAndRecoverWhatItDenies() throws IOException {
-        shop.terms("missing-bill = pay");
         shop.night();
         sale("A", 100);
         shop.cut();
@@ -284,7 +283,6 @@ class WithheldTest {
 
     @Test
     void shouldWithholdWhatThePresentPartOfABillDenies() throws IOException {
-        shop.terms("missing-bill = pay");
         shop.plan(PLAN + "channels.pay.bill = [\"bill-{date}.csv\", \"more-{date}.csv\"]");
         shop.night();
         sale("A", 100);

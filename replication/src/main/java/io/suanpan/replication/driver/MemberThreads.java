@@ -15,8 +15,8 @@ import org.agrona.concurrent.SleepingIdleStrategy;
  * Threads of one member that commands pass: their cores, and their waiting. With doorbells, only the media driver polls, because nothing
  * announces a packet. The others sleep, and a thread that has worked wakes those that come after it.
  *
- * <p>A sleep ends after a millisecond in any case. So only speed depends on the bells. A follower without clients does not ring for commits,
- * because no answer waits for its ledger. Thread-safe; waiting allocates nothing.
+ * <p>A sleep ends after a millisecond in any case. So only speed depends on the bells. A follower without clients does not ring for
+ * commits, because no answer waits for its ledger. Thread-safe; waiting allocates nothing.
  */
 public final class MemberThreads {
     private static final long SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);

@@ -194,7 +194,7 @@ public final class Plan {
         return "wait".equals(missingBill);
     }
 
-    /** Returns true if the plan says that a missing bill's money is paid, also before an end-of-day run has looked for that bill. */
+    /** Returns true if the plan says that a missing bill's money is paid, also if an earlier run has had that bill. */
     public boolean paysWithoutBills() {
         return "pay".equals(missingBill);
     }

@@ -2,7 +2,6 @@ package io.suanpan.backoffice.settle.stored;
 
 import io.suanpan.backoffice.input.FileStamp;
 import io.suanpan.backoffice.settle.plan.Plan;
-import io.suanpan.engine.file.DurableFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -10,42 +9,28 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * File or directory of a bill that the end-of-day run has found missing or unreadable. The run lists them in the output directory of a
- * plan, because a plan without {@code missing-bill} pays by the books only while these stay as they are.
- *
- * @param stamp hash of the sizes and times that the run has seen
+ * Note in which the end-of-day run of release 0.6.0 lists the bills that it has found missing or unreadable. That run names no plan, so
+ * only this note lets a settlement pay by the books after it.
  */
-public record AwaitedBill(LocalDate date, Path path, String stamp) {
+public final class AwaitedBill {
     private static final String NOTE = ".awaited-bills";
 
-    /** Looks at a bill. */
-    public static AwaitedBill look(final LocalDate date, final Path path) throws IOException {
+    private AwaitedBill() {}
+
+    /** Hash of the sizes and times of a bill's files. */
+    private static String stamp(final Path path) throws IOException {
         final StringBuilder seen = new StringBuilder();
         try (Stream<Path> files = Files.isDirectory(path) ? Files.list(path) : Stream.of(path)) {
             for (final Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                 seen.append(file.getFileName()).append('/').append(FileStamp.of(file));
             }
         }
-        return new AwaitedBill(date, path, UUID.nameUUIDFromBytes(seen.toString().getBytes(StandardCharsets.UTF_8)).toString());
-    }
-
-    /** Notes the bills that keep the run from reconciling the dates up to {@code last}. */
-    public static void note(final Plan plan, final LocalDate last, final List<AwaitedBill> bills) throws IOException {
-        final Path note = plan.output().resolve(NOTE);
-        if (bills.isEmpty()) {
-            Files.deleteIfExists(note);
-            return;
-        }
-        final List<String> lines = new ArrayList<>(List.of(last.toString()));
-        bills.forEach(bill -> lines.add(bill.date + " " + bill.stamp + " " + bill.path.toUri().toASCIIString()));
-        DurableFiles.createDirectories(plan.output());
-        DurableFiles.write(note, String.join("\n", lines) + '\n');
+        return UUID.nameUUIDFromBytes(seen.toString().getBytes(StandardCharsets.UTF_8)).toString();
     }
 
     /** Returns true if the run has tried a date in vain, and would find the same bills now. A missing or damaged note gives false. */
@@ -55,7 +40,7 @@ public record AwaitedBill(LocalDate date, Path path, String stamp) {
             for (int i = 1; i < lines.size(); i++) {
                 final String[] words = lines.get(i).split(" ", -1);
                 final LocalDate billDate = LocalDate.parse(words[0]);
-                if (!billDate.isAfter(date) && !look(billDate, Path.of(URI.create(words[2]))).stamp.equals(words[1])) {
+                if (!billDate.isAfter(date) && !stamp(Path.of(URI.create(words[2]))).equals(words[1])) {
                     return false;
                 }
             }
