@@ -101,15 +101,20 @@ final class Bearings {
         return new ArrayList<>(known.values());
     }
 
-    /** Transfers that persons have booked for an account since an item began, and that count for no item. */
-    List<Transfer> unused(final OpenItem item, final long account) throws IOException {
-        read(item.since());
-        return unused.stream().filter(transfer -> !transfer.bookDate().isBefore(item.since()) && taken(transfer, account) != 0).toList();
+    /** Transfers that persons have booked from a date on, and that count for no item. */
+    List<Transfer> unused(final LocalDate first) throws IOException {
+        read(first);
+        return unused.stream().filter(transfer -> !transfer.bookDate().isBefore(first)).toList();
+    }
+
+    /** Those of one account. */
+    List<Transfer> unused(final LocalDate first, final long account) throws IOException {
+        return unused(first).stream().filter(transfer -> taken(transfer, account) != 0).toList();
     }
 
     /** Finds one unused transfer, or else the oldest ones, that take one of two amounts from an account. They count for the item now. */
     List<Transfer> use(final OpenItem item, final long account, final long amount, final long other) throws IOException {
-        final List<Transfer> own = unused(item, account);
+        final List<Transfer> own = unused(item.since(), account);
         final List<Transfer> found = Stream.concat(own.stream().map(List::of),
             IntStream.rangeClosed(2, Math.min(own.size(), MOST_PARTS)).mapToObj(count -> own.subList(0, count))).filter(some -> {
                 final long sum = taken(some, account);

@@ -141,7 +141,7 @@ public final class Breaks {
             return "nothing is withheld for it any more. Nothing is booked: " + obstacle(review, risk);
         }
         require(canBook, found, canBook ? "" : obstacle(review, risk));
-        require(choice == Choice.US || !(risk == null ? found.dues().isEmpty() : risk.merchants.isEmpty()), found,
+        require(choice == Choice.US || !(risk == null ? found.dues().isEmpty() : risk.merchants.isEmpty() && risk.rest != 0), found,
             "no merchant is known for it. Book its counterpart yourself, or decide it --as us");
         return book(review, found, risk, choice == Choice.MERCHANT ? found.dues() : Map.of());
     }

@@ -31,6 +31,8 @@ import java.util.stream.Stream;
 final class Risks {
     /** Each owner costs some reads. So many differences mean a wrong bill, and a further loss stops its date. */
     private static final int MOST_OWNERS = 100_000;
+    /** A person can know of a loss so long before its bill. */
+    private static final int EARLY_DAYS = 7;
 
     private final Books books;
     private final ChannelNights nights;
@@ -144,7 +146,7 @@ final class Risks {
     /** Finds a transfer of a person that counts for no item, and has moved money the way that is due; null = there is none. */
     Transfer stray(final OpenItem item, final Map<Long, Long> dues) throws IOException {
         for (final Map.Entry<Long, Long> due : dues.entrySet()) {
-            final List<Transfer> unused = bearings.unused(item, due.getKey());
+            final List<Transfer> unused = bearings.unused(item.since().minusDays(EARLY_DAYS), due.getKey());
             if (Long.signum(Bearings.taken(unused, due.getKey())) * Long.signum(due.getValue()) > 0) {
                 return unused.get(unused.size() - 1);
             }
@@ -228,6 +230,9 @@ final class Risks {
     /** Each account owes its share, less what transfers have taken from it. That is withheld, whatever has made it due. */
     private void judge(final Risk risk) throws IOException {
         final List<Transfer> given = bearings.known(risk.item, risk.corrections, risk.shares.keySet());
+        if (risk.owner == null && risk.corrections.amount() != 0 && accounts(given).findAny().isEmpty()) {
+            given.addAll(counterpart(risk));
+        }
         accounts(given).forEach(account -> risk.shares.putIfAbsent(account, Owner.Share.NONE));
         for (final Map.Entry<Long, Owner.Share> share : risk.shares.entrySet()) {
             final long due = due(risk, share.getKey(), given);
@@ -250,6 +255,17 @@ final class Risks {
             risk.shares.forEach((account, share) -> open(risk, account, Math.max(0, share.withheld() - Math.max(0, share.borne())),
                 since(risk), owed));
         }
+    }
+
+    /** Finds the transfers by which a person has passed on a correction whose item no bill has. */
+    private List<Transfer> counterpart(final Risk risk) throws IOException {
+        for (final long account : accounts(bearings.unused(risk.item.since())).toList()) {
+            final List<Transfer> found = bearings.use(risk.item, account, -risk.corrections.amount(), 0);
+            if (!found.isEmpty()) {
+                return found;
+            }
+        }
+        return List.of();
     }
 
     /** A person can let a payee bear its part before fees, or divide the whole amount in another way. */

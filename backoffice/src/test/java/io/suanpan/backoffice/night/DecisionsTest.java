@@ -89,6 +89,8 @@ class DecisionsTest {
         pay; bill P700; decide; bill P700!                                                          |    0 |   0 |   0
         pay; bill; clear; bill P1000!                                                               |  700 |   0 | 300
         pay; refund; bill P1000 R-300 R-300!                                                        |  700 |   0 | 300
+        pay; refund; bill P1000; bill; correct; decide; bill R-300!                                 |  700 |   0 | 300
+        pay; bill P1000; bill C-300; bill C300; decide; replace 2                                   |  400 |   0 | 300
         # Replaced bills
         pay; bill P1300; decide; replace 0 P1000                                                    |  700 |   0 | 300
         pay; bill P1300; decide; replace 0 P1100                                                    |  770 |   0 | 330
@@ -97,6 +99,8 @@ class DecisionsTest {
         pay; bill P700; decide; lose; replace 0 P1000                                               |  700 |   0 | 300
         pay; bill P1000 O300; decide; bill; lose; replace 0 P1000                                   |  700 |   0 | 300
         pay; bill P1300; decide; replace 0 P1000; forget                                            |  700 |   0 | 300
+        pay; bill P1300; correct; lose; replace 0 P1000                                             |  700 |   0 | 300
+        pay; bill P1300; correct; move suspense merchant 300; night; lose; replace 0 P1000          |  700 |   0 | 300
         # Carts
         cart; refund-merchant; bill P1000 R-600; bill O-400                                         |    0 | -120 | 120
         cart; refund-merchant; bill P1000 R-600; bill C-400                                         |    0 | -120 | 120
@@ -113,6 +117,7 @@ class DecisionsTest {
         pay; refund; bill P1000; bill; correct; move suspense merchant 300                          |  790 |   0 | 210
         # Keys for which the ledger has no index
         numbers; bill P1000; bill; bill P1000!                                                      |    0 |   0 |   0
+        numbers; bill P1000; lose; bill P1000!; decide; bill P1000!                                 |    0 |   0 |   0
         numbers; bill P1000!; bill P1000!                                                           |    0 |   0 |   0
         """)
     void shouldPayWhatHasReallyMoved(final String story, final long merchant, final long seller, final long market) throws IOException {
@@ -145,6 +150,17 @@ class DecisionsTest {
         act("move", "merchant", "suspense", "200");
         act("decide");
         assertEquals(List.of(0L, 0L, 0L), Stream.of(Shop.MERCHANT, MARKET, Shop.SUSPENSE).map(shop.ledger::balance).toList());
+    }
+
+    @Test
+    void shouldBookNoRowThatAPersonMayHaveBorneADayEarly() throws IOException {
+        act("pay");
+        act("move", "merchant", "suspense", "300");
+        act("bill", "P1000");
+        act("bill", "C-300");
+
+        assertEquals(400, shop.ledger.balance(Shop.MERCHANT));
+        assertThrows(BadInputException.class, () -> act("decide"));
     }
 
     @Test
