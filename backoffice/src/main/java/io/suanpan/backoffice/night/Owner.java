@@ -154,8 +154,8 @@ record Owner(String sale, UUID posting, LocalDate date, Map<Long, Long> shares, 
     }
 
     /**
-     * A row that only the bill has follows the step with its number. Otherwise it takes what the payees have left, as its booking would. Only
-     * a refund returns fees.
+     * A row that only the bill has follows the step with its number. Otherwise it takes what the payees have left, as its booking would.
+     * Only a refund returns fees.
      */
     private Owner ofRow(final Books books, final OpenItem item) {
         if (item.kind() == Kind.PAYMENT) {

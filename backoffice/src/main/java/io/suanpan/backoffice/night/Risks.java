@@ -188,7 +188,11 @@ final class Risks {
     /** Returns true if an earlier claim is judged anew, or its item has ended. An owner that is no longer found ends nothing. */
     boolean hasJudged(final Held earlier) {
         final Risk risk = risks.get(earlier.item());
-        return risk == null ? !isOverfull : risk.merchants.contains(earlier.claim().account()) || (!earlier.isGain() && risk.rest >= 0);
+        if (risk == null) {
+            return !isOverfull;
+        }
+        final boolean isDenied = earlier.isGain() ? earlier.owed() > 0 && risk.rest <= 0 : risk.rest >= 0;
+        return isDenied || risk.merchants.contains(earlier.claim().account());
     }
 
     private void takeSameMovement(final Risk risk) {
