@@ -6,15 +6,19 @@ import io.suanpan.engine.command.Balances;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Fee;
+import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderCall;
+import io.suanpan.engine.command.Party;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.command.TransferRecord;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Life of two orders with fees, in three steps. Between the steps, a test can move them to disk or change the leader. */
+/** Life of three orders with fees, in three steps. Between the steps, a test can move them to disk or change the leader. */
 public final class OldOrders {
     private static final long CUSTOMER = 3;
     private static final long MERCHANT = 4;
@@ -24,13 +28,14 @@ public final class OldOrders {
     private static final Command REFUNDED = pay("ORDER-2");
 
     private final Function<List<Command>, List<Result>> ledger;
+    private final List<Id128> captures = new ArrayList<>();
 
     /** Works with a ledger that answers one batch at a time. */
     public OldOrders(final Function<List<Command>, List<Result>> ledger) {
         this.ledger = ledger;
     }
 
-    /** Opens accounts 1 to 6, and pays both orders. Then the rule changes. */
+    /** Opens accounts 1 to 6, and pays two orders. Then the rule changes, and a cart is captured in two parts. */
     public void pay() {
         for (long id = 1; id <= PARTNER; id++) {
             assertEquals(ResultCode.OK, send(Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(156).code(1).build()).code());
@@ -39,10 +44,17 @@ public final class OldOrders {
         assertEquals(List.of(10_000L, 60L, 12L), amounts(send(REVERSED)));
         assertEquals(List.of(10_000L, 60L, 12L), amounts(send(REFUNDED)));
         setRule(Fee.to(PLATFORM, 2).withFixed(99));
+        send(OrderCall.pay("ORDER-3", List.of(new Party(CUSTOMER, 3_000)), List.of(new Party(MERCHANT, 1_000), new Party(PARTNER, 2_000)))
+            .rule("standard").authorize(0).build());
+        for (final long payee : List.of(MERCHANT, PARTNER)) {
+            captures.add(send(OrderCall.capture("ORDER-3", "C" + payee).payee(payee).build()).id());
+        }
     }
 
-    /** Sends both again, reverses one, and refunds the other in two parts. */
+    /** Reverses each capture. Sends both payments again, reverses one, and refunds the other in two parts. */
     public void giveBack() {
+        assertEquals(List.of(1_000L, 33L), amounts(send(Command.of(Operation.REVERSE).id(52).reference(captures.get(0)).build())));
+        assertEquals(List.of(2_000L, 66L), amounts(send(Command.of(Operation.REVERSE).id(53).reference(captures.get(1)).build())));
         final Command transfer = Command.of(Operation.TRANSFER).merchantReference("ORDER-2").debitAccountId(CUSTOMER)
             .creditAccountId(MERCHANT).amount(10_000).ledger(156).code(1).build();
         assertEquals(ResultCode.EXISTS_WITH_DIFFERENT_FLAGS, send(transfer).code());

@@ -115,7 +115,7 @@ public enum RuleChange {
     PAYEES_PAY_OWN_FEES(7, "the fees of an order with several payees depend on the order of its captures and refunds"),
     /** Velocity limits keep the sequence of the first hold that they have counted. Older holds give nothing back. */
     LIMIT_KNOWS_ITS_HOLDS(7, "the end of a hold refills a velocity limit that has never counted it"),
-    /** A command with an id can undo a whole capture among several, with the fees that it has paid. */
+    /** A command with an id can undo a whole capture among several, with the fees of a refund. A note leads to its order. */
     CAPTURE_CAN_BE_UNDONE(7, "reverse and refund refuse to undo the captures of an order with a fixed or capped fee"),
     /** A refund leaves out the fees that a closed account has paid or received, unless they are on top. */
     CLOSED_ACCOUNTS_KEEP_FEES(7, "a closed account that has received a fee stops all refunds of the order"),

@@ -202,11 +202,12 @@ public final class PreparedBatch implements AutoCloseable {
     }
 
     private int find(final long idLo, final long idHi) {
+        final long last = named.leadsBack() ? Long.MAX_VALUE : upTo + FIRST_LEG_AFTER;
         if (!mayReadDisk) {
-            isPutOff = isPutOff || history.lost() > 0 || history.mayHave(idLo, idHi, named.floor(), upTo + FIRST_LEG_AFTER);
+            isPutOff = isPutOff || history.lost() > 0 || history.mayHave(idLo, idHi, named.floor(), last);
             return RecordRows.UNKNOWN;
         }
-        final long ordinal = history.find(idLo, idHi, named.floor(), upTo + FIRST_LEG_AFTER, record);
+        final long ordinal = history.find(idLo, idHi, named.floor(), last, record);
         isWhole &= ordinal != RecordHistory.LOST;
         if (ordinal <= 0) {
             return RecordRows.UNKNOWN;

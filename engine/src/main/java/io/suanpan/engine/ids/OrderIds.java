@@ -43,6 +43,9 @@ public final class OrderIds {
 
     private boolean isScoped;
     private boolean hasRefund;
+    /** Key of an order whose number is not known; 0 = it is known. */
+    private long keyLo;
+    private long keyHi;
 
     /**
      * Turns to the order that an extension names. The batch need not be checked yet.
@@ -54,6 +57,8 @@ public final class OrderIds {
         final UnsafeBuffer buffer = frames.buffer();
         final int operation = CommandFrame.operation(buffer, frames.offset(command));
         Arrays.fill(calculated, 0);
+        keyLo = 0;
+        keyHi = 0;
         ofOrder.text(buffer, frames.offset(number) + ReferenceFrames.TEXT);
         isScoped = hasScope(buffer, frames.offset(command));
         hasRefund = !isScoped && operation == Operation.REFUND_ORDER.number() && number + 1 < frames.count();
@@ -63,6 +68,19 @@ public final class OrderIds {
             ofRefund.text(buffer, frames.offset(number + 1) + ReferenceFrames.TEXT);
         }
         return this;
+    }
+
+    /** Turns to an order without its number. The first attempt that was made counts as attempt 1, and there are no other forms. */
+    public void ofKey(final long lo, final long hi, final long madeLo, final long madeHi) {
+        keyLo = lo;
+        keyHi = hi;
+        isScoped = true;
+        hasRefund = false;
+        know(Form.ORDER, madeLo, madeHi);
+    }
+
+    public boolean hasNumber() {
+        return (keyLo | keyHi) == 0;
     }
 
     /** Returns true if the command at an offset is a call on an order with a scope. */
@@ -98,12 +116,22 @@ public final class OrderIds {
 
     /** Low half of the id of a note of the order, from 1. */
     public long noteLo(final int note) {
-        return LegIds.legLo(hi(Form.ORDER, 1), lo(Form.ORDER, 1), -note);
+        return hasNumber() ? LegIds.legLo(hi(Form.ORDER, 1), lo(Form.ORDER, 1), -note) : LegIds.legLo(keyHi, keyLo, -note);
     }
 
     /** Its high half. */
     public long noteHi(final int note) {
-        return LegIds.legHi(hi(Form.ORDER, 1), lo(Form.ORDER, 1), -note);
+        return hasNumber() ? LegIds.legHi(hi(Form.ORDER, 1), lo(Form.ORDER, 1), -note) : LegIds.legHi(keyHi, keyLo, -note);
+    }
+
+    /** Low half of the id of the note that leads from the first posting of a capture to its order. */
+    public static long keyNoteLo(final long captureHi, final long captureLo) {
+        return LegIds.legLo(captureHi, captureLo, -1);
+    }
+
+    /** Its high half. */
+    public static long keyNoteHi(final long captureHi, final long captureLo) {
+        return LegIds.legHi(captureHi, captureLo, -1);
     }
 
     /** Low half of the id of the first posting of a step, from the id of its note. */

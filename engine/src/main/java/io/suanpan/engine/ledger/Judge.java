@@ -111,7 +111,9 @@ final class Judge {
         final RefundRules refundRules = new RefundRules(books, idempotency, checks, recordWriter, ruling);
         singleRules = new SingleRules(transferRules, holdRules, refundRules,
             new ReverseRules(books, idempotency, refundRules, releases, bareRecords, recordWriter, ruling));
-        legRules = new LegRules(books, idempotency, singleRules, recordWriter, lookahead, batch, recalls, confinement, ruling);
+        orders = new Orders(books, idempotency, confinement, checks, velocityRules, releases, batch, recalls, lookahead, ruling);
+        legRules = new LegRules(books, idempotency, singleRules, recordWriter, lookahead, batch, recalls, confinement, ruling,
+            orders.sharedFees());
         feeRuleRules = new FeeRuleRules(books, batch, ruling);
         attempts = new Attempts(books, idempotency, bareRecords, batch, recalls, confinement, lookahead, ruling);
         walk = new LegWalk(books, idempotency);
@@ -120,7 +122,6 @@ final class Judge {
         nameRules = new NameRules(books);
         writer = new ResultWriter(books, ruling, confinement);
         legRows = new LegRows(books, writer, recalls, confinement);
-        orders = new Orders(books, idempotency, confinement, checks, velocityRules, releases, batch, recalls, lookahead, ruling);
         reads = new Reads(books, walk, writer, legRows, confinement, orders);
         checkpoints = new Checkpoints(books, writer, toleratedDivergence);
         timeline = new Timeline(books);

@@ -104,7 +104,8 @@ final class OrderLawsTest {
     private void tell(final long seed, final RulesVersion from, final RulesVersion to) {
         random = new SplittableRandom(seed);
         last = to;
-        for (final Runnable kind : List.<Runnable>of(this::liveThroughAnOrder, this::shipInTwoSequences, this::spendUnderALimit)) {
+        for (final Runnable kind : List.<Runnable>of(this::liveThroughAnOrder, this::shipInTwoSequences, this::undoCaptures,
+            this::spendUnderALimit)) {
             rig = new OrderRig(OrderOracle.forgetting(1_024), posting -> {}, seed, 64);
             rig.ledger().rules(from);
             first = 1;
@@ -299,8 +300,7 @@ final class OrderLawsTest {
             ends.add(balances());
             first += ACCOUNTS;
         }
-        require(IntStream.range(0, ACCOUNTS).allMatch(i -> Math.abs(net(ends.get(0).get(i)) - net(ends.get(1).get(i))) <= 8),
-            Law.FEES_IGNORE_THE_ORDER);
+        require(areAlike(ends.get(0), ends.get(1)), Law.FEES_IGNORE_THE_ORDER);
     }
 
     private List<OrderCall> stepsOf(final String number, final long seller, final RandomGenerator draw) {
@@ -323,6 +323,69 @@ final class OrderLawsTest {
             }
         }
         return steps;
+    }
+
+    /** Two orders have the same captures. Commands with ids undo those of one, and {@code refund_order} those of the other. */
+    private void undoCaptures() {
+        upgrade();
+        if (last != RulesVersion.NEWEST) {
+            return;
+        }
+        final long storySeed = random.nextLong();
+        final List<List<Balances>> byIds = shipAndUndo("A", new SplittableRandom(storySeed), true);
+        first += ACCOUNTS;
+        final List<List<Balances>> byCalls = shipAndUndo("B", new SplittableRandom(storySeed), false);
+        for (int i = 0; i < byIds.size(); i++) {
+            require(areAlike(byIds.get(i), byCalls.get(i)), Law.FEES_IGNORE_THE_ORDER);
+        }
+    }
+
+    /** Returns the balances after each capture that was undone. The last one is reversed or cancelled, which must leave nothing. */
+    private List<List<Balances>> shipAndUndo(final String number, final RandomGenerator draw, final boolean hasIds) {
+        final List<Fee> fees = fees(draw);
+        final Fee fee = fees.get(0);
+        if (fee.fixed() == 0 && fee.min() == 0 && fee.max() == 0 && fee.bands().isEmpty()) {
+            return List.of();
+        }
+        open(fees);
+        final int sellers = draw.nextBoolean() ? SELLERS : 1;
+        final OrderCall order = sellers > 1 ? cart(number) : OrderCall.pay(number, first, first + 1, SELLERS * SHARE).rule("fees" + first);
+        if (draw.nextInt(3) == 0) { // attempt 1 is declined
+            apply(Command.of(Operation.FREEZE).id(first).flags(AccountFlags.DEBIT_FROZEN).build());
+            apply(order.authorize(0).build());
+            apply(Command.of(Operation.UNFREEZE).id(first).flags(AccountFlags.DEBIT_FROZEN).build());
+            order.attempt(2);
+        }
+        done(order.authorize(0));
+        final List<Command> undos = new ArrayList<>();
+        for (int parcel = draw.nextInt(3); parcel < 4; parcel++) {
+            final long seller = first + 1 + draw.nextInt(sellers);
+            final long amount = 1_000 + draw.nextLong(SHARE / 6);
+            final Id128 capture = done(OrderCall.capture(number, "C" + parcel).payee(seller).amount(amount).notFinal()).id();
+            final CommandBuilder undo = draw.nextBoolean() ? Command.of(Operation.REVERSE)
+                : Command.of(Operation.REFUND).amount(CommandFrame.ALL).flags(TransferFlags.PROPORTIONAL);
+            undos.add(draw.nextInt(undos.size() + 1), hasIds ? undo.id(newId()).reference(capture).build()
+                : OrderCall.refund(number, "R" + parcel).payee(seller).amount(amount).build());
+        }
+        final List<List<Balances>> after = new ArrayList<>();
+        for (final Command undo : undos) {
+            final boolean isLast = after.size() == undos.size() - 1;
+            final Command ending = hasIds ? Command.of(Operation.REVERSE).id(newId()).reference(undo.reference()).build()
+                : OrderCall.cancel(number).build();
+            assertEquals(ResultCode.OK, apply(isLast ? ending : undo).code(), story::toString);
+            after.add(balances());
+        }
+        require(balances().stream().allMatch(account -> net(account) == 0), Law.FEES_IGNORE_THE_ORDER);
+        return after;
+    }
+
+    /** Books of version 1 refuse low ids after their switch. */
+    private Id128 newId() {
+        return new Id128(Long.MAX_VALUE, ++ids);
+    }
+
+    private static boolean areAlike(final List<Balances> one, final List<Balances> other) {
+        return IntStream.range(0, ACCOUNTS).allMatch(i -> Math.abs(net(one.get(i)) - net(other.get(i))) <= 8);
     }
 
     // Law 5
@@ -412,8 +475,10 @@ final class OrderLawsTest {
         }
     }
 
-    private void done(final OrderCall call) {
-        assertEquals(ResultCode.OK, apply(call.build()).code(), story::toString);
+    private Result done(final OrderCall call) {
+        final Result result = apply(call.build());
+        assertEquals(ResultCode.OK, result.code(), story::toString);
+        return result;
     }
 
     private Result apply(final Command command) {

@@ -25,7 +25,9 @@ import io.suanpan.engine.stream.OrderStream;
 import io.suanpan.engine.stream.Seeds;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.LongConsumer;
+import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -161,6 +163,50 @@ class OrderOracleTest {
         oracle.apply(OrderCall.winDispute("A", "D").returnFee());
         assertEquals(List.of(100L, 200L), List.of(available(oracle, 3), available(oracle, 4)));
         oracle.requireSameState();
+    }
+
+    /** The order has left the memory. Under version 6, only the captures of its first hold lead to it. */
+    @ParameterizedTest
+    @CsvSource({"V7, 3, 0, 200, 180, 20", "V7, 4, 100, 0, 90, 10", "V6, 3, 0, 200, 200, 0", "V6, 4, 100, 0, 70, 30"})
+    void shouldKeepTheFeeOfTheOtherCaptureOfAnOldOrder(
+        final RulesVersion rules, final long undone, final long of3, final long of4, final long net, final long fee) {
+        final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), rules, 0);
+        oracle.apply(List.of(Command.of(Operation.SET_RULE).rule("card").fees(List.of(Fee.to(6, 2).withFixed(30))).build()));
+        oracle.apply(OrderCall.pay("A", List.of(new Party(1, 300)), List.of(new Party(3, 100), new Party(4, 200))).rule("card").scope("S")
+            .authorize(0));
+        final List<Id128> captures = Stream.of(3, 4)
+            .map(payee -> oracle.apply(OrderCall.capture("A", "C" + payee).scope("S").payee(payee)).id()).toList();
+        upgrade(oracle);
+        oracle.age();
+        oracle.apply(List.of(Command.of(Operation.REVERSE).id(1).reference(captures.get((int) undone - 3)).build()));
+        assertEquals(List.of(-of3 - of4, 0L, net, fee),
+            List.of(available(oracle, 1), available(oracle, undone), available(oracle, 7 - undone), available(oracle, 6)));
+        oracle.requireSameState();
+    }
+
+    @Test
+    void shouldAgreeWithModelOnCapturesThatAreUndoneAmongOtherCalls() {
+        forSeeds(Campaign.size(2, 10), seed -> {
+            final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.V6, seed);
+            final OrderStream stream = new OrderStream(seed).withCalls();
+            final RandomGenerator random = new SplittableRandom(seed);
+            final List<Id128> captures = new ArrayList<>();
+            for (int i = 0; i < 2 * BATCHES; i++) {
+                if (i == BATCHES / 3) {
+                    upgrade(oracle);
+                }
+                final List<Command> batch = stream.batch(oracle.rig().ledger().rules());
+                final List<Result> results = oracle.apply(batch);
+                results.stream().filter(result -> result.operation() == Operation.CAPTURE_ORDER && result.code() == ResultCode.OK)
+                    .forEach(result -> captures.add(result.id()));
+                if (!captures.isEmpty() && random.nextInt(4) == 0) {
+                    final CommandBuilder undo = random.nextBoolean() ? Command.of(Operation.REVERSE)
+                        : Command.of(Operation.REFUND).amount(CommandFrame.ALL).flags(TransferFlags.PROPORTIONAL);
+                    oracle.apply(List.of(undo.id(new Id128(1, i)).reference(captures.get(random.nextInt(captures.size()))).build()));
+                }
+            }
+            oracle.requireSameState();
+        });
     }
 
     @Test

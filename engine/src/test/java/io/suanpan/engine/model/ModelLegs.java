@@ -8,6 +8,9 @@ import io.suanpan.engine.command.HoldStatus;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderCall;
+import io.suanpan.engine.command.OrderTerms;
+import io.suanpan.engine.command.Party;
 import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
@@ -16,6 +19,7 @@ import io.suanpan.engine.command.TransferFlags;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -105,18 +109,56 @@ final class ModelLegs {
             return withFees(stamped);
         }
         final SortedMap<Integer, ModelRecord> targets = state.rules() < 3 ? new TreeMap<>() : targets(stamped, after);
-        if (targets.size() < 2) {
+        final ModelOrder order = targets.isEmpty() ? null : orderToUndo(stamped, targets.get(1));
+        if (targets.size() < 2 && order == null) {
             return plain.apply(stamped, false);
         }
         final List<Leg> legs = new ArrayList<>();
         final Map<Integer, Long> shares = command.operation() == Operation.REFUND ? shares(command, targets) : Map.of();
+        targets.values().removeIf(target -> order != null && target.role() != ModelMove.SALE);
         targets.forEach((named, target) -> legs.add(new Leg(legs.size() + 1, named, () -> named == 1 ? command.toBuilder()
             : command.toBuilder().reference(target.id()).debitAccountId(0).creditAccountId(0).ledger(0).code(0)
                 .amount(shares.getOrDefault(named, command.amount())))));
+        if (order != null) {
+            final Map<Long, Long> ofPayees = new LinkedHashMap<>();
+            targets.forEach((named, sale) -> ofPayees.merge(sale.content().creditAccountId(), shares.getOrDefault(named, sale.refundable()),
+                Long::sum));
+            feesOf(order, command, ofPayees).forEach(fee -> legs.add(new Leg(legs.size() + 1, legs.size() + 1,
+                () -> command.as(Operation.REFUND).reference(fee.target().id()).amount(fee.amount()))));
+        }
         if (command.operation() == Operation.REFUND || command.operation() == Operation.REVERSE) {
             Collections.reverse(legs);
         }
-        return make(stamped, legs, null);
+        return legs.size() == 1 ? plain.apply(stamped, false) : make(stamped, legs, null);
+    }
+
+    /** Order of a capture that shares its fees, if a command undoes all that is left of it, and its records lead there; else null. */
+    private ModelOrder orderToUndo(final Stamped stamped, final ModelRecord capture) {
+        final Command command = stamped.command();
+        if (state.rules() < 7 || !capture.sharesFees() || (command.operation() == Operation.REVERSE ? capture.has(ModelRecord.DISPUTED)
+            : command.amount() != CommandFrame.ALL && command.amount() != capture.refundable())) {
+            return null;
+        }
+        final ModelRecord note = state.records().known(LegIds.leg(capture.id(), -1), stamped.timestamp());
+        final OrderTerms terms = capture.content().order();
+        final ModelNumber number = new ModelNumber(state, terms.scope(), terms.number(), stamped.timestamp());
+        final ModelRecord made = number.known(note == null ? capture.content().reference() : note.content().userData128());
+        if (made == null || (note == null && !made.id().equals(number.id(ModelNumber.ENTRY, 1)))) {
+            return null;
+        }
+        final ModelOrder order = new ModelOrder(number, false, made);
+        return !order.hasOtherMoney() && order.events().stream().anyMatch(event -> event.event().id().equals(capture.id())) ? order : null;
+    }
+
+    /** Fees that go back with the shares of some payees: those of {@code refund_order}, or all with the last reversal. */
+    private List<ModelMove> feesOf(final ModelOrder order, final Command command, final Map<Long, Long> ofPayees) {
+        final List<Party> shares = ofPayees.entrySet().stream().filter(share -> share.getValue() > 0)
+            .map(share -> new Party(share.getKey(), share.getValue())).toList();
+        final long amount = shares.stream().mapToLong(Party::amount).sum();
+        final ModelOrderMoves moves = new ModelOrderMoves(state, order.rule(), false);
+        final List<ModelMove> all = command.operation() == Operation.REVERSE && amount >= order.left() ? moves.cancel(order)
+            : amount == 0 ? List.of() : moves.refund(order, OrderCall.refund(order.number().text(), "R").payees(shares).build(), amount, 0);
+        return all.stream().filter(move -> move.isFee() && (move.kind() == Operation.REFUND || move.kind() == Operation.REVERSE)).toList();
     }
 
     /** Legs on which a command acts; none = it acts only on the record that it names. */

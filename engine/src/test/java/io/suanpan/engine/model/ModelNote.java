@@ -30,6 +30,8 @@ import java.util.stream.IntStream;
 record ModelNote(OrderEvent event, Command call, Figures figures, int ledger, long dueNs, boolean leads) {
     /** Code of the note of a higher attempt. */
     static final int REPEAT = 258;
+    /** Code of the note that leads from a capture to its order. */
+    static final int KEY = 259;
     private static final int TEXT_BYTES = 56;
 
     ModelNote(final OrderEvent event, final Command call, final Figures figures) {

@@ -64,11 +64,19 @@ final class ModelOrder {
 
     /** Reads an order, if wanted only what its payment leads to. */
     ModelOrder(final ModelNumber number, final boolean isWhole) {
+        this(number, isWhole, null);
+    }
+
+    /** The same from an attempt that was made; null = from the first. */
+    ModelOrder(final ModelNumber number, final boolean isWhole, final ModelRecord made) {
         this.state = number.state();
         this.number = number;
         this.key = number.id(ModelNumber.ENTRY, 1);
         final boolean hasPlainIds = isWhole && number.scope().isEmpty();
-        final boolean isKnown = readAttempts(hasPlainIds && state.hasOlderRecords() ? ReferenceIds.FOUND_ATTEMPTS : 1);
+        final boolean isKnown = made != null || readAttempts(hasPlainIds && state.hasOlderRecords() ? ReferenceIds.FOUND_ATTEMPTS : 1);
+        if (made != null) {
+            readAttempt(made, 1);
+        }
         if (hasPlainIds) {
             readHold();
         }

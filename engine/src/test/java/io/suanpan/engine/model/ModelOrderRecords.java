@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Moves the money of one call on an order, and leaves the records that docs/reference/state-digest.md describes. */
 final class ModelOrderRecords {
@@ -57,6 +58,9 @@ final class ModelOrderRecords {
     void step(final ModelNote note, final List<ModelMove> moves, final int timeoutS) {
         final Kind kind = note.event().kind();
         final Stamped first = at(note.event().timestamp());
+        final List<Id128> newlyMarked = state.rules() < 7 || !note.isDone(Kind.CAPTURE) || !sharesFees() ? List.of()
+            : Stream.concat(order.events().stream().filter(event -> event.isDone(Kind.CAPTURE)
+                && !order.postings().get(0).target().sharesFees()), Stream.of(note)).map(capture -> capture.event().id()).toList();
         for (final ModelMove move : moves) {
             if (move.target() != null && (move.target().kind() == Operation.REFUND || move.target().kind() == Operation.REVERSE)) {
                 change(move.target().content().reference(), sale -> sale.refunded(-move.amount()));
@@ -89,7 +93,15 @@ final class ModelOrderRecords {
             insertText(note.terms(), first);
         }
         text(text(note.call().order().metadata()), 257, first);
+        newlyMarked.forEach(capture -> noteKey(capture, first));
         post(note.event().id(), moves, kind, timeoutS);
+    }
+
+    private void noteKey(final Id128 capture, final Stamped time) {
+        final ModelNote made = order.events().stream().filter(event -> event.isDone() && event.isAttemptToPay()).findFirst().orElseThrow();
+        state.insertBareId(time, Command.of(Operation.REFERENCE).id(LegIds.leg(capture, -1)).code(ModelNote.KEY)
+            .reference(order.number().id(ModelNumber.ENTRY, 1)).userData128(made.event().id()).order(call.command().order()).build(),
+            ModelRecord.TOMBSTONE, null);
     }
 
     void repeat(final ModelNote event, final int attempt) {

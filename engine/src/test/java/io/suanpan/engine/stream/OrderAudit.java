@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>No number is done twice, or charges a payer twice for one payee.</li>
  *   <li>Nobody gives back more than a posting gave them, except by a chargeback despite refunds.</li>
- *   <li>Nothing is left of a payment that was reversed, or fully refunded with its fees.</li>
+ *   <li>Nothing is left of a payment that was reversed, or fully refunded with its fees. Only fees can stay for another capture.</li>
  *   <li>Nothing is left of a cancelled order, and only a fact of the channel moves any of it later.</li>
  * </ul>
  */
@@ -248,8 +248,10 @@ public final class OrderAudit implements PostingListener {
         final boolean isRefunded = isProportional && command.amount() == CommandFrame.ALL && !keepsFees;
         if (isReversed || isRefunded) {
             undone++;
-            require(
-                payment.stream().allMatch(leg -> leg.left == 0 || leg.isTakenTwice || (isRefunded && (leg.isHold() || leg.wasDisputed))),
+            final boolean sharesFees = first.posting.order() != null && first.posting.kind() == Operation.CAPTURE
+                && (first.sale.movedAt > result.sequence() || first.sale.legs.stream().anyMatch(Leg::isCharge));
+            require(payment.stream().allMatch(leg -> leg.left == 0 || leg.isTakenTwice || (isRefunded && (leg.isHold() || leg.wasDisputed))
+                || (sharesFees && Roles.isFee(leg.posting.order().role()))),
                 "a part of the payment is left", command);
         }
     }

@@ -11,6 +11,7 @@ public final class OrderMarks {
     public static final int SCOPE_WORDS = OrderFrames.SCOPE_BYTES / Long.BYTES;
     private static final int STEP_SHIFT = 57;
     private static final int DISPUTE = OrderEvent.Kind.DISPUTE.number();
+    private static final int CAPTURE = OrderEvent.Kind.CAPTURE.number();
 
     private OrderMarks() {}
 
@@ -35,6 +36,11 @@ public final class OrderMarks {
     /** Returns false if the word {@link RecordTable#KIND} is of no posting of a dispute. The over-capture of a hold has the same bits. */
     public static boolean mayBeOfDispute(final long kind) {
         return kind >>> STEP_SHIFT == DISPUTE;
+    }
+
+    /** The same for a capture. */
+    public static boolean mayBeOfCapture(final long kind) {
+        return kind >>> STEP_SHIFT == CAPTURE;
     }
 
     /** Returns true if a record has a scope, which can be empty, and so has no user data and refers to no other. */

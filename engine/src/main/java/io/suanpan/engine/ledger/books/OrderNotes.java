@@ -11,6 +11,8 @@ public final class OrderNotes {
     public static final int METADATA = 257;
     /** A repeat has used up a higher attempt of an earlier event. The attempt stands where an event has its own. */
     public static final int REPEAT = 258;
+    /** Leads from a capture that shares its fees to its order. Its id follows from the capture's, so it is none of the order's series. */
+    public static final int KEY = 259;
 
     /** First word of the text in a note, and the number of its words. */
     public static final int TEXT_AT = RecordTable.AMOUNT;
@@ -36,7 +38,20 @@ public final class OrderNotes {
     /** Word of a repeat with the timestamp of its event. */
     public static final int REPEATED_NS = RecordTable.AMOUNT;
 
+    // Words of a key note: the order's key, and the id of its first attempt that was made.
+    public static final int KEY_LO = RecordTable.REFERENCE_LO;
+    public static final int KEY_HI = RecordTable.REFERENCE_HI;
+    public static final int MADE_LO = RecordTable.USER_DATA_128_LO;
+    public static final int MADE_HI = RecordTable.USER_DATA_128_HI;
+
+    private static final long KIND_BITS = RecordTable.kindWord(0, 31, 0, 0, 0);
+
     private OrderNotes() {}
+
+    /** Returns true if the words {@link RecordTable#KIND} and {@link RecordTable#TERMS} are those of a key note. */
+    public static boolean isKey(final long kind, final long terms) {
+        return (kind & KIND_BITS) == RecordTable.kindWord(0, RecordTable.NOTE, 0, 0, 0) && code(terms) == KEY;
+    }
 
     /** Code in the word {@link RecordTable#TERMS} of a note. */
     public static int code(final long terms) {

@@ -207,6 +207,15 @@ final class Order {
         return opening != null && opening.isDone();
     }
 
+    /** First attempt that was made. There must be one. */
+    Step firstMade() {
+        int first = 0;
+        while (!steps[first].isDone() || !steps[first].isAttemptToPay()) {
+            first++;
+        }
+        return steps[first];
+    }
+
     boolean isPaidByCaptureOf(final long holdLo, final long holdHi) {
         return paidHoldLo == holdLo && paidHoldHi == holdHi;
     }

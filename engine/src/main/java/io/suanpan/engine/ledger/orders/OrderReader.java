@@ -105,7 +105,7 @@ final class OrderReader implements NamedRecords.Visitor {
         capturedOfOpenHolds = 0;
         order.clear();
         use.walk(walk, books.hasOlderRecords());
-        if (books.rules().has(RuleChange.ALL_FACTS)) {
+        if (books.rules().has(RuleChange.ALL_FACTS) && call.ids.hasNumber()) {
             order.numberCancellations(call);
         }
         order.tally();

@@ -120,6 +120,9 @@ final class OrderWriter {
     void step() {
         final Step step = call.step;
         final long firstNs = call.now - Math.max(0, plan.count() - 1);
+        final boolean notesKeys = step.kind == OrderEvent.Kind.CAPTURE && tiesFeesToOrder()
+            && books.rules().has(RuleChange.CAPTURE_CAN_BE_UNDONE);
+        final boolean areEarlierUnmarked = notesKeys && !records.sharesFees(records.at(order.legs.get(0).record));
         changePostings();
         plan.countDebits();
         if (step.kind == OrderEvent.Kind.CANCELLATION) {
@@ -135,6 +138,14 @@ final class OrderWriter {
             enter(terms);
         }
         text(step.metadata, OrderNotes.METADATA, firstNs);
+        for (int i = 0; areEarlierUnmarked && i < order.stepCount; i++) {
+            if (order.steps[i].kind == OrderEvent.Kind.CAPTURE && order.steps[i].isDone()) {
+                noteKey(order.steps[i], firstNs);
+            }
+        }
+        if (notesKeys) {
+            noteKey(step, firstNs);
+        }
         postings();
     }
 
@@ -143,6 +154,23 @@ final class OrderWriter {
         final int at = beginNote(call.now);
         records.words[at + OrderNotes.REPEATED_NS] = event.timestamp;
         records.words[at + RecordTable.TERMS] = RecordTable.terms(attempt, OrderNotes.REPEAT, 0);
+        enter(at);
+    }
+
+    /** Lets the id of a capture lead to its order. */
+    private void noteKey(final Step capture, final long timestamp) {
+        final long lo = OrderIds.keyNoteLo(capture.idHi, capture.idLo);
+        final long hi = OrderIds.keyNoteHi(capture.idHi, capture.idLo);
+        if (!isFree(lo, hi)) {
+            return;
+        }
+        final Step made = order.firstMade();
+        final int at = begin(lo, hi, RecordTable.kindWord(books.bookDate(), RecordTable.NOTE, 0, RecordTable.TOMBSTONE, 0), timestamp);
+        records.words[at + OrderNotes.KEY_LO] = call.ids.lo(OrderIds.Form.ORDER, 1);
+        records.words[at + OrderNotes.KEY_HI] = call.ids.hi(OrderIds.Form.ORDER, 1);
+        records.words[at + OrderNotes.MADE_LO] = made.idLo;
+        records.words[at + OrderNotes.MADE_HI] = made.idHi;
+        records.words[at + RecordTable.TERMS] = RecordTable.terms(0, OrderNotes.KEY, 0);
         enter(at);
     }
 

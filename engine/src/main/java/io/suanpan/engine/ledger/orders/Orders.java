@@ -29,6 +29,7 @@ import io.suanpan.engine.ledger.rules.Legs;
 import io.suanpan.engine.ledger.rules.PostingChecks;
 import io.suanpan.engine.ledger.rules.Releases;
 import io.suanpan.engine.ledger.rules.Ruling;
+import io.suanpan.engine.ledger.rules.SharedFees;
 import io.suanpan.engine.ledger.rules.VelocityRules;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.wire.Extension;
@@ -56,6 +57,7 @@ public final class Orders {
     private final OrderWriter writer;
     private final OrderAnswers answers;
     private final NumberRules numbers;
+    private final SharedFees sharedFees;
     private final NewOrders newOrders;
 
     /** Event that the call repeats; null = none. */
@@ -85,12 +87,18 @@ public final class Orders {
         writer = new OrderWriter(books, idempotency, releases, velocities, call, order, plan);
         answers = new OrderAnswers(books, call, order, fees);
         numbers = new NumberRules(books, idempotency, batch, recalls, call, order, plan, reader, writer);
+        sharedFees = new CaptureFees(books, idempotency, call, order, plan, reader, steps);
         newOrders = new NewOrders(books, lookahead, batch, confinement, checks, velocities);
     }
 
     /** Rules for the commands with ids whose reference is the number of an order. */
     public NumberRules numbers() {
         return numbers;
+    }
+
+    /** Fees for the commands with ids that undo a capture. */
+    public SharedFees sharedFees() {
+        return sharedFees;
     }
 
     /** Returns true if the last call has written its result. It does not if there is no order to show. */

@@ -265,16 +265,7 @@ final class StepRules {
      * @param firstRole of the postings that are not planned yet
      */
     private void finishRefund(final long onTop, final int firstRole) {
-        final boolean returnsFees = !call.has(OrderFrames.KEEP_FEES) && step.amount > 0;
-        final boolean isByPayee = returnsFees && hasSeveralCaptures() && fees.areByPayee();
-        if (isByPayee) {
-            fees.refundByPayee(step.amount);
-        } else if (returnsFees) {
-            returnFees();
-        }
-        if (books.rules().has(RuleChange.CLOSED_ACCOUNTS_KEEP_FEES)) {
-            leaveOutClosedAccounts();
-        }
+        final boolean isByPayee = setFeeDues();
         if (call.has(OrderFrames.INCLUDES_FEES)) {
             order.legs.returnOnTop(onTop);
         }
@@ -286,6 +277,21 @@ final class StepRules {
         step.leadsToPostings = plan.count(Move.Kind.TRANSFER) > 0
             || (call.has(OrderFrames.KEEP_FEES) && step.payee == 0 && fees.mayBeByPayee());
         fees.cover();
+    }
+
+    /** Sets what a refund returns of the fees, after the dues of the sale. Returns true if they follow the sums of each payee. */
+    boolean setFeeDues() {
+        final boolean returnsFees = !call.has(OrderFrames.KEEP_FEES) && step.amount > 0;
+        final boolean isByPayee = returnsFees && hasSeveralCaptures() && fees.areByPayee();
+        if (isByPayee) {
+            fees.refundByPayee(step.amount);
+        } else if (returnsFees) {
+            returnFees();
+        }
+        if (books.rules().has(RuleChange.CLOSED_ACCOUNTS_KEEP_FEES)) {
+            leaveOutClosedAccounts();
+        }
+        return isByPayee;
     }
 
     /** The payer must get all that is due, so a fee on top is never left out. */

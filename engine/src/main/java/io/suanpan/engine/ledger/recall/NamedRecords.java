@@ -4,13 +4,17 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ids.AttemptIds;
 import io.suanpan.engine.ids.OrderIds;
 import io.suanpan.engine.ledger.books.BookSizes;
+import io.suanpan.engine.ledger.books.OrderMarks;
+import io.suanpan.engine.ledger.books.OrderNotes;
 import io.suanpan.engine.ledger.books.RecordRows;
+import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.wire.Extension;
 import io.suanpan.engine.wire.OrderFrames;
@@ -46,6 +50,8 @@ public final class NamedRecords {
     private boolean heedsOrders;
     private boolean failsCancellations;
     private boolean hasFeesByPayee;
+    private boolean undoesCaptures;
+    private boolean isKeyNote;
     private boolean hasOlderRecords;
     private boolean hasOrders;
     private int legs;
@@ -71,9 +77,11 @@ public final class NamedRecords {
         heedsOrders = rules.has(RuleChange.NUMBERS_ARE_ORDERS);
         failsCancellations = rules.has(RuleChange.ALL_FACTS);
         hasFeesByPayee = rules.has(RuleChange.PAYEES_PAY_OWN_FEES);
+        undoesCaptures = rules.has(RuleChange.CAPTURE_CAN_BE_UNDONE);
         hasOlderRecords = withOlderRecords;
         visitor = target;
         hasOrders = rules.has(RuleChange.LEGS_AND_FEES);
+        isKeyNote = false;
         legs = 0;
     }
 
@@ -85,8 +93,14 @@ public final class NamedRecords {
         if (Operation.namesRecord(operation)) {
             visit(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset), floors.of(index),
                 operation == LOOKUP ? RecordRows.CHAINED : RecordRows.MADE);
-            visit(CommandFrame.referenceLo(buffer, offset), CommandFrame.referenceHi(buffer, offset), 0,
-                CommandFrame.namesLegs(buffer, offset) ? RecordRows.CHAINED : Integer.MAX_VALUE);
+            final long lo = CommandFrame.referenceLo(buffer, offset);
+            final long hi = CommandFrame.referenceHi(buffer, offset);
+            final boolean namesLegs = CommandFrame.namesLegs(buffer, offset);
+            if (namesLegs && undoesCaptures && Operations.isOnOriginal(operation) && LegIds.mayBeLaterLeg(hi, hi)) {
+                visitOriginal(lo, hi);
+            } else {
+                visit(lo, hi, 0, namesLegs ? RecordRows.CHAINED : Integer.MAX_VALUE);
+            }
         } else if (operation == REFERENCE && hasOrders) {
             visitAttempts(commands, index);
         }
@@ -115,6 +129,11 @@ public final class NamedRecords {
         return floor;
     }
 
+    /** Returns true if the visited id can lead to older records. So a reader of the history must find it however young it is. */
+    public boolean leadsBack() {
+        return isKeyNote;
+    }
+
     /** See {@link OrderWalk#onOld}. */
     public void onOld() {
         walk.onOld();
@@ -123,6 +142,37 @@ public final class NamedRecords {
     /** Whether the batch names too many legs and earlier attempts, so that some were left out. */
     public boolean areLegsMissing() {
         return legs > BookSizes.MOST_LEGS;
+    }
+
+    /** Lists an original with its legs, and the order of a capture that shares its fees. One that is not found can be such a capture. */
+    private void visitOriginal(final long lo, final long hi) {
+        final int lead = visitOne(lo, hi, 0);
+        final boolean isCapture = lead != RecordRows.UNKNOWN && OrderMarks.mayBeOfCapture(visitedWord(RecordTable.KIND));
+        final boolean sharesFees = isCapture && (visitedWord(RecordTable.KIND) & RecordTable.ORDER_FEES_BIT) != 0;
+        final long holdLo = sharesFees ? visitedWord(RecordTable.REFERENCE_LO) : 0;
+        final long holdHi = sharesFees ? visitedWord(RecordTable.REFERENCE_HI) : 0;
+        visitLegs(lo, hi, lead, RecordRows.CHAINED);
+        if ((isCapture || lead == RecordRows.UNKNOWN) && visitKeyNote(lo, hi)) {
+            visitByKey(visitedWord(OrderNotes.KEY_LO), visitedWord(OrderNotes.KEY_HI), visitedWord(OrderNotes.MADE_LO),
+                visitedWord(OrderNotes.MADE_HI));
+        } else if ((holdLo | holdHi) != 0) {
+            visitByKey(holdLo, holdHi, holdLo, holdHi);
+        }
+    }
+
+    private boolean visitKeyNote(final long captureLo, final long captureHi) {
+        isKeyNote = true;
+        final int lead = visitOne(OrderIds.keyNoteLo(captureHi, captureLo), OrderIds.keyNoteHi(captureHi, captureLo), 0);
+        isKeyNote = false;
+        return lead != RecordRows.UNKNOWN && OrderNotes.isKey(visitedWord(RecordTable.KIND), visitedWord(RecordTable.TERMS));
+    }
+
+    private void visitByKey(final long keyLo, final long keyHi, final long madeLo, final long madeHi) {
+        orderIds.ofKey(keyLo, keyHi, madeLo, madeHi);
+        walk.begin(0, 0);
+        walk.onOld();
+        walk.wantRefundsWithoutFees();
+        walk.all(false);
     }
 
     private void visitAttempts(final FrameWindow commands, final int index) {
@@ -223,7 +273,10 @@ public final class NamedRecords {
 
     /** Lists an id, and its further legs if its link is at least a given one. */
     private void visit(final long idLo, final long idHi, final long itsFloor, final int leastLink) {
-        final int lead = (idLo | idHi) == 0 ? RecordRows.UNKNOWN : visitOne(idLo, idHi, itsFloor);
+        visitLegs(idLo, idHi, (idLo | idHi) == 0 ? RecordRows.UNKNOWN : visitOne(idLo, idHi, itsFloor), leastLink);
+    }
+
+    private void visitLegs(final long idLo, final long idHi, final int lead, final int leastLink) {
         final int declined = RecordRows.DECLINED - lead;
         if (heedsOrders && declined > 1) {
             visitOne(LegIds.legLo(idHi, idLo, declined), LegIds.legHi(idHi, idLo, declined), 0);

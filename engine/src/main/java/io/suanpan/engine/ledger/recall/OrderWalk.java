@@ -127,7 +127,7 @@ public final class OrderWalk {
             final int order = visit(OrderIds.Form.ORDER);
             final int transfer = follows && !ids.isScoped() ? visit(OrderIds.Form.TRANSFER) : RecordRows.UNKNOWN;
             isKnown |= order != RecordRows.UNKNOWN || transfer != RecordRows.UNKNOWN;
-            follows = Math.min(order, transfer) <= RecordRows.DECLINED;
+            follows = Math.min(order, transfer) <= RecordRows.DECLINED && ids.hasNumber();
         }
         return isKnown;
     }

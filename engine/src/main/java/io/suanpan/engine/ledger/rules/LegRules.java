@@ -49,6 +49,7 @@ public final class LegRules {
     private final Recalls recalls;
     private final Confinement confinement;
     private final Ruling ruling;
+    private final SharedFees sharedFees;
     private final LegWalk walk;
     private final FeeAmounts fees;
     private final Legs refunded = new Legs();
@@ -57,8 +58,11 @@ public final class LegRules {
     // For each leg to make, from 1: the leg of the payment on which it acts, and its amount.
     private final int[] targets = new int[Payment.MAX_LEGS + 1];
     private final long[] amounts = new long[Payment.MAX_LEGS + 1];
+    /** For each leg from {@link #firstShared} on: the fee of the order that it refunds. */
+    private final Leg[] shared = new Leg[Payment.MAX_LEGS + 1];
 
     private int count;
+    private int firstShared;
     /** Whether the further legs are fees of a rule that the bounds of the key name. */
     private boolean areFeesFree;
     /** Whether the further legs give back the fees of a rule. */
@@ -66,7 +70,8 @@ public final class LegRules {
 
     public LegRules(
         final Books books, final Idempotency idempotency, final SingleRules singleRules, final RecordWriter recordWriter,
-        final Lookahead lookahead, final OpenBatch batch, final Recalls recalls, final Confinement confinement, final Ruling ruling) {
+        final Lookahead lookahead, final OpenBatch batch, final Recalls recalls, final Confinement confinement, final Ruling ruling,
+        final SharedFees sharedFees) {
         this.books = books;
         this.records = books.records;
         this.idempotency = idempotency;
@@ -77,6 +82,7 @@ public final class LegRules {
         this.recalls = recalls;
         this.confinement = confinement;
         this.ruling = ruling;
+        this.sharedFees = sharedFees;
         this.walk = new LegWalk(books, idempotency);
         this.fees = new FeeAmounts(books.feeRules);
     }
@@ -90,12 +96,19 @@ public final class LegRules {
             return applyWithFees(buffer, offset, books.feeRules.newest(key));
         }
         count = 1;
-        if (walk.start(CommandFrame.referenceLo(buffer, offset), CommandFrame.referenceHi(buffer, offset),
-            CommandFrame.timestamp(buffer, offset), null) && walk.mayGoOn()) {
+        firstShared = Integer.MAX_VALUE;
+        final boolean isKnown = walk.start(CommandFrame.referenceLo(buffer, offset), CommandFrame.referenceHi(buffer, offset),
+            CommandFrame.timestamp(buffer, offset), null);
+        final boolean sharesFees = isKnown && undoesSharingCapture(buffer, offset, operation);
+        if (sharesFees || (isKnown && walk.mayGoOn())) {
             if (recalls.areLegsMissing()) {
                 return ResultCode.LEGS_EXHAUSTED;
             }
+            final int first = walk.at();
             plan(buffer, offset, operation);
+            if (sharesFees && !planSharedFees(buffer, offset, first)) {
+                return ResultCode.LEGS_EXHAUSTED;
+            }
         }
         if (count == 1) {
             return singleRules.apply(buffer, offset, operation);
@@ -124,6 +137,50 @@ public final class LegRules {
                 }
             }
         }
+    }
+
+    /** Returns true if a command gives back all that is left of the walk's record, a capture that shares its fees. */
+    private boolean undoesSharingCapture(final UnsafeBuffer buffer, final int offset, final int operation) {
+        final int first = walk.at();
+        if (!Operations.isOnOriginal(operation) || !records.sharesFees(first) || !books.rules().has(RuleChange.CAPTURE_CAN_BE_UNDONE)) {
+            return false;
+        }
+        if (operation == REVERSE) {
+            return !records.isDisputed(first) && !isLegByLeg(buffer, offset);
+        }
+        final long left = Math.max(0, records.words[first + RecordTable.AMOUNT] - records.words[first + RecordTable.REFUNDED]);
+        final long named = CommandFrame.amount(buffer, offset);
+        return (named == CommandFrame.ALL || named == left) && (left > 0 || !records.isDisputed(first));
+    }
+
+    /** Replaces the planned fees of a capture by those that its order must return. Returns false if the command must come again. */
+    private boolean planSharedFees(final UnsafeBuffer buffer, final int offset, final int first) {
+        final Legs ofOrder = sharedFees.read(first, CommandFrame.timestamp(buffer, offset));
+        if (ofOrder == null) {
+            return !sharedFees.awaitsHistory();
+        }
+        final boolean isReversal = CommandFrame.operation(buffer, offset) == REVERSE;
+        final long lo = CommandFrame.referenceLo(buffer, offset);
+        final long hi = CommandFrame.referenceHi(buffer, offset);
+        final int planned = count;
+        for (count = 0; count < planned; count++) { // the postings of the sale come first
+            final Leg sale = ofOrder.find(LegIds.legLo(hi, lo, targets[count + 1]), LegIds.legHi(hi, lo, targets[count + 1]));
+            if (sale.role != Roles.SALE) {
+                break;
+            }
+            sale.due = isReversal || count == 0 ? Math.max(0, sale.left) : amounts[count + 1];
+        }
+        sharedFees.setDues(isReversal);
+        firstShared = count + 1;
+        for (int role = Roles.SALE + 1; Roles.isFee(role); role++) {
+            for (int i = 0; i < ofOrder.count(); i++) {
+                if (ofOrder.get(i).role == role && ofOrder.get(i).due > 0) {
+                    shared[++count] = ofOrder.get(i);
+                    targets[count] = count;
+                }
+            }
+        }
+        return true;
     }
 
     private void planReverse(final UnsafeBuffer buffer, final int offset, final int first) {
@@ -219,7 +276,10 @@ public final class LegRules {
 
     private ResultCode onLeg(final UnsafeBuffer buffer, final int offset, final int number, final int earlierNs) {
         write(buffer, offset, number, earlierNs);
-        if (number > 1) {
+        if (number >= firstShared) {
+            leg.operation((short) REFUND).referenceLo(shared[number].idLo).referenceHi(shared[number].idHi).amount(shared[number].due)
+                .debitAccountId(0).creditAccountId(0).ledger(0).code(0);
+        } else if (number > 1) {
             final long lo = CommandFrame.referenceLo(buffer, offset);
             final long hi = CommandFrame.referenceHi(buffer, offset);
             leg.referenceLo(LegIds.legLo(hi, lo, targets[number])).referenceHi(LegIds.legHi(hi, lo, targets[number]))
