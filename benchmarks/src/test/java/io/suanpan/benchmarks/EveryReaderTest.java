@@ -94,6 +94,10 @@ class EveryReaderTest {
             engine.execute(List.of(Shoppers.rule(), cut(0)));
             run("backup --config @conf --data @data --to @backup");
             send(engine, shoppers.tour());
+            final Id128 capture = done.values().stream().filter(result -> result.operation() == Operation.CAPTURE_ORDER).skip(2).findFirst()
+                .orElseThrow().id();
+            assertEquals(ResultCode.OK,
+                engine.execute(Command.of(Operation.REVERSE).id(new Id128(1, 1)).reference(capture).build()).code());
             for (int day = 1; day <= DAYS; day++) {
                 Stream.generate(shoppers::batch).limit(BATCHES_A_DAY).forEach(batch -> send(engine, batch));
                 clock.addAndGet(TimeUnit.DAYS.toNanos(1));
