@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -28,6 +29,8 @@ final class DayCutWatch {
 
     private static final Duration RETRY = Duration.ofSeconds(1);
     private static final Duration RETRY_DECLINED = Duration.ofMinutes(1);
+    /** Differences between the clocks that are closer than this count as the same. */
+    private static final Duration ALIKE = Duration.ofMinutes(1);
 
     private final Node node;
     private final InstantSource machine;
@@ -38,6 +41,12 @@ final class DayCutWatch {
     private CompletableFuture<List<Result>> answer;
     private Instant notBefore = Instant.EPOCH;
     private LocalDate warnedOf;
+    /** Time by which the node is ahead of the calendar. After one start with a clock that was ahead, it stays so for years. */
+    private Duration lead = Duration.ZERO;
+    /** The same before the machine's clock has last jumped back. */
+    private Duration formerLead = Duration.ZERO;
+    /** The node's time at the last look. */
+    private Instant looked = Instant.EPOCH;
 
     /**
      * Creates a watch.
@@ -56,7 +65,7 @@ final class DayCutWatch {
 
     /** Sends the cuts that are due. Missed dates get one each, in one batch, so that no payment comes between them. */
     void look() {
-        final Instant now = now();
+        final Instant now = calendar();
         if (answer != null && answer.isDone()) {
             onAnswer(now);
         }
@@ -109,7 +118,23 @@ final class DayCutWatch {
         }
     }
 
-    /** A cut is due only by both clocks. After one start with a clock that was ahead, the node's time stays ahead for years. */
+    /**
+     * Time by which cuts are due. No cut can be taken back, so it follows the machine's clock back at once, but forward at most at double
+     * speed. Only a clock that returns to the node's time, or undoes its last jump back, is believed at once.
+     */
+    private Instant calendar() {
+        final Instant ofNode = Instant.EPOCH.plusNanos(node.status().timeNs());
+        final Duration seen = Duration.between(machine.instant(), ofNode);
+        if (seen.compareTo(lead.plus(ALIKE)) > 0) {
+            formerLead = lead;
+        }
+        final boolean isBelieved = seen.abs().compareTo(ALIKE) < 0 || seen.minus(formerLead).abs().compareTo(ALIKE) < 0;
+        lead = Collections.max(List.of(Duration.ZERO, seen, isBelieved ? seen : lead.minus(Duration.between(looked, ofNode))));
+        looked = ofNode;
+        return ofNode.minus(lead);
+    }
+
+    /** The earlier of the two clocks. */
     private Instant now() {
         final Instant ofNode = Instant.EPOCH.plusNanos(node.status().timeNs());
         final Instant ofMachine = machine.instant();

@@ -109,6 +109,24 @@ class DayCutWatchTest {
         assertEquals(List.of("2011-01-02 at " + now), sent.subList(1, sent.size()));
     }
 
+    /** The machine's clock jumps for three seconds. The node's time is right, or ahead since its start. */
+    @ParameterizedTest
+    @CsvSource({"0, 20", "0, -20", "400, 20", "400, -20", "10, 20"})
+    void shouldIgnoreAJumpOfTheMachinesClock(final int daysAhead, final int jumpDays) {
+        final DayCutWatch watch = watch(schedule("00:00", "UTC"));
+        now = now.plus(Duration.ofHours(12));
+        watch.lookAndWait();
+        now = now.plus(Duration.ofDays(daysAhead));
+        for (final int days : List.of(0, jumpDays, jumpDays, jumpDays, 0)) {
+            now = now.plusSeconds(1);
+            aheadOfMachine = Duration.ofDays(daysAhead - days);
+            watch.lookAndWait();
+        }
+        now = now.plus(Duration.ofHours(12));
+        watch.lookAndWait();
+        assertEquals(List.of("2011-01-02 at " + now), sent.subList(1, sent.size()));
+    }
+
     @Test
     void shouldTryAgainAfterAnUnknownOutcome() {
         final DayCutWatch watch = watch(schedule("00:00", "UTC"));
