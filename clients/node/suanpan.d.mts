@@ -261,6 +261,8 @@ export interface CaptureOrder extends OfStep {
     final?: boolean;
     /** True = the channel has already moved the money, so the call can overdraw. */
     by_channel?: boolean;
+    /** True = the amount of a capture or refund by the channel is all that the payers pay or get, fees on top included. */
+    includes_fees?: boolean;
 }
 
 export interface RefundOrder extends OfStep {
@@ -270,7 +272,7 @@ export interface RefundOrder extends OfStep {
     by_channel?: boolean;
     /** In place of payee. Their amounts add up to the amount. */
     payees?: Party[];
-    /** True = the amount of a refund by the channel is all that the payers get, fees on top included. */
+    /** True = the amount of a capture or refund by the channel is all that the payers pay or get, fees on top included. */
     includes_fees?: boolean;
 }
 

@@ -365,6 +365,8 @@ class CaptureOrder(OfStep, total=False):
     """False = the rest stays reserved."""
     by_channel: bool
     """True = the channel has already moved the money, so the call can overdraw."""
+    includes_fees: bool
+    """True = the amount of a capture or refund by the channel is all that the payers pay or get, fees on top included."""
 
 
 class RefundOrder(OfStep, total=False):
@@ -375,7 +377,7 @@ class RefundOrder(OfStep, total=False):
     payees: List[Party]
     """In place of payee. Their amounts add up to the amount."""
     includes_fees: bool
-    """True = the amount of a refund by the channel is all that the payers get, fees on top included."""
+    """True = the amount of a capture or refund by the channel is all that the payers pay or get, fees on top included."""
 
 
 class CancelOrder(OfOrder, Change, total=False):

@@ -69,7 +69,7 @@ public final class Shoppers {
             OrderCall.capture(held, "2").amount(200).payee(5).notFinal(), OrderCall.failRefund(held, "R").attempt(1).metadata(note),
             OrderCall.refund(held, "S").amount(200), OrderCall.capture(held, "3").amount(450).payee(4).notFinal(),
             OrderCall.failRefund(held, "S"), OrderCall.refund(held, "U").payees(List.of(new Party(5, 20), new Party(4, 30))),
-            OrderCall.capture(held, "4").amount(400).byChannel(), OrderCall.capture(held, "5").amount(90).byChannel(),
+            OrderCall.capture(held, "4").amount(400).byChannel(), OrderCall.capture(held, "5").amount(90).byChannel().includesFees(),
             OrderCall.pay(paid, 1, 4, 1_000).rule(RULE).byChannel(), OrderCall.cancel(paid).attempt(1),
             OrderCall.failRefund(paid, paid), OrderCall.refund(paid, "R").amount(100),
             ofParties(OrderCall.dispute(paid, "D").amount(1_007).despiteRefunds().fee(15, 6), note),

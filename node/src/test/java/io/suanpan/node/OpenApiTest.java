@@ -324,8 +324,9 @@ class OpenApiTest {
             command.remove("id");
             command.put("reference", "ORDER-9");
         }
-        if (member.equals("includes_fees") && "refund_order".equals(command.get("op"))) {
+        if (member.equals("includes_fees") && String.valueOf(command.get("op")).matches("(capture|refund)_order")) {
             command.put("by_channel", true);
+            command.putIfAbsent("amount", 1);
         }
         command.remove(member);
         if (value != null) {

@@ -72,7 +72,7 @@ final class OrderCheck {
         if ((flags & OrderFrames.LOST) != 0 && amount != 0) {
             return FrameFault.LOST_WITH_AMOUNT;
         }
-        if (operation == Operation.REFUND_ORDER && (flags & OrderFrames.INCLUDES_FEES) != 0
+        if ((operation == Operation.REFUND_ORDER || operation == Operation.CAPTURE_ORDER) && (flags & OrderFrames.INCLUDES_FEES) != 0
             && ((flags & OrderFrames.BY_CHANNEL) == 0 || amount == CommandFrame.ALL)) {
             return FrameFault.FEES_INCLUDED_ALONE;
         }

@@ -139,7 +139,7 @@ public enum Field {
     STEP_PAYEE(PAYEE, FieldType.U63, OrderFrames.STEP_PAYEE),
     /** True = the channel has taken the amount, even if it was refunded. */
     DESPITE_REFUNDS(FieldType.IF_TRUE, OrderFrames.DESPITE_REFUNDS),
-    /** True = the amount of a refund by the channel is all that the payers get, fees on top included. */
+    /** True = the amount of a capture or refund by the channel is all that the payers pay or get, fees on top included. */
     INCLUDES_FEES(FieldType.IF_TRUE, OrderFrames.INCLUDES_FEES),
     /** Part of the dispute that is won. The default is all of it. */
     WON_AMOUNT(AMOUNT, FieldType.U63),

@@ -97,7 +97,7 @@ public enum Operation {
             .and(Field.RULE, Field.CODE, Field.CAPTURE, Field.TIMEOUT_S, Field.METADATA, Field.BY_CHANNEL)),
     /** Pays all or part of an authorized order. */
     CAPTURE_ORDER(33, OperationKind.BOOKING, Layout.ORDER,
-        Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.AMOUNT, Field.FINAL).and(Fields.OF_PARTY).and(Field.BY_CHANNEL)),
+        Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.AMOUNT, Field.FINAL).and(Fields.OF_PARTY).and(Field.BY_CHANNEL, Field.INCLUDES_FEES)),
     /** Gives back all or part of an order. */
     REFUND_ORDER(34, OperationKind.BOOKING, Layout.ORDER,
         Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.AMOUNT, Field.KEPT_FEES, Field.BY_CHANNEL).and(Fields.OF_PARTY)

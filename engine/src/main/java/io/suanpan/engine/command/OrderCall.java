@@ -224,7 +224,7 @@ public final class OrderCall {
         return with(Field.BY_CHANNEL);
     }
 
-    /** Lets the amount of a refund {@link #byChannel} be all that the payers get, fees on top included. */
+    /** Lets the amount of a capture or refund {@link #byChannel} be all that the payers pay or get, fees on top included. */
     public OrderCall includesFees() {
         flags |= OrderFrames.INCLUDES_FEES;
         return with(Field.INCLUDES_FEES);

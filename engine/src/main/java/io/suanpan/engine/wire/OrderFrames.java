@@ -20,7 +20,7 @@ public final class OrderFrames {
     public static final int LOST = 1 << 4;
     /** Flag: the merchant has won the dispute. */
     public static final int WON = 1 << 7;
-    /** Flag of a refund by the channel: its amount includes the fees on top. */
+    /** Flag of a capture or refund by the channel: its amount includes the fees on top. */
     public static final int INCLUDES_FEES = 1 << 7;
     /** Flag of a dispute: it can also take what was refunded. */
     public static final int DESPITE_REFUNDS = 1 << 8;

@@ -161,7 +161,8 @@ class CallFramesTest {
     void shouldIncludeFeesOnlyInAnAmountOfTheChannel() {
         final List<Command> fact = List.of(OrderCall.refund("1", "R").amount(5).byChannel().includesFees().build());
         assertTrue(isAccepted(batch(fact), RulesVersion.V7) && !isAccepted(batch(fact), RulesVersion.V6));
-        assertTrue(Stream.of(OrderCall.refund("1", "R").amount(5), OrderCall.refund("1", "R").byChannel())
+        assertTrue(Stream.of(OrderCall.refund("1", "R").amount(5), OrderCall.refund("1", "R").byChannel(),
+            OrderCall.capture("1", "C").amount(5), OrderCall.capture("1", "C").byChannel())
             .noneMatch(call -> isAccepted(batch(List.of(call.includesFees().build())), RulesVersion.V7)));
     }
 

@@ -73,6 +73,10 @@ final class OrderLawsTest {
     private final Set<Command> answered = new HashSet<>();
     /** Amount that the payer has got under each number of a refund or a dispute. */
     private final Map<String, Long> gotBack = new HashMap<>();
+    /** Amount that the payer has paid or got by the last capture or refund with each number. */
+    private final Map<String, Long> moved = new HashMap<>();
+    /** Failures of the attempts that have answered {@code exists}. */
+    private final Set<Command> possibleFailures = new HashSet<>();
     private RandomGenerator random;
     private OrderRig rig;
     private RulesVersion last;
@@ -105,7 +109,7 @@ final class OrderLawsTest {
         random = new SplittableRandom(seed);
         last = to;
         for (final Runnable kind : List.<Runnable>of(this::liveThroughAnOrder, this::shipInTwoSequences, this::undoCaptures,
-            this::spendUnderALimit)) {
+            this::spendUnderALimit, this::reportInTwoSequences)) {
             rig = new OrderRig(OrderOracle.forgetting(1_024), posting -> {}, seed, 64);
             rig.ledger().rules(from);
             first = 1;
@@ -122,6 +126,8 @@ final class OrderLawsTest {
         done.clear();
         answered.clear();
         gotBack.clear();
+        moved.clear();
+        possibleFailures.clear();
         if (!rig.ledger().rules().has(RuleChange.ORDER_CALLS)) {
             payWithAnId();
         }
@@ -142,9 +148,33 @@ final class OrderLawsTest {
             if (again.build().operation() != Operation.CLOSE_DISPUTE && random.nextBoolean()) {
                 again.attempt(2 + random.nextInt(2));
             }
-            send(again.build());
+            send(random.nextInt(4) == 0 ? asNotice(again) : again.build());
         }
+        sent.forEach(call -> send(asNotice(call.get())));
+        story.stream().filter(call -> call.order() != null).map(OrderLawsTest::failureOf).filter(possibleFailures::contains).toList()
+            .forEach(this::send);
         story.stream().filter(call -> call.order() != null).distinct().toList().forEach(this::send);
+    }
+
+    /** The channel reports a capture or a refund with what it has moved, or with another amount. */
+    private Command asNotice(final OrderCall step) {
+        final Command own = step.build();
+        final long amount = random.nextInt(4) == 0 ? own.amount() : moved.getOrDefault(own.order().stepNumber(), 0L);
+        return hasNotice(own) && amount > 0 && own.order().payees().isEmpty() && last == RulesVersion.NEWEST
+            ? step.byChannel().includesFees().amount(amount).build() : own;
+    }
+
+    private static boolean hasNotice(final Command call) {
+        return call.operation() == Operation.CAPTURE_ORDER || call.operation() == Operation.REFUND_ORDER;
+    }
+
+    /** Null = the call cannot fail. A refund with the order's number shares its attempts with the cancellations. */
+    private static Command failureOf(final Command call) {
+        final OrderCall failure = call.operation() == Operation.PAY_ORDER ? OrderCall.fail("A")
+            : call.operation() == Operation.REFUND_ORDER && !call.order().stepNumber().equals("A")
+                ? OrderCall.failRefund("A", call.order().stepNumber())
+            : null;
+        return failure == null ? null : failure.attempt(Math.max(1, call.order().attempt())).build();
     }
 
     /** Before there were calls on orders, a number was paid by a command with the id that follows from it. */
@@ -171,6 +201,8 @@ final class OrderLawsTest {
             Law.REPEAT_MOVES_NOTHING);
         final long back = net(after.get(PAYER)) - net(before.get(PAYER));
         final long allBack = gotBack.merge(call.order().stepNumber(), back, Long::sum);
+        checkNotice(call, code, Math.abs(back));
+        checkFailure(call, code, before.get(PAYER));
         if (done.contains(call)) {
             return;
         }
@@ -190,15 +222,40 @@ final class OrderLawsTest {
         checkFact(call, result, -net(before.get(PAYER)), back);
     }
 
+    private void checkNotice(final Command call, final ResultCode code, final long amount) {
+        if (hasNotice(call) && code == ResultCode.OK) {
+            moved.put(call.order().stepNumber(), amount);
+        }
+        if (hasNotice(call) && (call.flags() & OrderFrames.INCLUDES_FEES) != 0) {
+            final boolean isBooked = moved.getOrDefault(call.order().stepNumber(), 0L) == call.amount();
+            require(isBooked || (code != ResultCode.OK && code != ResultCode.EXISTS), Law.FACT_MOVES_ITS_AMOUNT);
+            require(!isBooked || code != ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT || story.stream()
+                .anyMatch(other -> other.operation() == Operation.REFUND_ORDER && !other.order().payees().isEmpty()),
+                Law.FACT_MOVES_ITS_AMOUNT);
+        }
+    }
+
+    /** Older rules have kept no note of such an attempt. */
+    private void checkFailure(final Command call, final ResultCode code, final Balances payer) {
+        if (code == ResultCode.EXISTS && failureOf(call) != null && rig.ledger().rules() == last) {
+            possibleFailures.add(failureOf(call));
+        }
+        final boolean isRefused = code == ResultCode.REFUND_NOT_FOUND
+            || (code == ResultCode.ORDER_NOT_AUTHORIZED && payer.debitsPending() > 0);
+        require(!isRefused || !possibleFailures.contains(call), Law.FACT_MOVES_ITS_AMOUNT);
+    }
+
     private void checkFact(final Command call, final Result result, final long paid, final long back) {
         final Operation operation = call.operation();
         final boolean isDecision = operation == Operation.CANCEL_ORDER
             || (WITH_ATTEMPTS.contains(operation) && (call.flags() & OrderFrames.BY_CHANNEL) == 0);
-        require(isDecision || result.replayed() || !BY_ACCOUNTS.contains(result.code()), Law.FACT_MOVES_ITS_AMOUNT);
+        require(isDecision || !BY_ACCOUNTS.contains(result.code())
+            || (result.replayed() && result.details().order().nextAttempt() > call.order().attempt()), Law.FACT_MOVES_ITS_AMOUNT);
         final boolean isRefund = operation == Operation.REFUND_ORDER && !isDecision
             && ((call.flags() & OrderFrames.INCLUDES_FEES) != 0 || last != RulesVersion.NEWEST);
         if ((isRefund || operation == Operation.DISPUTE_ORDER) && call.amount() > 0) {
-            final boolean isPossible = isRefund && call.order().stepPayee() == 0 && call.amount() <= paid;
+            final boolean isPossible = isRefund && call.order().stepPayee() == 0 && call.order().payees().isEmpty()
+                && call.amount() <= paid;
             require(result.code() == ResultCode.OK ? back == call.amount()
                 : !isPossible || result.code() != ResultCode.EXCEEDS_ORIGINAL_AMOUNT, Law.FACT_MOVES_ITS_AMOUNT);
         }
@@ -216,7 +273,7 @@ final class OrderLawsTest {
     private OrderCall call(final RandomGenerator draw, final boolean isFirst) {
         final int step = draw.nextInt(3);
         final String refund = step == 0 ? "A" : "R" + step;
-        return switch (isFirst ? 0 : draw.nextInt(17)) {
+        return switch (isFirst ? 0 : draw.nextInt(18)) {
             case 0 -> {
                 final OrderCall pay = draw.nextBoolean() ? cart() : OrderCall.pay("A", first, first + 1, SHARE).rule("fees" + first);
                 if (draw.nextInt(8) == 0 && !isFirst) {
@@ -226,6 +283,10 @@ final class OrderLawsTest {
             }
             case 1, 2 -> part(OrderCall.capture("A", "C" + step).notFinal(), draw);
             case 15 -> part(OrderCall.capture("A", "C" + step).byChannel(), draw);
+            case 16 -> {
+                final OrderCall notice = OrderCall.refund("A", refund).byChannel().payees(shares(1 + draw.nextLong(SHARE / 2)));
+                yield last == RulesVersion.NEWEST ? notice.includesFees() : notice;
+            }
             case 3 -> part(OrderCall.capture("A", "C" + step), draw);
             case 4 -> OrderCall.raise("A", "T" + step, 500);
             case 5 -> part(OrderCall.refund("A", refund), draw);
@@ -282,7 +343,7 @@ final class OrderLawsTest {
         final long stepsSeed = random.nextLong();
         final List<List<Balances>> ends = new ArrayList<>();
         for (final String number : List.of("A", "B")) {
-            open(fees(new SplittableRandom(feesSeed)));
+            open(fees(new SplittableRandom(feesSeed), 0));
             final RandomGenerator draw = new SplittableRandom(stepsSeed);
             final List<List<OrderCall>> steps = new ArrayList<>();
             IntStream.rangeClosed(1, SELLERS).forEach(seller -> steps.add(stepsOf(number, first + seller, draw)));
@@ -325,6 +386,50 @@ final class OrderLawsTest {
         return steps;
     }
 
+    /**
+     * The channel reports the same captures and refunds of two carts in different sequences, and then pays back the rest. A fixed fee on
+     * top is returned by the captures so far, so then only the payer ends the same.
+     */
+    private void reportInTwoSequences() {
+        upgrade();
+        if (last != RulesVersion.NEWEST) {
+            return;
+        }
+        final long seed = random.nextLong();
+        final long fixed = random.nextInt(2) * 100L;
+        final List<List<Balances>> ends = new ArrayList<>();
+        for (final String number : List.of("A", "B")) {
+            final RandomGenerator draw = new SplittableRandom(seed);
+            open(List.of(new Fee(first + PLATFORM, 2, fixed, 100_000, 0, 0, Rounding.HALF_UP, 0, List.of(), true, false, 0)));
+            final List<List<OrderCall>> steps = new ArrayList<>();
+            IntStream.rangeClosed(1, SELLERS).forEach(seller -> steps.add(reportsOf(number, first + seller, draw)));
+            done(cart(number).authorize(0));
+            while (!steps.isEmpty()) {
+                done(steps.get(random.nextInt(steps.size())).remove(0));
+                steps.removeIf(List::isEmpty);
+            }
+            final List<Balances> end = balances();
+            ends.add(end);
+            final List<Party> rest = new ArrayList<>();
+            IntStream.rangeClosed(1, SELLERS).forEach(seller -> rest.add(new Party(first + seller,
+                net(end.get(seller)) + (net(end.get(PLATFORM)) + seller - 1) / SELLERS)));
+            apply(OrderCall.refund(number, "rest").payees(rest).byChannel().includesFees().build());
+            require(balances().stream().allMatch(account -> net(account) == 0), Law.FACT_MOVES_ITS_AMOUNT);
+            first += ACCOUNTS;
+        }
+        require(net(ends.get(0).get(PAYER)) == net(ends.get(1).get(PAYER)), Law.FACT_MOVES_ITS_AMOUNT);
+        require(fixed != 0 || areAlike(ends.get(0), ends.get(1)), Law.FEES_IGNORE_THE_ORDER);
+    }
+
+    private static List<OrderCall> reportsOf(final String number, final long seller, final RandomGenerator draw) {
+        final String step = "S" + seller;
+        final long amount = 1_000 + draw.nextLong(SHARE / 3);
+        final OrderCall refund = OrderCall.refund(number, step).byChannel().includesFees();
+        return new ArrayList<>(List.of(OrderCall.capture(number, step).payee(seller).amount(amount).notFinal().byChannel(),
+            draw.nextBoolean() ? refund.payee(seller).amount(amount / 2) : refund.payees(List.of(new Party(seller, amount / 2))),
+            OrderCall.failRefund(number, step)).subList(0, 1 + draw.nextInt(3)));
+    }
+
     /** Two orders have the same captures. Commands with ids undo those of one, and {@code refund_order} those of the other. */
     private void undoCaptures() {
         upgrade();
@@ -342,7 +447,7 @@ final class OrderLawsTest {
 
     /** Returns the balances after each capture that was undone. The last one is reversed or cancelled, which must leave nothing. */
     private List<List<Balances>> shipAndUndo(final String number, final RandomGenerator draw, final boolean hasIds) {
-        final List<Fee> fees = fees(draw);
+        final List<Fee> fees = fees(draw, 0);
         final Fee fee = fees.get(0);
         if (fee.fixed() == 0 && fee.min() == 0 && fee.max() == 0 && fee.bands().isEmpty()) {
             return List.of();
@@ -425,15 +530,16 @@ final class OrderLawsTest {
     // The books
 
     private List<Fee> fees() {
-        return fees(random);
+        return fees(random, random.nextInt(2) * 100L);
     }
 
-    private List<Fee> fees(final RandomGenerator draw) {
+    private List<Fee> fees(final RandomGenerator draw, final long fixedOnTop) {
         final int kind = draw.nextInt(5);
         final Fee fee = new Fee(first + PLATFORM, 2, kind == 1 ? 30 : 0, 30_000, kind == 2 ? 200 : 0, kind == 3 ? 240 : 0, Rounding.HALF_UP,
             0, kind == 4 ? List.of(new FeeBand(6_000, 0, 10_000 + 40_000 * draw.nextInt(2), 0, 0)) : List.of(), false, draw.nextInt(5) == 0,
             0);
-        final Fee surcharge = new Fee(first + PLATFORM, 2, 0, 22_500, 0, 0, Rounding.HALF_UP, 0, List.of(), true, draw.nextInt(3) == 0, 0);
+        final Fee surcharge = new Fee(first + PLATFORM, 2, fixedOnTop, 22_500, 0, 0, Rounding.HALF_UP, 0, List.of(), true,
+            draw.nextInt(3) == 0, 0);
         return List.of(fee, Fee.to(first + AGENT, 2).withRatePpm(250_000).asShareOf(1), surcharge).subList(0, 1 + draw.nextInt(3));
     }
 
@@ -454,7 +560,11 @@ final class OrderLawsTest {
 
     private OrderCall cart(final String number) {
         return OrderCall.pay(number, List.of(new Party(first, SELLERS * SHARE)),
-            IntStream.rangeClosed(1, SELLERS).mapToObj(seller -> new Party(first + seller, SHARE)).toList()).rule("fees" + first);
+            shares(SHARE)).rule("fees" + first);
+    }
+
+    private List<Party> shares(final long amount) {
+        return IntStream.rangeClosed(1, SELLERS).mapToObj(seller -> new Party(first + seller, amount)).toList();
     }
 
     private CommandBuilder hold(final long debit, final long credit, final long amount) {

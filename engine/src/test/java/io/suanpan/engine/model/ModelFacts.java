@@ -2,7 +2,9 @@ package io.suanpan.engine.model;
 
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderEvent.Kind;
 import io.suanpan.engine.command.OrderState;
+import io.suanpan.engine.command.Party;
 import io.suanpan.engine.command.Reversed;
 import io.suanpan.engine.wire.OrderFrames;
 import java.math.RoundingMode;
@@ -36,12 +38,59 @@ final class ModelFacts {
 
     /** Part of a refund's amount that the fees on top return. */
     long partOnTop(final Command call) {
-        final List<ModelMove> inProportion = returnable(call).stream()
+        if (!call.order().payees().isEmpty()) {
+            return call.amount() - sales(call).stream().mapToLong(Party::amount).sum();
+        }
+        return returnable(call).isEmpty() ? 0 : Math.max(shareOnTop(call, call.amount()), call.amount() - unrefunded(call));
+    }
+
+    /** Shares of a refund, without what the fees on top give. */
+    List<Party> sales(final Command call) {
+        final List<Party> shares = call.order().payees();
+        final List<Long> missing = shares.stream().map(share -> Math.max(0, share.amount() - mostOf(call, share.account()))).toList();
+        long spare = inProportion(call).stream().mapToLong(ModelMove::left).sum() - missing.stream().mapToLong(Long::longValue).sum();
+        final List<Party> sales = new ArrayList<>();
+        for (int i = 0; i < shares.size(); i++) {
+            final long more = !isPaidByFirstPayer(call, shares.get(i).account()) ? 0
+                : Math.max(0, Math.min(spare, shareOnTop(call, shares.get(i).amount()) - missing.get(i)));
+            final long sale = shares.get(i).amount() - missing.get(i) - more;
+            spare -= more;
+            if (sale > 0) {
+                sales.add(new Party(shares.get(i).account(), sale));
+            }
+        }
+        return sales;
+    }
+
+    boolean isPaidByFirstPayer(final Command call, final long payee) {
+        return named(call).stream().anyMatch(sale -> sale.credit() == payee && sale.debit() == order.ordered().get(0).debit());
+    }
+
+    /** Most that a share of a refund can take from its payee. */
+    long mostOf(final Command call, final long payee) {
+        final boolean takesDisputed = (call.flags() & OrderFrames.BY_CHANNEL) != 0 && order.number().state().rules() >= 7;
+        return named(call).stream().filter(sale -> sale.credit() == payee)
+            .mapToLong(sale -> takesDisputed ? unrefunded(sale) : sale.target().refundable()).sum();
+    }
+
+    /** Fees on top that the payer has paid by a capture, or got by a refund. */
+    long movedOnTop(final ModelNote step) {
+        final long paid = order.postings().stream().filter(this::isOnTop).mapToLong(fee -> order.postingsOf(step).stream()
+            .mapToLong(own -> own.target().id().equals(fee.target().id()) ? own.amount()
+                : own.target().content().reference().equals(fee.target().id()) ? -own.amount() : 0)
+            .sum()).sum();
+        return step.isDone(Kind.CAPTURE) ? paid : -paid;
+    }
+
+    private List<ModelMove> inProportion(final Command call) {
+        return returnable(call).stream()
             .filter(leg -> (call.flags() & OrderFrames.KEEP_FEES) == 0 && !order.rule().keeps(leg.role() - ModelMove.SALE)).toList();
-        final long paid = inProportion.stream().mapToLong(ModelMove::amount).sum();
-        final long share = paid == 0 ? 0 : Math.min(inProportion.stream().mapToLong(ModelMove::left).sum(),
-            ModelMove.part(call.amount(), paid, order.captured() + paid, RoundingMode.DOWN));
-        return returnable(call).isEmpty() ? 0 : Math.max(share, call.amount() - unrefunded(call));
+    }
+
+    private long shareOnTop(final Command call, final long amount) {
+        final long paid = inProportion(call).stream().mapToLong(ModelMove::amount).sum();
+        return paid == 0 ? 0 : Math.min(inProportion(call).stream().mapToLong(ModelMove::left).sum(),
+            ModelMove.part(amount, paid, order.captured() + paid, RoundingMode.DOWN));
     }
 
     boolean isOnTop(final ModelMove leg) {
@@ -57,9 +106,8 @@ final class ModelFacts {
             .mapToLong(sale -> sale.amount() - unrefunded(sale)).sum() - withoutFees;
     }
 
-    private List<ModelMove> returnable(final Command call) {
-        final boolean applies = isOfChannel(call) && call.order().payees().isEmpty()
-            && named(call).stream().anyMatch(sale -> ofFirstPayer(sale) > 0);
+    List<ModelMove> returnable(final Command call) {
+        final boolean applies = isOfChannel(call) && named(call).stream().anyMatch(sale -> ofFirstPayer(sale) > 0);
         return order.postings().stream().filter(leg -> applies && isOnTop(leg)).toList();
     }
 

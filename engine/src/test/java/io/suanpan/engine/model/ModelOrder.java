@@ -180,7 +180,22 @@ final class ModelOrder {
     boolean canEnd(final ModelNote done) {
         final boolean reserves = done.isDone(Kind.AUTHORIZATION) || done.isDone(Kind.RAISE);
         final boolean givesBack = done.isDone(Kind.CANCELLATION) || (done.isDone(Kind.REFUND) && events.contains(done));
-        return state.rules() >= 7 && !needsIds() && (postings.isEmpty() ? reserves : givesBack);
+        final boolean canFail = done.isDone(Kind.AUTHORIZATION) && !openHolds().isEmpty();
+        return state.rules() >= 7 && !needsIds() && (postings.isEmpty() ? reserves : givesBack || canFail);
+    }
+
+    /** Event that a failure with an attempt is about, or with 0 the first; null = there is none. */
+    ModelNote failing(final String step, final Kind kind, final int attempt) {
+        final List<ModelNote> using = made(step, kind).stream()
+            .filter(made -> made.event().attempt() < attempt && attempt <= lastAttempt(made)).toList();
+        return made(step, kind).stream().filter(made -> attempt == 0 || made.event().attempt() == attempt).findFirst()
+            .orElse(using.size() == 1 ? using.get(0) : null);
+    }
+
+    /** Highest attempt that a repeat of the refund with the order's number has used up. */
+    int lastRepeatOfOwnRefund() {
+        return made(number.text(), Kind.REFUND).stream().mapToInt(note -> repeats.getOrDefault(note.event().timestamp(), 0)).max()
+            .orElse(0);
     }
 
     /** Highest attempt that an event has used up. A cancellation follows the earlier attempts of its refund. */

@@ -164,8 +164,7 @@ final class ModelOrderCall {
 
     /** Dispute, refund or authorization that a fact is about; null = it was not made. */
     private ModelNote subject() {
-        return order.made(terms.stepNumber(), subjectKind()).stream()
-            .filter(made -> !isFailure() || terms.attempt() == 0 || made.event().attempt() == attempt).findFirst().orElse(null);
+        return order.failing(terms.stepNumber(), subjectKind(), isFailure() ? terms.attempt() : 0);
     }
 
     private Kind subjectKind() {
@@ -190,11 +189,11 @@ final class ModelOrderCall {
     }
 
     private ResultCode differenceOfStep(final ModelNote first) {
-        final boolean isSameAmount = (kind() == Kind.REFUND && stamped.has(OrderFrames.INCLUDES_FEES))
-            ? command.amount() == first.event().amount() + first.event().fee()
+        final boolean isReported = kind() == Kind.REFUND || kind() == Kind.CAPTURE;
+        final boolean isSameAmount = (isReported && stamped.has(OrderFrames.INCLUDES_FEES))
+            ? command.amount() == first.event().amount() + new ModelFacts(order).movedOnTop(first)
             : (command.amount() == first.call().amount() || command.amount() == first.event().amount());
-        final int ignored = kind() == Kind.REFUND ? OrderFrames.BY_CHANNEL | OrderFrames.INCLUDES_FEES
-            : kind() == Kind.CAPTURE ? OrderFrames.BY_CHANNEL : 0;
+        final int ignored = isReported ? OrderFrames.BY_CHANNEL | OrderFrames.INCLUDES_FEES : 0;
         return ModelChecks.first(
             when(kind() != first.event().kind() || ((command.flags() ^ first.call().flags()) & ~ignored) != 0,
                 ResultCode.EXISTS_WITH_DIFFERENT_FLAGS),
@@ -226,7 +225,7 @@ final class ModelOrderCall {
                 if (order.takenByDisputes() > 0) { // of a forgotten payment
                     yield ResultCode.ORDER_DISPUTED;
                 }
-                attempt = state.rules() >= 7 ? attempt : 1;
+                attempt = state.rules() >= 7 ? Math.max(attempt, order.lastRepeatOfOwnRefund() + 1) : 1;
                 amount = order.left() + order.reserved();
                 moves = planner.cancel(order);
                 yield null;
@@ -265,6 +264,9 @@ final class ModelOrderCall {
         }
         if (amount > reserved && !isFact) {
             return exceeds(ResultCode.EXCEEDS_HOLD_AMOUNT, reserved);
+        }
+        if (stamped.has(OrderFrames.INCLUDES_FEES) && named.stream().anyMatch(hold -> hold.debit() == order.holds().get(0).debit())) {
+            amount = planner.saleIn(order, amount);
         }
         moves = planner.capture(order, command, amount, !stamped.has(TransferFlags.NOT_FINAL) || amount >= reserved);
         isForced = isFact || moves.stream().anyMatch(move -> move.kind() == Operation.REFUND);
@@ -317,15 +319,17 @@ final class ModelOrderCall {
     }
 
     private ResultCode planReturn(final ModelOrderMoves planner) {
+        long onTopLeft = new ModelFacts(order).returnable(command).stream().mapToLong(ModelMove::left).sum();
         for (final Party share : terms.payees()) {
             if (!accounts(order.parties(ModelMove::credit, false)).contains(share.account())) {
                 return ResultCode.PARTY_NOT_FOUND;
             }
-            final long left = order.postings().stream().filter(leg -> leg.isNamedBy(command) && leg.credit() == share.account())
-                .mapToLong(leg -> leg.target().refundable()).sum();
-            if (share.amount() > left) {
-                return exceeds(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, left);
+            final long left = new ModelFacts(order).mostOf(command, share.account());
+            final long ofFees = new ModelFacts(order).isPaidByFirstPayer(command, share.account()) ? onTopLeft : 0;
+            if (share.amount() - left > ofFees) {
+                return exceeds(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, left + ofFees);
             }
+            onTopLeft -= Math.max(0, share.amount() - left);
         }
         final long most = new ModelFacts(order).most(command);
         amount = command.amount() == CommandFrame.ALL ? new ModelFacts(order).all(command) : amount;

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -38,6 +39,8 @@ final class ModelOrderMoves {
     private final Map<Integer, Map<Long, Long>> changesOfPayees = new TreeMap<>();
     private final boolean isFact;
     private boolean isByChannel;
+    /** Part of a capture that the channel has taken for the fees on top; null = it has named none. */
+    private Long takenOnTop;
 
     ModelOrderMoves(final ModelState state, final ModelFeeRules.Version rule, final boolean isFact) {
         this.isFact = isFact;
@@ -87,6 +90,7 @@ final class ModelOrderMoves {
             }
         }
         isByChannel = (call.flags() & OrderFrames.BY_CHANNEL) != 0;
+        takenOnTop = (call.flags() & OrderFrames.INCLUDES_FEES) == 0 ? null : call.amount() - amount;
         final boolean isLast = endsNamed && order.openHolds().stream().filter(ModelMove::isSale).count() == holds.size();
         if (state.rules() >= 5) {
             payWholeFees(order, amount, isLast);
@@ -114,6 +118,47 @@ final class ModelOrderMoves {
         return moves;
     }
 
+    /** Bisects for the largest sale that leaves room for its fees on top. */
+    long saleIn(final ModelOrder order, final long total) {
+        long fits = Math.min(1, total);
+        long most = total;
+        while (fits < most) {
+            final long sale = fits + (most - fits + 1) / 2;
+            final BigInteger onTop = onTop(order).stream().map(number -> BigInteger.valueOf(Math.max(0, unpaid(order, number, sale))))
+                .reduce(BigInteger.ZERO, BigInteger::add);
+            if (onTop.compareTo(BigInteger.valueOf(total - sale)) <= 0) {
+                fits = sale;
+            } else {
+                most = sale - 1;
+            }
+        }
+        return fits;
+    }
+
+    private List<Integer> onTop(final ModelOrder order) {
+        return IntStream.rangeClosed(1, fees.size()).filter(number -> fee(number).onTop() && !isToPayer(order, fee(number))).boxed()
+            .toList();
+    }
+
+    private long unpaid(final ModelOrder order, final int number, final long moreCaptured) {
+        return rule.amounts(order.captured() + moreCaptured).get(number)
+            - postingsOf(order, number).stream().mapToLong(ModelMove::amount).sum();
+    }
+
+    /** What a capture adds to a fee on top, if refunds do not count; null = they do. */
+    private Long changeOnTop(final ModelOrder order, final int number, final long amount, final List<Long> earlier) {
+        final List<Integer> onTop = onTop(order);
+        if (!onTop.contains(number) || !(isByChannel || order.events().stream()
+            .anyMatch(note -> note.isDone(Kind.REFUND) && note.has(OrderFrames.INCLUDES_FEES) && !order.hasEnded(note)))) {
+            return null;
+        }
+        if (takenOnTop == null) {
+            return unpaid(order, number, amount);
+        }
+        final long rest = takenOnTop - onTop.stream().filter(other -> other < number).mapToLong(other -> earlier.get(other - 1)).sum();
+        return number == onTop.get(onTop.size() - 1) ? rest : Math.min(rest, Math.max(0, unpaid(order, number, amount)));
+    }
+
     List<ModelMove> raise(final ModelOrder order, final ModelMove raised, final long amount) {
         moves.add(raised.again(Operation.INCREMENT, amount));
         for (int number = 1; number <= fees.size(); number++) {
@@ -130,14 +175,13 @@ final class ModelOrderMoves {
 
     List<ModelMove> refund(final ModelOrder order, final Command call, final long amount, final long onTop) {
         final ModelFacts facts = new ModelFacts(order);
-        final long ofLeft = Math.min(amount, facts.all(call));
         final List<Party> shares = call.order().payees();
-        final ModelRefund refund = new ModelRefund(order.postings(), rule, shares.isEmpty() ? ofLeft : 0, leg -> leg.isNamedBy(call));
-        shares.forEach(share -> refund.take(share.amount(), leg -> leg.isNamedBy(call) && leg.credit() == share.account()));
-        final List<ModelMove> sales = order.postings().stream().filter(leg -> amount > ofLeft && leg.isNamedBy(call)).toList();
-        final Iterator<Long> beyond = ModelMove
-            .divide(amount - ofLeft, sales.stream().map(leg -> facts.unrefunded(leg) - refund.due(leg)).toList()).iterator();
-        sales.forEach(leg -> refund.add(leg, beyond.next()));
+        final ModelRefund refund = new ModelRefund(order.postings(), rule, 0);
+        if (shares.isEmpty()) {
+            take(order, refund, amount, leg -> leg.isNamedBy(call));
+        }
+        facts.sales(call)
+            .forEach(share -> take(order, refund, share.amount(), leg -> leg.isNamedBy(call) && leg.credit() == share.account()));
         final boolean withFees = (call.flags() & OrderFrames.KEEP_FEES) == 0 && amount > 0;
         final Map<Id128, Long> set = new HashMap<>();
         final boolean hasParts = Stream
@@ -183,6 +227,17 @@ final class ModelOrderMoves {
                 && !isClosed(fee(number).creditAccountId()) ? change : 0)));
         cover();
         return moves;
+    }
+
+    /** Takes what is left of some parts, and then what disputes have of them. */
+    private static void take(final ModelOrder order, final ModelRefund refund, final long amount, final Predicate<ModelMove> isNamed) {
+        final long ofLeft = Math.min(amount, order.postings().stream().filter(isNamed).mapToLong(leg -> leg.target().refundable()).sum());
+        refund.take(ofLeft, isNamed);
+        final List<ModelMove> sales = order.postings().stream().filter(leg -> amount > ofLeft && isNamed.test(leg)).toList();
+        final Iterator<Long> beyond = ModelMove
+            .divide(amount - ofLeft, sales.stream().map(leg -> new ModelFacts(order).unrefunded(leg) - refund.due(leg)).toList())
+            .iterator();
+        sales.forEach(leg -> refund.add(leg, beyond.next()));
     }
 
     /** Sets what a refund returns of each posting of a fee, by its id. */
@@ -302,7 +357,8 @@ final class ModelOrderMoves {
             final boolean isOfBase = !fee.onTop() && (refunded == 0 || !fee.kept() || (fee.of() != 0 && rule.keeps(fee.of())));
             final long most = isOfBase ? leftOfBases.get(fee.of()) : fee.onTop() && !isToPayer(order, fee) && !isByChannel ? paid + reserved
                 : Long.MAX_VALUE;
-            final long total = Math.min(most, keeps(number, captured, refunded));
+            final Long change = moreRefunded == 0 ? changeOnTop(order, number, moreCaptured, changes) : null;
+            final long total = Math.min(most, change == null ? keeps(number, captured, refunded) : Math.max(0, paid + change));
             leftOfBases.set(fee.of(), leftOfBases.get(fee.of()) - (isOfBase ? total : 0));
             leftOfBases.add(total);
             changes.add(total - paid);

@@ -22,9 +22,8 @@ final class ModelStateTable {
         final boolean isOfDispute = order.state() == OrderState.DISPUTED || order.state() == OrderState.CHARGED_BACK;
         if (call == Operation.CLOSE_DISPUTE || call == Operation.FAIL_REFUND || call == Operation.FAIL_ORDER) {
             final Kind subject = call == Operation.CLOSE_DISPUTE ? Kind.DISPUTE : Kind.REFUND;
-            final boolean isKnown = order.made(command.order().stepNumber(), subject).stream()
-                .anyMatch(made -> subject == Kind.DISPUTE || command.order().attempt() == 0
-                    || made.event().attempt() == command.order().attempt());
+            final boolean isKnown = order.failing(command.order().stepNumber(), subject,
+                subject == Kind.DISPUTE ? 0 : command.order().attempt()) != null;
             return order.state() == null ? ResultCode.ORDER_NOT_FOUND
                 : order.state() == OrderState.CANCELLED && !isKnown ? ResultCode.ORDER_CANCELLED : null;
         }

@@ -154,12 +154,17 @@ final class CallMaker {
         }
         if (takesMoney && stream.chance(12)) {
             final OrderCall capture = OrderCall.capture(number, step).byChannel();
-            sometimes(70, () -> capture.amount(stream.amount(12_000)));
+            sometimes(70, () -> {
+                capture.amount(stream.amount(12_000));
+                sometimes(50, capture::includesFees);
+            });
             sometimes(30, capture::notFinal);
             return withParties(capture);
         }
         if (hasAllFacts && stream.chance(8)) {
-            return refundInShares(number, step);
+            final OrderCall refund = refundInShares(number, step);
+            sometimes(takesMoney ? 30 : 0, () -> refund.byChannel().includesFees());
+            return refund;
         }
         if (hasFacts && stream.chance(30)) {
             return withMetadata(fact(number, step));

@@ -207,7 +207,7 @@ public final class OrderCommand extends Request<Outcome> {
         return flag(Layout.BY_CHANNEL);
     }
 
-    /** Lets the amount of a refund {@link #byChannel} be all that the payers get, fees on top included. */
+    /** Lets the amount of a capture or refund {@link #byChannel} be all that the payers pay or get, fees on top included. */
     public OrderCommand includesFees() {
         require(Member.INCLUDES_FEES);
         return flag(Layout.INCLUDES_FEES);

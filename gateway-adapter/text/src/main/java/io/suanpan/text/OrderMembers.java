@@ -79,7 +79,7 @@ final class OrderMembers {
                 "is the part that is won, so it must be at least 1, beside \"outcome\":\"won\"; leave it out for all or nothing");
         }
         require(members.lo(Field.INCLUDES_FEES) == 0 || (members.lo(Field.BY_CHANNEL) != 0 && members.has(Field.AMOUNT)),
-            Field.INCLUDES_FEES, "describes the amount of a refund by the channel; add \"by_channel\":true and an amount");
+            Field.INCLUDES_FEES, "describes the amount of a fact of the channel; add \"by_channel\":true and an amount");
         final boolean isRaise = operation == Operation.RAISE_ORDER;
         require(!isRaise || (members.lo(Field.AMOUNT) | members.lo(Field.TIMEOUT_S)) != 0, Field.AMOUNT,
             "must be at least 1, unless the raise has a timeout_s");

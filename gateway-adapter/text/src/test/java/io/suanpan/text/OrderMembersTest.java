@@ -39,7 +39,7 @@ class OrderMembersTest {
         'op':'refund_order',STEP,'fees':[]               | fees: must be proportional or none
         'op':'refund_order',STEP,'payees':[{'account':2,'amount':5}] | amount: is missing
         'op':'refund_order',STEP,'amount':5,'payee':2,'payees':[{'account':2,'amount':5}] | payee: cannot stand beside payees
-        'op':'refund_order',STEP,'amount':1,'includes_fees':true | includes_fees: describes the amount of a refund by the channel
+        'op':'refund_order',STEP,'amount':1,'includes_fees':true | includes_fees: describes the amount of a fact of the channel
         'op':'close_dispute',STEP,'outcome':'open'       | outcome: must be won or lost
         'op':'set_rule','fees':[{'kept':1}]              | fees: fee 1: kept: must be true or false
         """)

@@ -50,7 +50,8 @@ final class FactRules {
 
     /** Dispute that an outcome names, or the attempt that a failure names; null = none was made. */
     Step subject() {
-        return order.findMade(subjectKind(), step.number, step.isOutcome() ? 0 : call.namedAttempt, false);
+        final Step made = order.findMade(subjectKind(), step.number, step.isOutcome() ? 0 : call.namedAttempt, false);
+        return made != null ? made : order.findUsing(subjectKind(), step.number, call.namedAttempt);
     }
 
     /** Returns true if a failure names no attempt, although several were made. */
@@ -148,14 +149,26 @@ final class FactRules {
         return weighPartsOfFirstPayer() == 0 ? 0 : order.legs.weighOnTop(false) + order.legs.weighOnTop(true);
     }
 
-    /** Part of the channel's amount that is the share of the fees on top, without those that stay. */
-    long shareOnTop() {
+    /** Fees on top that a capture has taken, or a refund has returned. Only its postings tell that under all rules. */
+    long movedOnTop(final Step event) {
+        takings.read(event);
+        long sum = 0;
+        for (int i = 0; i < taken.count(); i++) {
+            final Leg paid = order.legs.find(taken.get(i).idLo, taken.get(i).idHi);
+            final Leg fee = paid != null ? paid : takings.originalOf(taken.get(i));
+            sum += fee == null || !fee.isOnTop ? 0 : paid != null ? taken.get(i).amount : -taken.get(i).amount;
+        }
+        return event.kind == OrderEvent.Kind.CAPTURE ? sum : -sum;
+    }
+
+    /** Part of an amount of the channel that is the share of the fees on top, without those that stay. */
+    long shareOnTop(final long amount) {
         long paid = 0;
         for (int i = 0; i < order.legs.count() && !call.has(OrderFrames.KEEP_FEES); i++) {
             paid += order.legs.get(i).isOnTop && !order.legs.get(i).isKept ? order.legs.get(i).amount : 0;
         }
         final long whole = order.captured() + paid;
-        return whole <= 0 ? 0 : Math.min(order.legs.weighOnTop(false), FeeAmounts.proportion(step.amount, paid, whole));
+        return whole <= 0 ? 0 : Math.min(order.legs.weighOnTop(false), FeeAmounts.proportion(amount, paid, whole));
     }
 
     /** Gives each part the weight of what no refund has taken, and is not due. Returns the sum. */

@@ -11,6 +11,9 @@ import io.suanpan.engine.ledger.rules.Leg;
 
 /** Adds the fees of an order to a {@link Plan} that has the moves of the sale itself. A fee of 0, or to its own payer, has no posting. */
 final class FeePlanner {
+    /** In place of an amount for the fees on top: the channel has named none. */
+    static final long BY_RULE = -1;
+
     private final Books books;
     private final Order order;
     private final Plan plan;
@@ -73,13 +76,36 @@ final class FeePlanner {
         }
     }
 
-    /** Lets the order have paid exactly the fees of all its captures. So fixed parts, caps and bands count once for the order. */
-    void capture(final Move.Kind kind, final long amount, final boolean isByChannel) {
+    /** Part of the sale in a capture whose amount includes the fees on top. It is at least 1, unless that amount is 0. */
+    long saleIn(final long total) {
+        long low = Math.min(1, total);
+        for (long high = total; low < high;) {
+            final long middle = high - (high - low) / 2;
+            calculate(order.captured() + middle);
+            long rest = total - middle;
+            for (int fee = 1; fee <= count && rest >= 0; fee++) {
+                rest -= isPaidOnTop(fee) ? Math.max(0, unpaid(fee)) : 0;
+            }
+            if (rest >= 0) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return low;
+    }
+
+    /**
+     * Lets the order have paid exactly the fees of all its captures. So fixed parts, caps and bands count once for the order.
+     *
+     * @param onTop what the channel has taken for the fees on top, or {@link #BY_RULE}
+     */
+    void capture(final Move.Kind kind, final long amount, final boolean isByChannel, final long onTop) {
         if (!books.rules().has(RuleChange.CAPTURES_PAY_SAME_FEE)) {
             captureByOlderRules(kind, amount);
             return;
         }
-        findDues(amount, 0, isByChannel);
+        findDues(amount, 0, isByChannel, onTop);
         begin(amount);
         for (int fee = 1; fee <= count; fee++) {
             returnFall(fee);
@@ -111,7 +137,7 @@ final class FeePlanner {
 
     /** Sets what is due of the fees of an order with several captures. The dues of the sale are set. */
     void refund(final long amount) {
-        findDues(0, amount, false);
+        findDues(0, amount, false, BY_RULE);
         final boolean isLast = order.refundedWithFees() + amount >= order.captured();
         for (int fee = 1; fee <= count; fee++) {
             if (fees.isKept(fee)) {
@@ -135,7 +161,7 @@ final class FeePlanner {
 
     /** As {@link #refund}, if the fees {@link #areByPayee}. No account lacks anything afterwards. */
     void refundByPayee(final long amount) {
-        findDues(0, amount, false);
+        findDues(0, amount, false, BY_RULE);
         for (int fee = 1; fee <= count; fee++) {
             for (int payee = 0; isOfEachPayee(fee) && payee < order.payees.count; payee++) {
                 long rest = Math.max(0, -ofPayees.due(fee, payee));
@@ -172,7 +198,7 @@ final class FeePlanner {
                 plan.get(i).leg.left += plan.get(i).amount;
             }
         }
-        findDues(0, -amount, false);
+        findDues(0, -amount, false, BY_RULE);
         left[0] = 0;
         arriving.count = 0;
         for (int fee = 1; fee <= count; fee++) {
@@ -190,8 +216,9 @@ final class FeePlanner {
      * Fills {@link #dues} for a call that adds to what is captured, or to what is refunded with fees. Version 5 ignores refunds.
      *
      * @param isByChannel whether fees on top can pass what is reserved for them
+     * @param onTop       what they must add together, or {@link #BY_RULE}
      */
-    private void findDues(final long moreCaptured, final long moreRefunded, final boolean isByChannel) {
+    private void findDues(final long moreCaptured, final long moreRefunded, final boolean isByChannel, final long onTop) {
         final long before = followsSums() ? order.refundedWithFees() : 0;
         calculate(order.captured());
         for (int fee = 1; fee <= count; fee++) {
@@ -206,6 +233,8 @@ final class FeePlanner {
         if (isByPayee) {
             ofPayees.sum();
         }
+        final boolean ignoresRefunds = moreRefunded == 0 && (isByChannel || order.hasRefundOfChannelsAmount());
+        long rest = onTop;
         for (int fee = 1; fee <= count; fee++) {
             if (isOfEachPayee(fee)) {
                 untaken[fee] = ofPayees.divide(fee);
@@ -214,9 +243,34 @@ final class FeePlanner {
             }
             final Leg hold = moreRefunded == 0 ? order.holds.first(Roles.SALE + fee) : null;
             final long reserved = hold == null ? 0 : hold.left;
-            dues[fee] = total(fee, toKeep(fee, captured, refunded), isByChannel ? Long.MAX_VALUE - paid[fee] : reserved, refunded > 0)
-                - paid[fee];
+            long wanted = toKeep(fee, captured, refunded);
+            if (isPaidOnTop(fee) && onTop != BY_RULE) {
+                final long part = isLastOnTop(fee) ? rest : Math.min(rest, Math.max(0, unpaid(fee)));
+                wanted = paid[fee] + part;
+                rest -= part;
+            } else if (isPaidOnTop(fee) && ignoresRefunds) { // the channel does not take again what it has paid back
+                wanted = Math.max(0, paid[fee] + unpaid(fee));
+            }
+            dues[fee] = total(fee, wanted, isByChannel ? Long.MAX_VALUE - paid[fee] : reserved, refunded > 0) - paid[fee];
         }
+    }
+
+    private boolean isPaidOnTop(final int fee) {
+        return fees.isOnTop(fee) && !isToOwnPayer(fee);
+    }
+
+    private boolean isLastOnTop(final int fee) {
+        for (int later = fee + 1; later <= count; later++) {
+            if (isPaidOnTop(later)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Part of a calculated fee that no capture has paid, whatever refunds have returned. */
+    private long unpaid(final int fee) {
+        return fees.amount(fee) - order.legs.amount(Roles.SALE + fee);
     }
 
     private void chargeArrear(final int payer, final int fee, final long due) {

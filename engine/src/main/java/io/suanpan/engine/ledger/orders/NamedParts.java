@@ -59,6 +59,38 @@ final class NamedParts {
         return sum;
     }
 
+    /** Returns true if the first payer, who pays the fees on top, has a part among some legs: with one payee, or with 0 any. */
+    boolean concernFirstPayer(final Legs legs, final long payee) {
+        for (int i = 0; i < legs.count(); i++) {
+            final Leg leg = legs.get(i);
+            if (has(leg) && accounts.rows[leg.debit] == order.payers.accounts[0] && (payee == 0 || accounts.rows[leg.credit] == payee)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Takes the weight from all parts but those of one payee. Returns the sum. */
+    long keepWeightsOf(final long payee) {
+        long sum = 0;
+        for (int i = 0; i < order.legs.count(); i++) {
+            final Leg leg = order.legs.get(i);
+            leg.weight = accounts.rows[leg.credit] == payee ? leg.weight : 0;
+            sum += leg.weight;
+        }
+        return sum;
+    }
+
+    /** Plans to give back what is due of the parts of one payee. */
+    void giveBack(final long payee, final Plan plan) {
+        for (int i = 0; i < order.legs.count(); i++) {
+            final Leg leg = order.legs.get(i);
+            if (has(leg) && accounts.rows[leg.credit] == payee && leg.due > 0) {
+                plan.add(Move.Kind.REFUND, leg, leg.due);
+            }
+        }
+    }
+
     /** Gives the hold of each part the weight of what was authorized, and is neither captured nor reserved. Returns the sum. */
     long weighFreed() {
         long sum = 0;

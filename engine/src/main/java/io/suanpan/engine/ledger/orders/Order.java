@@ -412,6 +412,39 @@ final class Order {
         return null;
     }
 
+    /** The only event that was made, and has used up a higher attempt; null = there is none, or several have. */
+    Step findUsing(final OrderEvent.Kind kind, final long[] number, final int attempt) {
+        Step found = null;
+        int count = 0;
+        for (int i = 0; i < stepCount; i++) {
+            if (steps[i].is(kind, number) && steps[i].isDone() && steps[i].attempt < attempt && attempt <= steps[i].repeatedAs) {
+                found = steps[i];
+                count++;
+            }
+        }
+        return count == 1 ? found : null;
+    }
+
+    /** Highest attempt that a repeat of a refund with a number has used up; 0 = none has. */
+    int lastRepeatOfRefund(final long[] number) {
+        int last = 0;
+        for (int i = 0; i < stepCount; i++) {
+            last = Math.max(last, steps[i].is(OrderEvent.Kind.REFUND, number) ? steps[i].repeatedAs : 0);
+        }
+        return last;
+    }
+
+    /** Returns true if the channel has set the amount of a refund that has not failed. */
+    boolean hasRefundOfChannelsAmount() {
+        for (int i = 0; i < stepCount; i++) {
+            final Step step = steps[i];
+            if (step.kind == OrderEvent.Kind.REFUND && step.isDone() && step.end == null && (step.flags & OrderFrames.INCLUDES_FEES) != 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns true if it has room for no further capture, raise or refund. */
     boolean isFull() {
         return count(OrderEvent.Kind.CAPTURE) + count(OrderEvent.Kind.RAISE) + count(OrderEvent.Kind.REFUND) >= MOST_STEPS

@@ -372,7 +372,8 @@ public final class Orders {
             return false;
         }
         return switch (repeated.kind) {
-            case AUTHORIZATION, RAISE -> order.legs.count() == 0;
+            case AUTHORIZATION -> order.legs.count() == 0 || order.hasOpenHold;
+            case RAISE -> order.legs.count() == 0;
             case REFUND, CANCELLATION -> order.legs.count() > 0 && !repeated.equals(order.plainRefund);
             default -> false;
         };

@@ -28,6 +28,9 @@ final class StepRules {
     private final FeePlanner fees;
     private final FactRules facts;
     private final NamedParts parts;
+    private final long[] orderNumber = new long[Step.NUMBER_WORDS];
+    /** Part of each share of a refund that its payee does not have. */
+    private final long[] missing = new long[OrderFrames.MOST_PARTIES];
 
     StepRules(final Books books, final Ruling ruling, final Call call, final Order order, final Plan plan, final FeePlanner fees,
         final FactRules facts) {
@@ -44,11 +47,7 @@ final class StepRules {
 
     /** Compares the call with the event that has its number, and was done. A channel reports our own steps too. */
     ResultCode compare(final Step first) {
-        final int ignored = switch (step.kind) {
-            case REFUND -> OrderFrames.BY_CHANNEL | OrderFrames.INCLUDES_FEES;
-            case CAPTURE -> OrderFrames.BY_CHANNEL;
-            default -> 0;
-        };
+        final int ignored = isReported() ? OrderFrames.BY_CHANNEL | OrderFrames.INCLUDES_FEES : 0;
         if (first.kind != step.kind || (first.flags | ignored) != (step.flags | ignored)) {
             return ResultCode.EXISTS_WITH_DIFFERENT_FLAGS;
         }
@@ -69,10 +68,14 @@ final class StepRules {
 
     private boolean hasSameAmount(final Step first) {
         final boolean isSame = step.asked == first.asked || step.asked == first.amount;
-        if (step.kind == OrderEvent.Kind.REFUND) {
-            return call.has(OrderFrames.INCLUDES_FEES) ? step.asked == first.amount + first.fee : isSame;
+        if (isReported()) {
+            return call.has(OrderFrames.INCLUDES_FEES) ? step.asked == first.amount + facts.movedOnTop(first) : isSame;
         }
         return isSame && step.fee == first.fee;
+    }
+
+    private boolean isReported() {
+        return step.kind == OrderEvent.Kind.CAPTURE || step.kind == OrderEvent.Kind.REFUND;
     }
 
     ResultCode capture() {
@@ -107,6 +110,9 @@ final class StepRules {
         if (order.captured() + order.holds.left(Roles.SALE) + Math.max(0, step.amount - reserved) < 0) {
             return ResultCode.OVERFLOWS_DEBITS;
         }
+        if (call.has(OrderFrames.INCLUDES_FEES) && parts.concernFirstPayer(order.holds, 0)) {
+            step.amount = fees.saleIn(step.amount);
+        }
         order.holds.divide(Math.min(step.amount, reserved));
         final long excess = Math.max(0, step.amount - reserved);
         parts.weighFreed();
@@ -131,7 +137,8 @@ final class StepRules {
                 areOthersOpen |= hold.slot >= 0 && hold.role == Roles.SALE;
             }
         }
-        fees.capture(areOthersOpen ? Move.Kind.CAPTURE : kind, step.amount, step.isTakenByChannel());
+        fees.capture(areOthersOpen ? Move.Kind.CAPTURE : kind, step.amount, step.isTakenByChannel(),
+            call.has(OrderFrames.INCLUDES_FEES) ? step.asked - step.amount : FeePlanner.BY_RULE);
         return order.isFull() || order.holds.count() + order.legs.count() + plan.count() > Order.MOST_LEGS ? ResultCode.STEPS_EXHAUSTED
             : ResultCode.OK;
     }
@@ -181,7 +188,7 @@ final class StepRules {
         if (order.isFull()) {
             return ResultCode.STEPS_EXHAUSTED;
         }
-        final long ofFees = onTop == 0 ? 0 : Math.max(step.amount - most, facts.shareOnTop());
+        final long ofFees = onTop == 0 ? 0 : Math.max(step.amount - most, facts.shareOnTop(step.amount));
         step.amount -= ofFees;
         parts.weighLeft(order.legs);
         order.legs.divide(Math.min(step.amount, left));
@@ -199,7 +206,9 @@ final class StepRules {
             return ResultCode.ORDER_DISPUTED;
         }
         if (books.rules().has(RuleChange.CANCELLATION_HAS_ATTEMPTS)) {
-            step.attempt = call.attempt();
+            Arrays.fill(orderNumber, 0);
+            call.readOrderNumber(orderNumber);
+            step.attempt = Math.max(call.attempt(), order.lastRepeatOfRefund(orderNumber) + 1); // a failure can name such a repeat
         }
         step.amount = order.legs.left(Roles.SALE) + order.holds.left(Roles.SALE);
         for (int i = 0; i < order.legs.count(); i++) {
@@ -215,28 +224,50 @@ final class StepRules {
     /** The postings of the sale follow the order of the shares, as a chain of {@code refund} would. So such a chain can repeat them. */
     private ResultCode refundShares() {
         final Side shares = call.payees;
+        final boolean takesDisputed = call.has(OrderFrames.BY_CHANNEL) && books.rules().has(RuleChange.REFUND_HAS_CHANNELS_AMOUNT);
+        final long onTop = call.has(OrderFrames.INCLUDES_FEES) ? facts.refundableOnTop() : 0;
         parts.weighLeft(order.legs);
+        long ofFees = 0;
         for (int i = 0; i < shares.count; i++) {
             if (order.payees.indexOf(shares.accounts[i]) < 0) {
                 return ResultCode.PARTY_NOT_FOUND;
             }
-            final long left = parts.weighLeftOf(shares.accounts[i]);
-            if (shares.amounts[i] > left) {
-                return ruling.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, left, 0);
+            final long most = takesDisputed ? weighUnrefundedOf(shares.accounts[i]) : parts.weighLeftOf(shares.accounts[i]);
+            missing[i] = Math.max(0, shares.amounts[i] - most);
+            final long room = parts.concernFirstPayer(order.legs, shares.accounts[i]) ? onTop - ofFees : 0;
+            if (missing[i] > room) {
+                return ruling.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, most + room, 0);
             }
-            order.legs.divide(shares.amounts[i]);
-            for (int part = 0; part < order.legs.count(); part++) {
-                final Leg leg = order.legs.get(part);
-                if (leg.weight > 0 && leg.due > 0) {
-                    plan.add(Move.Kind.REFUND, leg, leg.due);
-                }
-            }
+            ofFees += missing[i];
         }
+        for (int i = 0; i < shares.count; i++) {
+            final long more = onTop == 0 || !parts.concernFirstPayer(order.legs, shares.accounts[i]) ? 0
+                : Math.max(0, Math.min(facts.shareOnTop(shares.amounts[i]) - missing[i], order.legs.weighOnTop(false) - ofFees));
+            takeShare(shares.accounts[i], shares.amounts[i] - missing[i] - more);
+            ofFees += more;
+        }
+        step.amount -= ofFees;
         if (call.has(OrderFrames.BY_CHANNEL)) {
             plan.recordFact();
         }
-        finishRefund(0, Roles.SALE + 1);
+        finishRefund(ofFees, Roles.SALE + 1);
         return order.isFull() ? ResultCode.STEPS_EXHAUSTED : ResultCode.OK;
+    }
+
+    /** It takes what is left first, and then what disputes have. */
+    private void takeShare(final long payee, final long amount) {
+        final long left = parts.weighLeftOf(payee);
+        order.legs.divide(Math.min(amount, left));
+        if (amount > left) {
+            weighUnrefundedOf(payee);
+            order.legs.divide(amount - left);
+        }
+        parts.giveBack(payee, plan);
+    }
+
+    private long weighUnrefundedOf(final long payee) {
+        facts.weighUnrefunded();
+        return parts.keepWeightsOf(payee);
     }
 
     /** An operator can have released all but the holds of fees. Under older rules, a dispute hides what an order reserves. */

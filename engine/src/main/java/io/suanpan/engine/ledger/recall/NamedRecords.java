@@ -207,9 +207,12 @@ public final class NamedRecords {
         if (hasFeesByPayee) {
             walk.wantRefundsWithoutFees();
         }
-        if (CommandFrame.operation(buffer, call) == Operation.FAIL_REFUND.number() && number + 1 < commands.count()) {
+        final boolean isFailure = CommandFrame.operation(buffer, call) == Operation.FAIL_REFUND.number();
+        final boolean isNotice = CommandFrame.operation(buffer, call) == Operation.REFUND_ORDER.number()
+            && (CommandFrame.flags(buffer, call) & OrderFrames.INCLUDES_FEES) != 0;
+        if ((isFailure || isNotice) && number + 1 < commands.count()) {
             walk.withRefund(hasOlderRecords, buffer, commands.offset(number + 1),
-                failsCancellations && haveSameText(buffer, commands.offset(number), commands.offset(number + 1)));
+                isFailure && failsCancellations && haveSameText(buffer, commands.offset(number), commands.offset(number + 1)));
         } else {
             walk.all(hasOlderRecords);
         }
