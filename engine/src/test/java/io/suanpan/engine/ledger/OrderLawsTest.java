@@ -68,6 +68,7 @@ final class OrderLawsTest {
 
     private final Map<Law, String> broken = new EnumMap<>(Law.class);
     private final List<Command> story = new ArrayList<>();
+    private final List<ResultCode> results = new ArrayList<>();
     /** Calls that were done, and those with any answer that is final. */
     private final Set<Command> done = new HashSet<>();
     private final Set<Command> answered = new HashSet<>();
@@ -114,6 +115,7 @@ final class OrderLawsTest {
             rig.ledger().rules(from);
             first = 1;
             story.clear();
+            results.clear();
             kind.run();
         }
     }
@@ -214,12 +216,15 @@ final class OrderLawsTest {
             || ((code == ResultCode.EXISTS || copy.replayed()) && rig.ledger().rules() == last)) {
             answered.add(call);
         }
-        final boolean isHigher = call.order().attempt() > 1 && story.stream().noneMatch(other -> done.contains(other)
-            && other.operation() == operation && other.order().attempt() > call.order().attempt());
-        if (code == ResultCode.OK || (code == ResultCode.EXISTS && isHigher)) {
+        if (code == ResultCode.OK || (code == ResultCode.EXISTS && isHigher(call))) {
             require(hasHappened(call, after.get(PAYER), allBack), Law.SUCCESS_HAS_HAPPENED);
         }
         checkFact(call, result, -net(before.get(PAYER)), back);
+    }
+
+    private boolean isHigher(final Command call) {
+        return call.order().attempt() > 1 && done.stream()
+            .noneMatch(other -> other.operation() == call.operation() && other.order().attempt() > call.order().attempt());
     }
 
     private void checkNotice(final Command call, final ResultCode code, final long amount) {
@@ -237,7 +242,7 @@ final class OrderLawsTest {
 
     /** Older rules have kept no note of such an attempt. */
     private void checkFailure(final Command call, final ResultCode code, final Balances payer) {
-        if (code == ResultCode.EXISTS && failureOf(call) != null && rig.ledger().rules() == last) {
+        if (code == ResultCode.EXISTS && isHigher(call) && failureOf(call) != null && rig.ledger().rules() == last) {
             possibleFailures.add(failureOf(call));
         }
         final boolean isRefused = code == ResultCode.REFUND_NOT_FOUND
@@ -593,7 +598,9 @@ final class OrderLawsTest {
 
     private Result apply(final Command command) {
         story.add(command);
-        return rig.apply(List.of(command)).get(0);
+        final Result result = rig.apply(List.of(command)).get(0);
+        results.add(result.code());
+        return result;
     }
 
     private List<Balances> balances() {
@@ -609,7 +616,8 @@ final class OrderLawsTest {
     /** Older rules may break a law before the switch. */
     private void require(final boolean holds, final Law law) {
         if (!holds && rig.ledger().rules() == last) {
-            broken.computeIfAbsent(law, any -> story.stream().map(OrderLawsTest::text).collect(Collectors.joining("\n", "\n", "\n")));
+            broken.computeIfAbsent(law, any -> IntStream.range(0, story.size())
+                .mapToObj(i -> text(story.get(i)) + ": " + results.get(i)).collect(Collectors.joining("\n", "\n", "\n")));
         }
     }
 

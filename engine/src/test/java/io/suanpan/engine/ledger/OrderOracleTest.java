@@ -131,6 +131,18 @@ class OrderOracleTest {
         oracle.requireSameState();
     }
 
+    @Test
+    void shouldRecallTheFeesOnTopOfAnOldRefundForItsNotice() {
+        final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.V6, 0);
+        oracle.apply(List.of(Command.of(Operation.SET_RULE).rule("card")
+            .fees(List.of(new Fee(6, 2, 0, 100_000, 0, 0, Rounding.HALF_UP, 0, List.of(), true, false, 0))).build()));
+        Stream.of(OrderCall.pay("A", 1, 3, 1_000).rule("card"), OrderCall.refund("A", "S").amount(1), OrderCall.failRefund("A", "S"),
+            OrderCall.refund("A", "S").amount(400).attempt(2)).forEach(oracle::apply);
+        upgrade(oracle);
+        oracle.age();
+        assertEquals(ResultCode.EXISTS, oracle.apply(OrderCall.refund("A", "S").amount(440).byChannel().includesFees()).code());
+    }
+
     /** The second capture has returned a part of the first one's fee to the other seller. */
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})

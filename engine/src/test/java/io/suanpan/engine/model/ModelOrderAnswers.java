@@ -13,6 +13,7 @@ import io.suanpan.engine.command.Party;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultDetails;
+import io.suanpan.engine.wire.OrderFrames;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,9 @@ final class ModelOrderAnswers {
                     : order.opening();
             default -> order.opening();
         };
-        if (order.number().state().rules() < 5 || order.needsIds() || order.state() == OrderState.CANCELLED) {
+        final boolean reopens = order.number().state().rules() >= 7 && call.operation() == Operation.DISPUTE_ORDER
+            && (call.flags() & OrderFrames.DESPITE_REFUNDS) != 0 && order.captured() > 0;
+        if (order.number().state().rules() < 5 || order.needsIds() || (order.state() == OrderState.CANCELLED && !reopens)) {
             return 0;
         }
         if (order.number().state().rules() >= 7 && call.operation() == Operation.CANCEL_ORDER

@@ -425,7 +425,9 @@ public final class Orders {
 
     /** Attempt of the call's payment or step that would be judged now; 0 = none, or the first of a call that has not asked for another. */
     private int nextAttempt(final ResultCode code) {
-        if (!books.rules().has(RuleChange.TRUE_FIGURES) || order.needsIds || order.state() == OrderState.CANCELLED
+        final boolean reopens = call.step.kind == OrderEvent.Kind.DISPUTE && mayReopen()
+            && books.rules().has(RuleChange.FACTS_PASS_CLOSED_ACCOUNTS);
+        if (!books.rules().has(RuleChange.TRUE_FIGURES) || order.needsIds || (order.state() == OrderState.CANCELLED && !reopens)
             || call.step.isOutcome()) {
             return 0;
         }
