@@ -83,6 +83,7 @@ class CompletenessTest {
         Stream.of(OrderCommand.pay("1", 1, 2, 3).attempt(2).rule("r").code(4).authorize(5).metadata(Map.of("k", "v")),
             OrderCommand.pay("1", 3).payer(1, 3).payee(2, 3), step(OrderCommand.capture("1", "2")).notFinal(),
             OrderCommand.pay("1", 1, 2, 3).byChannel(), OrderCommand.capture("1", "2").byChannel(),
+            OrderCommand.capture("1", "2").amount(3).byChannel().includesFees(),
             step(OrderCommand.refund("1", "2")).keepFees().amount(3).byChannel().includesFees(), OrderCommand.cancel("1").attempt(2),
             OrderCommand.refund("1", "2").amount(3).payee(4, 3),
             step(OrderCommand.raise("1", "2", 3)).timeout(4),
