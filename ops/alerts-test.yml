@@ -113,6 +113,22 @@ tests:
               runbook: docs/operate/monitor.md#suanpanrestarting
       - {eval_time: 90m, alertname: SuanpanLogCut}
 
+  - name: a leader that gave way fires for half an hour
+    interval: 5m
+    input_series:
+      - series: 'suanpan_cluster_gave_way_total{job="suanpan", instance="a"}'
+        values: 0 0 1x12
+    alert_rule_test:
+      - {eval_time: 5m, alertname: SuanpanLeaderGaveWay}
+      - eval_time: 10m
+        alertname: SuanpanLeaderGaveWay
+        exp_alerts:
+          - exp_labels: {job: suanpan, instance: a, severity: warning}
+            exp_annotations:
+              summary: a has held up its cluster as the leader, and has given way
+              runbook: docs/operate/monitor.md#suanpanleadergaveway
+      - {eval_time: 45m, alertname: SuanpanLeaderGaveWay}
+
   - name: a night that is done each morning is silent
     interval: 5m
     input_series:

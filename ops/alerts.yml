@@ -56,6 +56,13 @@ groups:
           summary: "{{ $labels.cluster }} has elected a leader"
           runbook: docs/operate/monitor.md#suanpanleaderchanged
 
+      - alert: SuanpanLeaderGaveWay
+        expr: increase(suanpan_cluster_gave_way_total[30m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has held up its cluster as the leader, and has given way"
+          runbook: docs/operate/monitor.md#suanpanleadergaveway
+
       - alert: SuanpanMemberBehind
         expr: |
           (suanpan_journal_sequence >= 0 and on (cluster, instance) suanpan_cluster_members)

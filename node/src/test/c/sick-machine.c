@@ -13,9 +13,11 @@
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
+#include <sys/uio.h>
+#include <time.h>
 #include <unistd.h>
 
-enum { SYNC_MS, NAME_MS, SENT_LOST_PERCENT, RECEIVED_LOST_PERCENT, JOURNAL_MS, SYMPTOMS };
+enum { SYNC_MS, NAME_MS, SENT_LOST_PERCENT, RECEIVED_LOST_PERCENT, JOURNAL_MS, JITTER_MS, DELAY_MS, LARGEST_BYTES, SYMPTOMS };
 static const int USUAL_BUFFER_BYTES = 212992;
 static const volatile int *symptoms;
 
@@ -23,6 +25,7 @@ __attribute__((constructor)) static void map_symptoms(void) {
     const int file = open(getenv("SUANPAN_SYMPTOMS"), O_RDONLY);
     symptoms = mmap(NULL, SYMPTOMS * sizeof(int), PROT_READ, MAP_SHARED, file, 0);
     close(file);
+    srandom(getpid());
 }
 
 /* Ends early if the machine recovers. */
@@ -32,21 +35,89 @@ static void delay(const int symptom) {
     }
 }
 
-static int is_lost(const int socket, const int symptom) {
+static void delay_sync(void) {
+    delay(SYNC_MS);
+    if (symptoms[JITTER_MS] > 0) {
+        usleep(1000 * (random() % (symptoms[JITTER_MS] + 1)));
+    }
+}
+
+static int is_udp(const int socket) {
     int type = 0;
     socklen_t size = sizeof type;
-    return symptoms[symptom] > 0 && random() % 100 < symptoms[symptom] && getsockopt(socket, SOL_SOCKET, SO_TYPE, &type, &size) == 0
-        && type == SOCK_DGRAM;
+    return getsockopt(socket, SOL_SOCKET, SO_TYPE, &type, &size) == 0 && type == SOCK_DGRAM;
+}
+
+static int is_lost(const int socket, const int symptom, const size_t bytes) {
+    const size_t largest = symptoms[LARGEST_BYTES];
+    return ((symptoms[symptom] > 0 && random() % 100 < symptoms[symptom]) || (largest > 0 && bytes > largest)) && is_udp(socket);
 }
 
 int fsync(const int file) {
-    delay(SYNC_MS);
+    delay_sync();
     return syscall(SYS_fsync, file);
 }
 
 int fdatasync(const int file) {
-    delay(SYNC_MS);
+    delay_sync();
     return syscall(SYS_fdatasync, file);
+}
+
+int msync(void *start, const size_t bytes, const int flags) {
+    delay_sync();
+    return syscall(SYS_msync, start, bytes, flags);
+}
+
+/*
+ * A delayed packet waits in a local socket pair, behind a label, and one thread sends it on. The label has a duplicate of the sender's
+ * socket, which may be closed by then. The pair is the link's queue: a sender waits while it is full.
+ */
+struct label {
+    struct timespec arrival;
+    int socket;
+    socklen_t address_size;
+    struct sockaddr_storage address;
+};
+static int wire[2];
+
+static void *deliver(void *nothing) {
+    static char bytes[1 << 16];
+    struct label label;
+    struct iovec parts[] = {{&label, sizeof label}, {bytes, sizeof bytes}};
+    for (;;) {
+        const ssize_t count = readv(wire[1], parts, 2) - (ssize_t) sizeof label;
+        if (count >= 0) {
+            clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &label.arrival, NULL);
+            syscall(SYS_sendto, label.socket, bytes, count, 0, label.address_size > 0 ? &label.address : NULL, label.address_size);
+            close(label.socket);
+        }
+    }
+    return nothing;
+}
+
+static void lay_wire(void) {
+    const int queue_bytes = 4 << 20;
+    pthread_t thread;
+    socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, wire);
+    syscall(SYS_setsockopt, wire[0], SOL_SOCKET, SO_SNDBUF, &queue_bytes, sizeof queue_bytes);
+    pthread_create(&thread, NULL, deliver, NULL);
+}
+
+static void send_later(const int socket, const void *bytes, const size_t count, const struct sockaddr *to, const socklen_t size) {
+    static pthread_once_t once = PTHREAD_ONCE_INIT;
+    pthread_once(&once, lay_wire);
+    struct label label = {.socket = fcntl(socket, F_DUPFD_CLOEXEC, 0), .address_size = to == NULL ? 0 : size};
+    if (to != NULL) {
+        memcpy(&label.address, to, size);
+    }
+    clock_gettime(CLOCK_MONOTONIC, &label.arrival);
+    const long ns = label.arrival.tv_nsec + symptoms[DELAY_MS] * 1000000L;
+    label.arrival.tv_sec += ns / 1000000000;
+    label.arrival.tv_nsec = ns % 1000000000;
+    const struct iovec parts[] = {{&label, sizeof label}, {(void *) bytes, count}};
+    if (writev(wire[0], parts, 2) < 0) {
+        close(label.socket);
+    }
 }
 
 /* The journal writes into mapped files, where no call could hang. So its threads hang in their next sleep. */
@@ -64,7 +135,14 @@ int pthread_cond_timedwait(pthread_cond_t *condition, pthread_mutex_t *mutex, co
 }
 
 ssize_t sendto(const int socket, const void *bytes, const size_t count, const int flags, const struct sockaddr *to, const socklen_t size) {
-    return is_lost(socket, SENT_LOST_PERCENT) ? (ssize_t) count : syscall(SYS_sendto, socket, bytes, count, flags, to, size);
+    if (is_lost(socket, SENT_LOST_PERCENT, count)) {
+        return count;
+    }
+    if (symptoms[DELAY_MS] > 0 && is_udp(socket)) {
+        send_later(socket, bytes, count, to, size);
+        return count;
+    }
+    return syscall(SYS_sendto, socket, bytes, count, flags, to, size);
 }
 
 ssize_t send(const int socket, const void *bytes, const size_t count, const int flags) {
@@ -75,7 +153,7 @@ ssize_t recvfrom(const int socket, void *bytes, const size_t count, const int fl
     ssize_t received;
     do {
         received = syscall(SYS_recvfrom, socket, bytes, count, flags, from, size);
-    } while (received > 0 && is_lost(socket, RECEIVED_LOST_PERCENT));
+    } while (received > 0 && is_lost(socket, RECEIVED_LOST_PERCENT, received));
     return received;
 }
 

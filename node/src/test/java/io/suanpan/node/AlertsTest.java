@@ -138,7 +138,7 @@ class AlertsTest {
         breakCluster();
         // alerts-test.yml raises them
         fired.addAll(List.of("SuanpanRestarting", "SuanpanLogCut", "SuanpanNoneReady", "SuanpanArchiveLags", "SuanpanMemberBehind",
-            "SuanpanDayCutsDiffer", "SuanpanIndexOutgrowsMemory", "SuanpanIndexLags"));
+            "SuanpanDayCutsDiffer", "SuanpanIndexOutgrowsMemory", "SuanpanIndexLags", "SuanpanLeaderGaveWay"));
         assertEquals(new TreeSet<>(alerts()), fired);
     }
 

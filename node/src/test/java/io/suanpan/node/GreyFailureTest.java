@@ -80,8 +80,9 @@ class GreyFailureTest extends OrdersThroughFailures {
         }
         standby = add(SETTINGS, "standby", "--from", String.join(",", members), "--at", addresses.get(3), "--nodes",
             nodes.stream().map(PoweredNode::url).collect(Collectors.joining(",")));
+        final boolean sleeps = SickMachine.drawSleeps(random);
         for (final PoweredNode node : nodes) {
-            machines.put(node, new SickMachine(node, library));
+            machines.put(node, new SickMachine(node, library, sleeps));
         }
         begin();
         await("a member finds the other schedule of day-cuts", () -> System.getProperty("suanpan.release") != null
@@ -103,6 +104,10 @@ class GreyFailureTest extends OrdersThroughFailures {
             machines.get(sick).suffer(fault.illness);
             pay(fault.toString(), fault.role == Role.FOLLOWER && HANGS.contains(fault.illness) ? BEYOND_BUFFERS : BEYOND_WINDOW,
                 () -> System.nanoTime() - endNs > 0 && (!givesWay || leader().isPresent()));
+            if (fault.role != Role.STANDBY && fault.illness == Illness.HUNG_DISK) {
+                await("the sick member says so", () -> sick.get("/health/leader").isEmpty() && sick.get("/health/ready").isEmpty()
+                    && sick.get("/v1/cluster").matches("(?s).*\"lag_bytes\":[1-9].*"));
+            }
         } finally {
             nodes.add(sick);
             machines.get(sick).suffer(Illness.NONE);

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
+import java.util.SplittableRandom;
 
 /** Machine of one node, whose disk, network, name server and processor a test can make ill. It needs gcc, for {@code sick-machine.c}. */
 final class SickMachine {
@@ -51,19 +52,41 @@ final class SickMachine {
         }
     }
 
-    /** Takes a node before its start. Its JVM remembers no names, so that a silent name server counts at once. */
-    SickMachine(final PoweredNode node, final Path library) throws IOException {
+    /**
+     * Condition of a disk and a link.
+     *
+     * @param jitterMs     most time that a sync takes beyond {@code syncMs}
+     * @param delayMs      time for which each sent packet is under way
+     * @param lostPercent  share of the sent packets that are lost
+     * @param largestBytes longer packets are lost in both directions; 0 = no limit
+     */
+    record Condition(int syncMs, int jitterMs, int delayMs, int lostPercent, int largestBytes) {}
+
+    /**
+     * Takes a node before its start. Its JVM remembers no names, so that a silent name server counts at once.
+     *
+     * @param sleeps false = its threads wait as those of users do
+     */
+    SickMachine(final PoweredNode node, final Path library, final boolean sleeps) throws IOException {
         this.node = node;
         symptoms = Files.createTempFile(library.getParent(), "symptoms", "");
         suffer(Illness.NONE);
-        node.environment().putAll(Map.of("LD_PRELOAD", library.toString(), "SUANPAN_SYMPTOMS", symptoms.toString()));
+        node.environment().putAll(Map.of("LD_PRELOAD", library.toString(), "SUANPAN_SYMPTOMS", symptoms.toString(),
+            "SUANPAN_CLUSTER_SLEEPS", Boolean.toString(sleeps)));
         node.environment().merge("JAVA_TOOL_OPTIONS", " -Dsun.net.inetaddr.ttl=0", String::concat);
+    }
+
+    /** Draws whether the threads of a cluster sleep, which saves CPU time. For a third of the seeds they do not. */
+    static boolean drawSleeps(final SplittableRandom random) {
+        final boolean sleeps = random.nextInt(3) > 0;
+        System.out.println("SUANPAN_CLUSTER_SLEEPS=" + sleeps);
+        return sleeps;
     }
 
     /** Returns the library. Skips the test if there is no compiler. */
     static Path compile(final Path directory) throws IOException {
         final Path library = directory.resolve("sick-machine.so");
-        final Process gcc = new ProcessBuilder("sh", "-c", "gcc -Wall -Wextra -Werror -shared -fPIC -o \"$0\" \"$1\" -ldl",
+        final Process gcc = new ProcessBuilder("sh", "-c", "gcc -Wall -Wextra -Werror -shared -fPIC -o \"$0\" \"$1\" -ldl -lpthread",
             library.toString(), "src/test/c/sick-machine.c").redirectErrorStream(true).start();
         final String output = new String(gcc.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assumeTrue(gcc.onExit().join().exitValue() != 127, "this needs gcc");
@@ -73,9 +96,8 @@ final class SickMachine {
 
     /** Replaces the current illness. */
     void suffer(final Illness illness) throws IOException {
-        Files.write(symptoms, ByteBuffer.allocate(5 * Integer.BYTES).order(ByteOrder.nativeOrder()).putInt(illness.syncMs)
-            .putInt(illness.nameMs).putInt(illness.sentLostPercent).putInt(illness.receivedLostPercent)
-            .putInt(illness == Illness.HUNG_JOURNAL ? EVER : 0).array(), StandardOpenOption.WRITE);
+        write(illness.syncMs, illness.nameMs, illness.sentLostPercent, illness.receivedLostPercent,
+            illness == Illness.HUNG_JOURNAL ? EVER : 0, 0, 0, 0);
         if (starver != null) {
             starver.getOutputStream().close();
             starver.onExit().join();
@@ -84,5 +106,22 @@ final class SickMachine {
         if (illness == Illness.STARVED) {
             starver = new ProcessBuilder("bash", "-c", STARVE, Long.toString(node.pid())).start();
         }
+    }
+
+    /** Replaces the current condition. */
+    void suffer(final Condition condition) throws IOException {
+        write(condition.syncMs(), 0, condition.lostPercent(), 0, 0, condition.jitterMs(), condition.delayMs(), condition.largestBytes());
+    }
+
+    /** Stops the process for two heartbeat timeouts. */
+    void pause() throws IOException {
+        new ProcessBuilder("bash", "-c", "kill -STOP $0; sleep 2; kill -CONT $0", Long.toString(node.pid())).start().onExit().join();
+    }
+
+    /** In the order of {@code sick-machine.c}. */
+    private void write(final int... values) throws IOException {
+        final ByteBuffer bytes = ByteBuffer.allocate(values.length * Integer.BYTES).order(ByteOrder.nativeOrder());
+        bytes.asIntBuffer().put(values);
+        Files.write(symptoms, bytes.array(), StandardOpenOption.WRITE);
     }
 }

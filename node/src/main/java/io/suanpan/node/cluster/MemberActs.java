@@ -77,7 +77,7 @@ public final class MemberActs {
     }
 
     private void stepDown(final Consumer<HttpAnswer> whenDone) {
-        member.upkeep().stepDown(obstacle -> {
+        member.watch().stepDown(obstacle -> {
             whenDone.accept(begun(obstacle, this::writeLeader));
             if (obstacle == null) {
                 leave.run();

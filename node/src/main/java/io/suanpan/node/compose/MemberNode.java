@@ -40,6 +40,7 @@ import io.suanpan.standalone.watch.WatchedNode;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
@@ -52,6 +53,9 @@ import org.agrona.CloseHelper;
  * applied.
  */
 public final class MemberNode extends WatchedNode {
+    /** Heartbeat timeouts, of at least a second each, for which a ready member may hold up the log. */
+    private static final int READY_WAIT = 5;
+
     private final ClusterMemberContext context;
     private final ClusterMember member;
     private final AeronSessions sessions;
@@ -284,6 +288,10 @@ public final class MemberNode extends WatchedNode {
     private String ownObstacle() {
         if (!member.hasJoined()) {
             return "it is catching up with the cluster, or an election is in progress";
+        }
+        final long waitNs = member.watch().pulse().waitNs();
+        if (waitNs > READY_WAIT * Math.max(context.timeouts().heartbeatTimeoutNs(), TimeUnit.SECONDS.toNanos(1))) {
+            return "its disk or its ledger has held up the log for " + TimeUnit.NANOSECONDS.toSeconds(waitNs) + " s";
         }
         final long lag = member.lagBytes();
         return lag <= readyLagBytes ? super.obstacle()

@@ -1,7 +1,8 @@
 package io.suanpan.node.roster;
 
 import io.suanpan.replication.driver.LastAddresses;
-import io.suanpan.replication.member.ClusterMember;
+import io.suanpan.replication.lead.LeaderWatch;
+import io.suanpan.replication.lead.Pulse;
 import io.suanpan.replication.member.MemberAddress;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -9,8 +10,8 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
@@ -19,52 +20,58 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds a leader that is starved, loses packets or applies nothing, although its heartbeats arrive. Each member asks the others for their
- * {@link Pulse}. A follower makes a {@link Diagnosis} from the answers, and a leader gives way if a majority finds it ill.
+ * Asks the other members for their {@link Pulse}, passes it to the {@link LeaderWatch}, and counts the answers that are late or lost.
+ * Every second probe is as large as a packet of the log, because a link can lose only those.
  *
  * <p>It has its own thread, which never uses the disk.
  */
 final class Probes implements Agent, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Probes.class);
     private static final long SHORTEST_ROUND_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final int PROBES_A_ROUND = 50;
     /** An answer is late when so many further probes were due. */
     private static final int PATIENCE = 5;
+    /** Answers to short probes in a row, after which a link is known to lose the large ones. */
+    private static final int ONLY_SHORT = 40;
+    /** Only loopback carries more than a jumbo frame. */
+    private static final int LARGEST_BYTES = 8_972;
 
     private final Roster roster;
-    private final ClusterMember member;
-    private final IntSupplier leaderId;
-    private final Diagnosis diagnosis;
+    private final LeaderWatch watch;
     private final DatagramChannel channel;
-    private final ByteBuffer packet = ByteBuffer.allocateDirect(Pulse.ANSWER_BYTES + 1);
+    private final ByteBuffer packet;
     private final AgentRunner runner;
     // For each member.
     private final InetSocketAddress[] addresses;
     /** One bit for each of the last probes, the newest in the lowest; 1 = answered. */
     private final int[] answered;
     private final int[] missed;
-    private final long[] applied;
-    private final long[] illTerms;
+    /** Number of the newest probe at the last answer. */
+    private final long[] heard;
+    /** Answers since the last one to a large probe. */
+    private final int[] shortOnes;
+    private final Pulse.Link[] links;
 
     private long probe;
-    private volatile long illTerm = -1;
+    private volatile List<Pulse.Link> shown;
 
-    /** Begins to probe for a running member. The leader's id is negative while it is unknown. */
-    Probes(final Roster roster, final InetAddress own, final ClusterMember member, final IntSupplier leaderId,
-        final long heartbeatTimeoutNs)
+    /** Begins to probe for a running member. */
+    Probes(final Roster roster, final InetAddress own, final LeaderWatch watch, final long heartbeatTimeoutNs, final int mtuBytes)
         throws IOException {
         this.roster = roster;
-        this.member = member;
-        this.leaderId = leaderId;
-        diagnosis = new Diagnosis(roster.member());
+        this.watch = watch;
         addresses = new InetSocketAddress[roster.members().size()];
         answered = new int[addresses.length];
         missed = new int[addresses.length];
-        applied = new long[addresses.length];
-        illTerms = new long[addresses.length];
+        heard = new long[addresses.length];
+        shortOnes = new int[addresses.length];
+        links = new Pulse.Link[addresses.length];
+        Arrays.fill(heard, -Pulse.PROBES);
+        Arrays.fill(links, Pulse.Link.NEW);
+        shown = List.of(links);
+        packet = ByteBuffer.allocateDirect(Math.min(mtuBytes, LARGEST_BYTES));
         channel = DatagramChannel.open().bind(new InetSocketAddress(own, 0));
         channel.configureBlocking(false);
-        runner = new AgentRunner(new SleepingIdleStrategy(Math.max(SHORTEST_ROUND_NS, heartbeatTimeoutNs) / PROBES_A_ROUND),
+        runner = new AgentRunner(new SleepingIdleStrategy(Math.max(SHORTEST_ROUND_NS, heartbeatTimeoutNs) / Pulse.PROBES),
             error -> LOG.debug("A probe has failed: {}", error.toString()), null, this);
         beginRound();
         AgentRunner.startOnThread(runner);
@@ -72,14 +79,14 @@ final class Probes implements Agent, AutoCloseable {
 
     /** Pulse of this member. Any thread. */
     Pulse pulse() {
-        return new Pulse(member.service().logPosition(), illTerm);
+        return watch.pulse().with(shown);
     }
 
     @Override
     public int doWork() throws IOException {
         while (channel.receive(packet.clear()) != null) {
-            if (packet.flip().remaining() == Pulse.ANSWER_BYTES) {
-                onAnswer(packet.getLong(), packet.getLong(), packet.getLong());
+            if (packet.flip().remaining() >= PulseCodec.answerBytes(addresses.length)) {
+                onAnswer(packet.getLong(), PulseCodec.pulse(packet));
             }
         }
         probe++;
@@ -87,9 +94,11 @@ final class Probes implements Agent, AutoCloseable {
             answered[id] <<= 1;
             missed[id] += ~answered[id] >>> PATIENCE & 1;
             send(id);
+            final Pulse.Link link = new Pulse.Link(reach(id), links[id].missed());
+            links[id] = probe % Pulse.PROBES == 0 ? link.after(missed[id]) : link;
         }
-        if (probe % PROBES_A_ROUND == 0) {
-            judge();
+        shown = List.of(links);
+        if (probe % Pulse.PROBES == 0) {
             beginRound();
         }
         return 0;
@@ -107,7 +116,6 @@ final class Probes implements Agent, AutoCloseable {
 
     private void beginRound() {
         Arrays.fill(missed, 0);
-        Arrays.fill(illTerms, -1);
         for (int id = 0; id < addresses.length; id++) {
             final MemberAddress address = roster.members().get(id);
             final InetAddress host = id == roster.member() ? null : LastAddresses.OF_THIS_PROCESS.of(address.host());
@@ -115,34 +123,36 @@ final class Probes implements Agent, AutoCloseable {
         }
     }
 
+    private Pulse.Reach reach(final int id) {
+        if (probe - heard[id] >= Pulse.PROBES) {
+            return Pulse.Reach.NONE;
+        }
+        return shortOnes[id] < ONLY_SHORT ? Pulse.Reach.ALL : Pulse.Reach.SHORT;
+    }
+
+    private static boolean isLarge(final long probe) {
+        return probe % 2 == 0;
+    }
+
     private void send(final int id) {
         try {
             if (addresses[id] != null) {
-                channel.send(packet.clear().putInt(Pulse.QUESTION).putLong(probe * addresses.length + id).flip(), addresses[id]);
+                packet.clear().putInt(PulseCodec.QUESTION).putLong(probe * addresses.length + id);
+                channel.send(isLarge(probe) ? packet.clear() : packet.flip(), addresses[id]);
             }
         } catch (final IOException e) {
             LOG.debug("Cannot probe {}: {}", addresses[id], e.getMessage()); // it counts as missed
         }
     }
 
-    private void onAnswer(final long number, final long position, final long term) {
+    private void onAnswer(final long number, final Pulse pulse) {
         final int id = Math.floorMod(number, addresses.length);
         final long age = probe - number / addresses.length;
-        if (age >= 0 && age < PROBES_A_ROUND) {
+        if (age >= 0 && age < Pulse.PROBES && id != roster.member() && pulse.links().size() == addresses.length) {
             answered[id] |= age < PATIENCE ? 1 << age : 0;
-            applied[id] = position;
-            illTerms[id] = term;
-            if (term == member.term() && Arrays.stream(illTerms).filter(ill -> ill == term).count() >= Roster.majority(roster.members())) {
-                member.onFoundIll(term);
-            }
+            heard[id] = probe;
+            shortOnes[id] = isLarge(probe - age) ? 0 : Math.min(shortOnes[id] + 1, ONLY_SHORT);
+            watch.onPulse(id, pulse);
         }
-    }
-
-    private void judge() {
-        final long term = member.term();
-        final int leader = leaderId.getAsInt();
-        applied[roster.member()] = member.service().logPosition();
-        final boolean follows = member.hasJoined() && leader >= 0 && leader < addresses.length && leader != roster.member();
-        illTerm = follows && diagnosis.onRound(term, leader, missed, applied) ? term : -1;
     }
 }

@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
@@ -202,11 +201,11 @@ public final class RosterKeeper implements AutoCloseable {
         thread.start();
     }
 
-    /** Begins to compare the health of the members, after {@link #watch}. The leader's id is negative while it is unknown. */
-    public void probe(final IntSupplier leaderId, final long heartbeatTimeoutNs) {
+    /** Begins to compare the health of the members, after {@link #watch}. */
+    public void probe(final long heartbeatTimeoutNs, final int mtuBytes) {
         try {
             if (roster.members().size() > 1) {
-                probes = new Probes(roster, port.address(), member, leaderId, heartbeatTimeoutNs);
+                probes = new Probes(roster, port.address(), member.watch(), heartbeatTimeoutNs, mtuBytes);
                 port.answerProbes(probes::pulse);
             }
         } catch (final IOException e) {

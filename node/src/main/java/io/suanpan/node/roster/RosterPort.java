@@ -2,6 +2,7 @@ package io.suanpan.node.roster;
 
 import io.suanpan.engine.host.ThreadEnd;
 import io.suanpan.replication.driver.LastAddresses;
+import io.suanpan.replication.lead.Pulse;
 import io.suanpan.replication.member.MemberAddress;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -66,7 +67,7 @@ final class RosterPort implements AutoCloseable {
     }
 
     private void answer(final Supplier<Standing> standing) {
-        final byte[] question = new byte[Pulse.QUESTION_BYTES + 1];
+        final byte[] question = new byte[MOST_BYTES];
         while (!socket.isClosed()) {
             final DatagramPacket packet = new DatagramPacket(question, question.length);
             try {
@@ -84,8 +85,8 @@ final class RosterPort implements AutoCloseable {
 
     /** Null = there is no answer. */
     private byte[] answerTo(final ByteBuffer question, final Supplier<Standing> standing) {
-        if (question.limit() == Pulse.QUESTION_BYTES && question.getInt() == Pulse.QUESTION && pulse != null) {
-            return pulse.get().answer(question.getLong());
+        if (question.limit() >= PulseCodec.QUESTION_BYTES && question.getInt() == PulseCodec.QUESTION && pulse != null) {
+            return PulseCodec.answer(question.getLong(), question.limit(), pulse.get());
         }
         final Standing now = question.limit() == QUESTION_BYTES && question.getInt() == QUESTION ? standing.get() : null;
         if (now == null) {

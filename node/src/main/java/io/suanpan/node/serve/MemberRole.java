@@ -131,7 +131,7 @@ public final class MemberRole extends NodeRole {
         node = MemberNode.open(roster.settings(), run.data(), run.http().keys(), this::onFault);
         opened.accept(node);
         roster.watch(node.member(), () -> awayMs = 0);
-        roster.probe(node::leaderId, node.context().timeouts().heartbeatTimeoutNs());
+        roster.probe(node.context().timeouts().heartbeatTimeoutNs(), node.context().network().mtuBytes());
         final TableRows rows = node.ledger().sizes().rows();
         run.report().data(run.data());
         run.report().member(node.context());
@@ -219,6 +219,10 @@ public final class MemberRole extends NodeRole {
         if (fault != null) {
             run.onFault().accept(fault);
         }
+        if (node.member().isStuck() && awayMs < 0) {
+            LOG.warn("The ledger was late for a stream of the log, and cannot join it any more. This member starts its parts again");
+            awayMs = 0;
+        }
         if (!node.leads() && node.fullDisk() == null) { // a leader follows its schedule
             snapshots.look(node.member().service().failedSnapshots(), node.member().service().snapshots(), System.nanoTime());
         }
@@ -250,7 +254,7 @@ public final class MemberRole extends NodeRole {
         final ClusterMember member = node.member();
         final LongSupplier applied = member.service()::logPosition;
         watch.add("the consensus module does not run", () -> true, () -> member.consensusCycles() + applied.getAsLong());
-        watch.add("it does not apply the agreed log", () -> member.hasJoined() && member.lagBytes() > 0, applied);
+        watch.add("it does not apply the agreed log", () -> member.hasJoined() && member.hasUnapplied(), applied);
         watch.add("it does not catch up with the leader", () -> roster.leaderPosition() > (member.hasJoined() ? applied.getAsLong() : 0),
             () -> applied.getAsLong() + member.writeNs());
         watch.add("it leads, and commits no command", () -> member.hasJoined() && member.leads() && opened.status().inFlight() > 0,

@@ -1,8 +1,11 @@
 package io.suanpan.replication.driver;
 
+import io.aeron.Aeron;
 import io.aeron.CncFileDescriptor;
+import io.aeron.archive.status.RecordingPos;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.driver.status.PublisherPos;
+import io.aeron.driver.status.ReceiverPos;
 import io.aeron.driver.status.StreamCounter;
 import java.io.File;
 import java.nio.MappedByteBuffer;
@@ -23,10 +26,19 @@ import org.agrona.concurrent.status.CountersReader;
  */
 public final class DriverCounters {
     private static final int STREAM_ID_AT = CountersReader.KEY_OFFSET + StreamCounter.STREAM_ID_OFFSET;
+    private static final int SESSION_ID_AT = CountersReader.KEY_OFFSET + StreamCounter.SESSION_ID_OFFSET;
     private static final int LOG_STREAM_ID = ConsensusModule.Configuration.logStreamId();
 
     private final AtomicBuffer values;
     private final CountersReader all;
+
+    /**
+     * Stream of the log that a member records.
+     *
+     * @param received end of what it has put into the log as the leader, or received without a gap
+     * @param written  end of what it has written
+     */
+    public record Recorded(long received, long written) {}
 
     /** Maps the counters of the media driver in a directory. The driver must be running. */
     public DriverCounters(final String aeronDirectory) {
@@ -37,16 +49,39 @@ public final class DriverCounters {
         this.all = new CountersReader(CncFileDescriptor.createCountersMetaDataBuffer(file, layout), values);
     }
 
-    /** End of what this member has put into the log as the leader; 0 = it has not led lately. Any thread. */
-    public long logEnd() {
+    /** Stream of the log that this member records now, not one that lingers; both positions are 0 if there is none. Any thread. */
+    public Recorded log() {
+        for (int id = 0; id <= all.maxCounterId() && all.getCounterState(id) != CountersReader.RECORD_UNUSED; id++) {
+            if (all.getCounterState(id) == CountersReader.RECORD_ALLOCATED && isEndOfLog(id)) {
+                final int recording = RecordingPos.findCounterIdBySession(all, key(id, SESSION_ID_AT), Aeron.NULL_VALUE);
+                if (recording != CountersReader.NULL_COUNTER_ID) {
+                    final long written = all.getCounterValue(recording);
+                    return new Recorded(Math.max(written, endOf(key(id, SESSION_ID_AT))), written);
+                }
+            }
+        }
+        return new Recorded(0, 0);
+    }
+
+    /** A leader's streams for catch-ups have the session of its log. */
+    private long endOf(final int session) {
         long end = 0;
         for (int id = 0; id <= all.maxCounterId() && all.getCounterState(id) != CountersReader.RECORD_UNUSED; id++) {
-            if (all.getCounterState(id) == CountersReader.RECORD_ALLOCATED && all.getCounterTypeId(id) == PublisherPos.PUBLISHER_POS_TYPE_ID
-                && all.metaDataBuffer().getInt(CountersReader.metaDataOffset(id) + STREAM_ID_AT) == LOG_STREAM_ID) {
+            if (all.getCounterState(id) == CountersReader.RECORD_ALLOCATED && isEndOfLog(id) && key(id, SESSION_ID_AT) == session) {
                 end = Math.max(end, all.getCounterValue(id));
             }
         }
         return end;
+    }
+
+    private boolean isEndOfLog(final int id) {
+        final int type = all.getCounterTypeId(id);
+        return (type == PublisherPos.PUBLISHER_POS_TYPE_ID || type == ReceiverPos.RECEIVER_POS_TYPE_ID)
+            && key(id, STREAM_ID_AT) == LOG_STREAM_ID;
+    }
+
+    private int key(final int id, final int at) {
+        return all.metaDataBuffer().getInt(CountersReader.metaDataOffset(id) + at);
     }
 
     /** Standbys and backups to which the driver sends a log now. Any thread. */

@@ -6,6 +6,7 @@ import java.util.concurrent.ThreadFactory;
 public final class Termination implements Runnable {
     private final Runnable hook;
     private volatile boolean isEnding;
+    private volatile boolean isClosing;
 
     public Termination(final Runnable hook) {
         this.hook = hook;
@@ -24,14 +25,17 @@ public final class Termination implements Runnable {
         });
     }
 
-    /** Announces that the owner closes its agents. */
+    /** Announces that the owner closes its agents. Aeron calls the hook of one that it interrupts in a wait, which is no fault. */
     public void expectClose() {
+        isClosing = true;
         isEnding = true;
     }
 
     @Override
     public void run() {
         isEnding = true;
-        hook.run();
+        if (!isClosing) {
+            hook.run();
+        }
     }
 }

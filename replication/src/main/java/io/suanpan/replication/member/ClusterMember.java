@@ -5,24 +5,24 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
-import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.host.LedgerHost;
 import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.replication.driver.DriverClock;
+import io.suanpan.replication.driver.DriverCounters;
 import io.suanpan.replication.driver.LogCopy;
 import io.suanpan.replication.driver.MemberThreads;
 import io.suanpan.replication.driver.MemberThreads.Part;
 import io.suanpan.replication.driver.Termination;
 import io.suanpan.replication.errors.AeronErrors;
 import io.suanpan.replication.feed.JournalFeed;
+import io.suanpan.replication.lead.LeaderWatch;
+import io.suanpan.replication.lead.Positions;
+import io.suanpan.replication.lead.Positions.Place;
+import io.suanpan.replication.lead.WatchedMember;
 import io.suanpan.replication.service.LedgerService;
-import io.suanpan.replication.upkeep.LeaderWatch;
 import io.suanpan.replication.upkeep.Upkeep;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.EpochNanoClock;
 
@@ -38,7 +38,6 @@ public final class ClusterMember implements AutoCloseable {
     /** After a power failure, any log can be the longest. So a majority waits this long for the other members. */
     private static final long POWER_CANVASS_NS = TimeUnit.SECONDS.toNanos(30);
 
-    private final AtomicLong consensusCycles = new AtomicLong();
     private final ClusterMemberContext context;
     private final Termination termination;
     private final MemberParts parts;
@@ -47,6 +46,7 @@ public final class ClusterMember implements AutoCloseable {
     private final LedgerHost host;
     private final LedgerService service;
     private final JournalFeed journal; // null = this member keeps no journal
+    private final LeaderWatch watch;
     private LogDirectory files;
     private MediaDriver driver;
     private Archive archive;
@@ -55,20 +55,38 @@ public final class ClusterMember implements AutoCloseable {
     private volatile MemberCounters counters; // the archive's thread reads them
     private MemberUpkeep self;
     private Upkeep upkeep;
-    private LeaderWatch leaderWatch;
-    private Ballots ballots;
-    private volatile boolean givesWay;
+    private MemberConsensus cycle;
+
+    private final class Watched implements WatchedMember {
+        @Override
+        public Positions positions() {
+            final DriverCounters.Recorded log = counters.driver().log();
+            return new Positions(cycle.place(counters), counters.term().get(), cycle.cycles(), log.received(), log.written(),
+                commitPosition(), service.logPosition());
+        }
+
+        @Override
+        public List<Integer> followersAt(final long position) {
+            return upkeep.followersAt(position);
+        }
+
+        @Override
+        public void fallSilent() {
+            cycle.givesWay(true);
+        }
+    }
 
     private ClusterMember(final ClusterMemberContext context) {
         this.context = context;
         this.termination = new Termination(context.onTermination());
         this.errors = new AeronErrors("member " + context.memberId());
-        this.parts = new MemberParts(context, context.network().threads(this::leads), errors, this::onDamage);
+        this.parts = new MemberParts(context, context.network().threads(this::servesAsLeader), errors, this::onDamage);
         this.journal = context.journal() == null ? null : new JournalFeed(context.journal());
         this.host = context.service().newHost(context.network().idleStrategy().get(), () -> threads().wake(Part.LEDGER));
         this.service = new LedgerService(journal == null ? context.service() : context.service().conclude().feed(journal), host,
             () -> parts.withConnection(parts.archiveClient()), errors);
         this.door = new SessionDoor(context.service().keys(), service::fullMember);
+        this.watch = new LeaderWatch(new Watched(), context.memberId(), context.members().size(), context.timeouts().heartbeatTimeoutNs());
     }
 
     /**
@@ -106,8 +124,7 @@ public final class ClusterMember implements AutoCloseable {
         }
         archive = ArchiveStart.launch(parts::archive);
         new ClusterFiles(context.directory()).skipUnfinishedSnapshots();
-        final ConsensusModule.Context consensus = parts.consensusModule(door, termination)
-            .clusterTimeConsumerSupplier(unused -> time -> onConsensusCycle());
+        final ConsensusModule.Context consensus = parts.consensusModule(door, termination);
         consensus.threadFactory(termination.watching(consensus.threadFactory()));
         if (files.powerFailed()) {
             consensus.startupCanvassTimeoutNs(Math.max(POWER_CANVASS_NS, consensus.startupCanvassTimeoutNs()));
@@ -115,32 +132,21 @@ public final class ClusterMember implements AutoCloseable {
         if (RestoreMark.exists(context.directory())) {
             service.onPosition(new RestoredStart(context.directory(), parts, consensus));
         }
-        ballots = new Ballots(consensus, context.timeouts(), context.members().size(), service::leaderMemberId);
+        cycle = new MemberConsensus(consensus, context, parts, service, watch::areOthersElecting);
         files.createVotes();
         consensusModule = ConsensusModule.launch(consensus);
         counters = MemberCounters.of(consensusModule.context(), archive.context());
-        threads().expectsWork(Part.LEDGER, () -> lagBytes() > 0);
+        threads().expectsWork(Part.LEDGER, this::hasUnapplied);
         service.onStarted(() -> threads().pin(Part.LEDGER)); // only then, because the history counts the cores of the thread that opens it
         final ClusteredServiceContainer.Context hosting = parts.container(service, termination);
         container = ClusteredServiceContainer.launch(hosting.threadFactory(termination.watching(hosting.threadFactory())));
         self = new MemberUpkeep(context, parts, counters, service);
         upkeep = new Upkeep(context.upkeep(), self, errors);
-        if (context.members().size() > 1) {
-            leaderWatch = new LeaderWatch(self, counters.driver()::logEnd, this::commitPosition, () -> givesWay = true, errors);
-        }
+        watch.start(errors);
     }
 
-    /** The media driver would give up a consensus module that is silent for too long. */
-    private void onConsensusCycle() {
-        consensusCycles.lazySet(consensusCycles.getPlain() + 1);
-        ballots.onCycle();
-        if (givesWay) {
-            final long endNs = System.nanoTime() + Math.min(context.timeouts().awayNs(), driverClock().silenceNs() * 3 / 4);
-            while (givesWay && System.nanoTime() - endNs < 0) {
-                LockSupport.parkNanos(context.timeouts().heartbeatIntervalNs());
-            }
-            givesWay = false;
-        }
+    private boolean servesAsLeader() {
+        return service.role() == Cluster.Role.LEADER;
     }
 
     /**
@@ -150,8 +156,8 @@ public final class ClusterMember implements AutoCloseable {
      */
     private void onDamage(final DamagedRecordingException damage) {
         errors.onError(damage);
-        final boolean makesWay = service.role() == Cluster.Role.LEADER && context.members().size() > 1;
-        if (counters == null || !hasJoined() || makesWay) {
+        final boolean makesWay = servesAsLeader() && context.members().size() > 1;
+        if (counters == null || !counters.hasJoined() || makesWay) {
             context.service().faultHandler().onFault("the archive of member " + context.memberId(), damage);
         }
     }
@@ -176,9 +182,9 @@ public final class ClusterMember implements AutoCloseable {
         return counters.driver().copies();
     }
 
-    /** Role of this member in the cluster: {@code leader}, {@code follower} or {@code candidate}. Any thread. */
+    /** Role of this member in the cluster: {@code leader} or {@code follower}. Any thread. */
     public String role() {
-        return service.role().name().toLowerCase(Locale.ROOT);
+        return leads() ? "leader" : "follower";
     }
 
     /** Id of the newest term that this member knows; -1 before the first. Any thread. */
@@ -207,7 +213,17 @@ public final class ClusterMember implements AutoCloseable {
 
     /** Duty cycles of the consensus module. Any thread. */
     public long consensusCycles() {
-        return consensusCycles.get();
+        return cycle.cycles();
+    }
+
+    /** Number of ballots that have failed since the start, except quick ones on a fast disk. Any thread. */
+    public long failedBallots() {
+        return cycle.failedBallots();
+    }
+
+    /** Returns true if the ledger has missed a stream of the log, so that only a new start of this member helps. Any thread. */
+    public boolean isStuck() {
+        return cycle.isStuck();
     }
 
     /** Whether this member has started with a log that may lack its end. */
@@ -234,12 +250,9 @@ public final class ClusterMember implements AutoCloseable {
         return self.requestSnapshot();
     }
 
-    /** Notes that a majority finds the leader of a term ill. If that is this member, it gives way. Any thread. */
-    @Internal
-    public void onFoundIll(final long illTerm) {
-        if (leaderWatch != null && illTerm == term()) {
-            leaderWatch.onFoundIll();
-        }
+    /** Watch that measures this member, and lets it give way as the leader. */
+    public LeaderWatch watch() {
+        return watch;
     }
 
     /** Upkeep of this member's disk, running until this is closed. */
@@ -254,15 +267,20 @@ public final class ClusterMember implements AutoCloseable {
 
     /**
      * Whether this member is the leader or a follower, and has applied everything that was committed before. False
-     * while it replays its log or catches up with the leader; {@link #lagBytes()} means nothing then. Any thread.
+     * while it replays its log or catches up with the leader, and while its consensus module is silent. Any thread.
      */
     public boolean hasJoined() {
-        return counters.hasJoined();
+        final Place place = cycle.place(counters);
+        return place == Place.LEADER || place == Place.FOLLOWER;
     }
 
-    /** Whether this member is the leader. Any thread. */
+    /** Whether this member is the leader. A disk that hangs keeps the end of a term from the service, but not from this. Any thread. */
     public boolean leads() {
-        return service.role() == Cluster.Role.LEADER;
+        if (!servesAsLeader()) {
+            return false;
+        }
+        final Place place = cycle.place(counters);
+        return place == Place.LEADER || place == Place.ELECTED;
     }
 
     /** End of the agreed log that this member has. Any thread. */
@@ -275,10 +293,15 @@ public final class ClusterMember implements AutoCloseable {
         return upkeep.absent();
     }
 
-    /** Part of the agreed log that this member has not applied yet. Any thread. */
+    /** Part of the agreed log that this member has not applied yet, also if only the others have it. Any thread. */
     public long lagBytes() {
-        final long reached = service.logPosition();
-        return Math.max(0, counters.commitPosition().get() - reached);
+        final long agreed = Math.max(commitPosition(), watch.committedElsewhere());
+        return Math.max(0, agreed - service.logPosition());
+    }
+
+    /** Returns true if this member has a part of the agreed log that it has not applied yet. Any thread; allocates nothing. */
+    public boolean hasUnapplied() {
+        return service.logPosition() < commitPosition();
     }
 
     /** Time spent writing the log and snapshots, including forces to disk. Any thread. */
@@ -300,7 +323,7 @@ public final class ClusterMember implements AutoCloseable {
     public void close() {
         termination.expectClose();
         service.expectClose();
-        CloseHelper.closeAll(leaderWatch, () -> givesWay = false, upkeep, consensusModule, container, service::awaitSnapshot, host, archive,
-            driver, journal == null ? null : journal::close, files);
+        CloseHelper.closeAll(watch, cycle == null ? null : () -> cycle.givesWay(false), upkeep, consensusModule, container,
+            service::awaitSnapshot, host, archive, driver, journal == null ? null : journal::close, files);
     }
 }

@@ -10,6 +10,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.StaticDelayGenerator;
 import io.suanpan.engine.host.SteadyClock;
 import io.suanpan.replication.driver.DriverClock;
 import io.suanpan.replication.driver.LastAddresses;
@@ -57,6 +58,9 @@ public final class MemberParts {
      */
     private static final int IPC_MTU_BYTES = 8 << 10;
     private static final long OTHERS_ANSWER_NS = TimeUnit.SECONDS.toNanos(2);
+    /** Wait of a follower before it asks for a lost packet of the log. Aeron's default, up to 10 ms, suits large multicast groups. */
+    private static final long NAK_NS = TimeUnit.MICROSECONDS.toNanos(100);
+    private static final long NAK_AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(6);
 
     private final ClusterMemberContext context;
     private final NetworkContext network;
@@ -108,8 +112,9 @@ public final class MemberParts {
         if (shortage != null) {
             LOG.warn(shortage);
         }
-        if (network.threadingMode() == DriverThreads.DEDICATED) {
-            LOG.warn("cluster.threading-mode is dedicated, and Aeron 1.51.0 has a race in that mode. Remove the setting");
+        if (network.threadingMode() != DriverThreads.SHARED) {
+            LOG.warn("cluster.threading-mode is {}, and Aeron 1.51.0 has a race in that mode. Remove the setting",
+                network.threadingMode() == DriverThreads.DEDICATED ? "dedicated" : "shared-network");
         }
         LastAddresses.OF_THIS_PROCESS
             .learn(Stream.concat(Stream.of(context.address()), members.stream()).map(MemberAddress::host).toList());
@@ -143,6 +148,7 @@ public final class MemberParts {
             .imageLivenessTimeoutNs(timeouts.imageLivenessNs())
             .timerIntervalNs(timeouts.driverTimerNs())
             .flowControlReceiverTimeoutNs(timeouts.imageLivenessNs())
+            .multicastFeedbackDelayGenerator(new StaticDelayGenerator(NAK_NS, NAK_AGAIN_NS))
             .spiesSimulateConnection(true)
             .errorHandler(errorHandler);
     }
@@ -225,7 +231,6 @@ public final class MemberParts {
             .fileSyncLevel(context.durability().fileSyncLevel())
             .authenticatorSupplier(() -> door)
             .authorisationServiceSupplier(() -> door)
-            .idleStrategySupplier(() -> threads.idle(Part.CONSENSUS))
             .terminationHook(terminationHook)
             .errorHandler(errorHandler);
     }

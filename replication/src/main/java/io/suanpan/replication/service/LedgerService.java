@@ -25,6 +25,7 @@ import io.suanpan.replication.wire.DiskNotice;
 import io.suanpan.replication.wire.LoggedSettings;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -56,6 +57,7 @@ public final class LedgerService implements ClusteredService {
     private final MemberSnapshots snapshots;
     private final MessageSender node = new NodeCaller();
     private final MemberMessage own = new MemberMessage();
+    private final AtomicLong cycles = new AtomicLong();
     private LongConsumer onPosition = position -> {};
     private Runnable onStarted = () -> {};
     private Cluster cluster;
@@ -73,6 +75,7 @@ public final class LedgerService implements ClusteredService {
     private volatile int fullMember = DiskNotice.NONE;
     private volatile long fullAtNs;
     private volatile boolean isClosing;
+    private volatile boolean hasBothStreams;
 
     /** Caller of messages without a session: a member has sent them. */
     private static final class NodeCaller implements MessageSender {
@@ -171,6 +174,16 @@ public final class LedgerService implements ClusteredService {
     /** Position of this node in the cluster's log, in bytes. Messages without commands count. Any thread. */
     public long logPosition() {
         return logPosition;
+    }
+
+    /** Number of times that the service's thread has looked for work, or waited for Aeron. Any thread. */
+    public long cycles() {
+        return cycles.get();
+    }
+
+    /** Returns true if the log arrives both from the leader's archive and live, as at the end of a catch-up. Any thread. */
+    public boolean hasBothStreams() {
+        return hasBothStreams;
     }
 
     /** Member whose disk is almost full; {@link DiskNotice#NONE} = there is none. No part of the state. Any thread. */
@@ -382,6 +395,7 @@ public final class LedgerService implements ClusteredService {
     @Override
     public int doBackgroundWork(final long nowNs) {
         final long reached = cluster.logPosition();
+        cycles.lazySet(cycles.getPlain() + 1);
         try {
             if (reached != logPosition) {
                 onPosition.accept(reached);
@@ -394,6 +408,9 @@ public final class LedgerService implements ClusteredService {
             final int work = sessions.poll() + betweenMessages.applyAsInt(ledger) + host.poll();
             if (preview != null) {
                 preview.poll();
+                if (hasBothStreams != preview.hasBothStreams()) {
+                    hasBothStreams = preview.hasBothStreams();
+                }
             }
             return work;
         } catch (final AgentTerminationException e) {

@@ -7,13 +7,16 @@ import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
+import io.aeron.protocol.DataHeaderFlyweight;
 import io.suanpan.engine.host.HistoryReader;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.replication.wire.IngressMessage;
 import java.util.Arrays;
 import java.util.function.LongPredicate;
+import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Passes the next messages of the log to some {@link Preparer}s, so that the ledger's thread does only what needs the ledger. It decides
@@ -38,9 +41,13 @@ public final class LogPreview implements AutoCloseable {
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final SessionMessageHeaderDecoder session = new SessionMessageHeaderDecoder();
     private final IngressMessage message = new IngressMessage();
-    private final ControlledFragmentHandler onFragment = this::onFragment;
+    private final ControlledFragmentHandler onTermBuffer = this::onTermBuffer;
 
     private Image image;
+    /** Buffer of the image that has the last message; null = none. */
+    private UnsafeBuffer termBuffer;
+    /** Position after that buffer. */
+    private long termEnd;
     /** Position after the message that the ledger applies, or has applied last. */
     private long position;
     private long seenPosition;
@@ -69,14 +76,20 @@ public final class LogPreview implements AutoCloseable {
         if (header.context() != image && header.context() instanceof final Image log) {
             image = log;
             seenPosition = 0;
+            termEnd = 0;
             Arrays.fill(ends, 0);
+        }
+        if (image != null && position > termEnd) {
+            termBuffer = null;
+            image.controlledPoll(onTermBuffer, 1); // the caller is inside a poll of this buffer, and this one consumes nothing
+            termEnd = ((position - 1) | (image.termBufferLength() - 1)) + 1;
         }
         poll();
     }
 
-    /** Passes on the messages that have arrived since the last call. It changes the image's {@link Header}. */
+    /** Passes on the messages that have arrived since the last call. */
     public void poll() {
-        if (image == null || image.isClosed()) {
+        if (termBuffer == null || image.isClosed()) {
             return;
         }
         if (ledger.recalls() != null && ledger.recalls().recordsRead() != recordsRead) {
@@ -88,9 +101,20 @@ public final class LogPreview implements AutoCloseable {
             seenPosition = Math.max(polled, position);
             open = NONE;
         }
-        if ((seenPosition ^ polled) < image.termBufferLength()) { // Aeron shows only the buffer that is being polled
-            image.controlledPeek(seenPosition, onFragment, seenPosition + image.termBufferLength());
+        while (seenPosition < termEnd) {
+            final int offset = (int) seenPosition & (termBuffer.capacity() - 1);
+            final int length = FrameDescriptor.frameLengthVolatile(termBuffer, offset);
+            final long end = seenPosition + BitUtil.align(length, FrameDescriptor.FRAME_ALIGNMENT);
+            if (length <= 0 || (!FrameDescriptor.isPaddingFrame(termBuffer, offset) && !pass(offset, length, end))) {
+                return;
+            }
+            seenPosition = end;
         }
+    }
+
+    /** Returns true if the log arrives on more than one stream. */
+    public boolean hasBothStreams() {
+        return image != null && image.activeTransportCount() > 1;
     }
 
     @Override
@@ -107,26 +131,34 @@ public final class LogPreview implements AutoCloseable {
         return null;
     }
 
-    private ControlledFragmentHandler.Action onFragment(final DirectBuffer buffer, final int offset, final int length,
+    private ControlledFragmentHandler.Action onTermBuffer(final DirectBuffer buffer, final int offset, final int length,
         final Header header) {
+        termBuffer = (UnsafeBuffer) buffer;
+        return ControlledFragmentHandler.Action.ABORT;
+    }
+
+    /** Passes on one frame of the term buffer. Returns false if no preparer is free for it. */
+    private boolean pass(final int frameOffset, final int frameLength, final long end) {
+        final byte flags = FrameDescriptor.frameFlags(termBuffer, frameOffset);
+        final int offset = frameOffset + DataHeaderFlyweight.HEADER_LENGTH;
+        final int length = frameLength - DataHeaderFlyweight.HEADER_LENGTH;
         int skipped = 0;
-        if ((header.flags() & FrameDescriptor.BEGIN_FRAG_FLAG) != 0 && examine(buffer, offset, length)) {
+        if ((flags & FrameDescriptor.BEGIN_FRAG_FLAG) != 0 && examine(termBuffer, offset, length)) {
             skipped = AeronCluster.SESSION_HEADER_LENGTH;
             open = claim();
             if (open == NONE) {
-                return ControlledFragmentHandler.Action.ABORT;
+                return false;
             }
         }
-        seenPosition = header.position();
         if (open != NONE) {
-            preparers[open].append(buffer, offset + skipped, length - skipped);
-            if ((header.flags() & FrameDescriptor.END_FRAG_FLAG) != 0) {
-                ends[open] = seenPosition;
+            preparers[open].append(termBuffer, offset + skipped, length - skipped);
+            if ((flags & FrameDescriptor.END_FRAG_FLAG) != 0) {
+                ends[open] = end;
                 preparers[open].begin(ledger, isCached);
                 open = NONE;
             }
         }
-        return ControlledFragmentHandler.Action.CONTINUE;
+        return true;
     }
 
     /** Reads the beginning of a message. Returns true if it is worth preparing. */

@@ -37,15 +37,15 @@ record Followers(long slowest, List<Integer> down) {
         return answer == null ? -1 : answer.leader();
     }
 
-    /** Returns true if a majority of all members has written more of the log than the leader; false also without an answer. */
-    static boolean areMajorityAhead(final UpkeptMember leader) {
+    /** Asks once for the other members that are up and have written the log to a position; empty also without an answer. */
+    static List<Integer> at(final UpkeptMember leader, final long position) {
         final MembersQuery.Answer answer = answer(leader);
         if (answer == null || answer.leader() != leader.id()) {
-            return false;
+            return List.of();
         }
-        final long own = answer.members().stream().filter(member -> member.id() == leader.id()).findAny().orElseThrow().position();
-        return answer.members().stream().filter(member -> member.position() > own && member.silentNs() < leader.silenceNs()).count()
-            > answer.members().size() / 2;
+        final List<Integer> down = of(answer, leader.silenceNs()).down();
+        return answer.members().stream().filter(member -> member.position() >= position).map(MembersQuery.Member::id)
+            .filter(id -> id != leader.id() && !down.contains(id)).toList();
     }
 
     private static MembersQuery.Answer answer(final UpkeptMember leader) {

@@ -72,20 +72,9 @@ public final class Upkeep implements Agent, AutoCloseable {
         requests.add(() -> purgeOnRequest(forced, whenDone));
     }
 
-    /**
-     * Checks whether this member may step down, which means leaving the cluster for a while. Any thread.
-     *
-     * @param whenDone receives the obstacle, or null, on this upkeep's thread
-     */
-    public void stepDown(final Consumer<String> whenDone) {
-        requests.add(() -> {
-            String obstacle = "it failed; see the log of this member for the cause";
-            try {
-                obstacle = StepDown.obstacle(member);
-            } finally {
-                whenDone.accept(obstacle);
-            }
-        });
+    /** Ids of the other members that are up and have written the log to a position, as this leader sees them. Waits. Any thread. */
+    public List<Integer> followersAt(final long position) {
+        return Followers.at(member, position);
     }
 
     /** Ids of the members that are down, as this leader sees them; empty also if that is unknown. Waits. Any thread. */

@@ -146,7 +146,7 @@ final class MemberMain {
 
     private static boolean mayStepDown() {
         final CompletableFuture<String> obstacle = new CompletableFuture<>();
-        running.upkeep().stepDown(obstacle::complete);
+        running.watch().stepDown(obstacle::complete);
         return obstacle.join() == null;
     }
 

@@ -3,22 +3,15 @@ package io.suanpan.replication.member;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.aeron.Counter;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
-import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
-import org.agrona.concurrent.UnsafeBuffer;
-import org.agrona.concurrent.status.CountersManager;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BallotsTest {
-    private final CountersManager counters = new CountersManager(new UnsafeBuffer(ByteBuffer.allocateDirect(4_096)),
-        new UnsafeBuffer(ByteBuffer.allocateDirect(1_024)));
-    private final Counter state = new Counter(counters, counters.allocate("election"));
-    private final ConsensusModule.Context consensus = new ConsensusModule.Context().clusterMemberId(0).electionStateCounter(state);
+    private final ConsensusModule.Context consensus = new ConsensusModule.Context().clusterMemberId(0);
     private int leader = 2;
     private final Ballots ballots = new Ballots(consensus, Timeouts.DEFAULT, 3, () -> leader);
 
@@ -37,6 +30,43 @@ class BallotsTest {
     }
 
     @Test
+    void shouldDoubleTheBallotWhileItFailsAndBeginAgainAfterAnElection() {
+        pass("CLOSED CANVASS NOMINATE CANDIDATE_BALLOT");
+        for (final long timeoutMs : new long[] {500, 1_000, 2_000, 4_000, 8_000, 8_000}) {
+            pass(timeoutMs == 1_000 ? "CANVASS FOLLOWER_BALLOT" : "CANVASS NOMINATE CANDIDATE_BALLOT");
+            assertEquals(timeoutMs, TimeUnit.NANOSECONDS.toMillis(consensus.electionTimeoutNs()));
+        }
+        assertEquals(5, ballots.failed());
+        pass("LEADER_READY CLOSED CANVASS FOLLOWER_BALLOT");
+        assertEquals(Timeouts.DEFAULT.electionTimeoutNs(), consensus.electionTimeoutNs());
+    }
+
+    @Test
+    void shouldLeaveTimeForSlowSyncsAndStandInTurn() {
+        pass("CLOSED CANVASS NOMINATE");
+        ballots.onCycle(ElectionState.CANDIDATE_BALLOT, TimeUnit.SECONDS.toNanos(1));
+        pass("CANVASS");
+        assertEquals(4, TimeUnit.NANOSECONDS.toSeconds(consensus.electionTimeoutNs()));
+        for (leader = 0; leader < 3; leader++) {
+            assertEquals(2.5 * (2 - leader) + 0.125, 2 * consensus.random().nextDouble(), 0.125, "seconds before it stands");
+        }
+    }
+
+    /** The same setting delays the next candidate, so it is longer only while a follower joins. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        FOLLOWER_LOG_AWAIT                                                                  | 1000
+        FOLLOWER_LOG_AWAIT INIT CANVASS                                                     | 1000
+        FOLLOWER_LOG_AWAIT INIT CANVASS FOLLOWER_CATCHUP_AWAIT                              | 2000
+        FOLLOWER_LOG_AWAIT INIT FOLLOWER_LOG_AWAIT INIT FOLLOWER_LOG_AWAIT                  | 4000
+        FOLLOWER_LOG_AWAIT INIT FOLLOWER_LOG_AWAIT CLOSED CANVASS FOLLOWER_LOG_AWAIT        | 1000
+        """)
+    void shouldWaitLongerForTheLeadersStreamAfterEachFailure(final String states, final long timeoutMs) {
+        pass(states);
+        assertEquals(timeoutMs, TimeUnit.NANOSECONDS.toMillis(consensus.leaderHeartbeatTimeoutNs()));
+    }
+
+    @Test
     void shouldStandInTheOrderBehindTheLeaderAndLaterAtRandom() {
         pass("CLOSED CANVASS");
         assertEquals(0, consensus.random().nextDouble());
@@ -49,8 +79,7 @@ class BallotsTest {
 
     private void pass(final String states) {
         for (final String name : states.split(" ", -1)) {
-            state.set(ElectionState.valueOf(name).code());
-            ballots.onCycle();
+            ballots.onCycle(ElectionState.valueOf(name), 0);
         }
     }
 }

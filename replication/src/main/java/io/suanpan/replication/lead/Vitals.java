@@ -1,0 +1,69 @@
+package io.suanpan.replication.lead;
+
+import io.suanpan.replication.lead.Positions.Place;
+import java.util.List;
+
+/** Turns the {@link Positions} of one member into the facts of {@link GivingWay}. It reads no clock. One thread; nanoseconds. */
+final class Vitals {
+    /** Looks in one heartbeat timeout. */
+    static final int LOOKS = 10;
+
+    // Times, in heartbeat timeouts.
+    private static final int LONGEST_REMEMBERED = 5;
+    private static final int GIVING_WAY_REMEMBERED = 600;
+
+    private final long timeoutNs;
+    private final Wait cycle;
+    private final Wait write;
+    private final Wait commit;
+    private final Wait apply;
+
+    private Positions last = new Positions(Place.OUTSIDE, -1, 0, 0, 0, 0, 0);
+    private long electedNs;
+    private int times;
+    private long sinceNs;
+
+    Vitals(final long timeoutNs) {
+        this.timeoutNs = timeoutNs;
+        cycle = new Wait(LONGEST_REMEMBERED * timeoutNs);
+        write = new Wait(LONGEST_REMEMBERED * timeoutNs);
+        commit = new Wait(LONGEST_REMEMBERED * timeoutNs);
+        apply = new Wait(LONGEST_REMEMBERED * timeoutNs);
+    }
+
+    /** Takes the positions, some time after the last look. A pause of the whole process does not count as a wait. */
+    void onLook(final long sinceLookNs, final Positions now) {
+        final long elapsedNs = Math.min(sinceLookNs, 2 * timeoutNs / LOOKS);
+        if (now.term() != last.term()) {
+            write.forget();
+        }
+        cycle.onLook(elapsedNs, now.cycles() + 1, now.cycles());
+        write.onLook(elapsedNs, now.received(), now.written());
+        commit.onLook(elapsedNs, now.place() == Place.LEADER ? now.received() : 0, now.committed());
+        apply.onLook(elapsedNs, now.committed(), now.applied());
+        electedNs = now.place() == Place.ELECTED ? electedNs + elapsedNs : 0;
+        sinceNs += elapsedNs;
+        if (sinceNs > GIVING_WAY_REMEMBERED * timeoutNs) {
+            times = 0;
+        }
+        last = now;
+    }
+
+    /** Notes that this member gives way. */
+    void onGivingWay() {
+        times++;
+        sinceNs = 0;
+    }
+
+    /** Facts for the other members, without links. */
+    Pulse pulse() {
+        return new Pulse(last.term(), last.place() == Place.LEADER || last.place() == Place.FOLLOWER, last.committed(),
+            Math.max(cycle.nowNs(), Math.max(write.nowNs(), apply.nowNs())),
+            Math.max(cycle.longestNs(), Math.max(write.longestNs(), apply.longestNs())), write.usualNs(), List.of());
+    }
+
+    /** Facts for its own decision as the leader. */
+    GivingWay.Own own() {
+        return new GivingWay.Own(last.term(), commit.nowNs(), electedNs, apply.nowNs(), write.shortestNs(), times, sinceNs);
+    }
+}
