@@ -90,6 +90,9 @@ class FeedTest {
             books.order(300);
             books.shop(60);
             books.run(OrderCall.cancel("unknown").build());
+            Stream
+                .of(OrderCall.pay("U", 1, 3, 100), OrderCall.refund("U", "R").amount(30), OrderCall.refund("U", "R").amount(30).attempt(2))
+                .forEach(call -> books.send(call.build()));
             books.close();
             books.open();
             books.fill(2);

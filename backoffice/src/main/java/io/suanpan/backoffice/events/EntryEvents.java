@@ -112,11 +112,14 @@ final class EntryEvents {
 
     private void addCall(final int at, final Operation operation) {
         final ResultCode code = ResultCode.ofNumber(results.resultCode(at));
-        if ((ResultFrame.marks(results.frames().buffer(), results.frames().offset(at)) & ResultFrame.REPLAYED) != 0
-            || code == ResultCode.RECALL_NEEDED) {
+        final int marks = ResultFrame.marks(results.frames().buffer(), results.frames().offset(at));
+        final long sequence = sequence(at);
+        if ((marks & ResultFrame.USES_ATTEMPT) != 0) {
+            events.add(new AttemptEvent(sequence, nextIndex(sequence), timestamp(at), bookDate, operation, new EventRequest(copy, at, 1)));
+        }
+        if ((marks & ResultFrame.REPLAYED) != 0 || code == ResultCode.RECALL_NEEDED) {
             return;
         }
-        final long sequence = sequence(at);
         final OrderView order = orders.ofCall(at, results.isOrder(at));
         final EventRequest request = new EventRequest(copy, at, 1);
         final List<Movement> own = takeUpTo(sequence);

@@ -134,13 +134,14 @@ final class FirstOutcomes {
         final JsonValue last = chain.get(chain.size() - 1).outcomes().get(0);
         final String result = answers.stream().map(answer -> answer.at(Saved.RESULT).text())
             .filter(code -> !code.equals(ResultCode.LINKED_EVENT_FAILED.text())).findFirst().orElseThrow();
-        compare(Saved.RESULT, last.has(Saved.RESULT) ? last.at(Saved.RESULT).text() : ResultCode.OK.text(), result);
+        final ResultCode done = last.is("type", "attempt_used") ? ResultCode.EXISTS : ResultCode.OK;
+        compare(Saved.RESULT, last.has(Saved.RESULT) ? last.at(Saved.RESULT).text() : done.text(), result);
         compare(Saved.BOOK_DATE, last.at(Saved.BOOK_DATE), ledger.bookDate() == 0 ? null : LocalDate.ofEpochDay(ledger.bookDate()));
         int at = 0;
         for (final Saved saved : chain) {
             final JsonValue event = saved.outcomes().get(0);
             final JsonValue answer = answers.get(at);
-            if (Saved.isCall(event)) {
+            if (Saved.isCall(event) && !event.is("type", "attempt_used")) {
                 Stream.of(event, event.at("order")).forEach(was -> compareMembers("", was, answer, OF_ORDER::contains));
             } else {
                 compareMembers("", event, answer, name -> name.equals("amount") || name.equals("rule_version"));

@@ -28,6 +28,9 @@ public final class ResultFrame {
     /** Mark of a row: the posting is a part of a sale, and no dispute has marked it. */
     @Internal
     public static final int UNDISPUTED = 16;
+    /** Mark of a repeated call: the books have noted its higher attempt. */
+    @Internal
+    public static final int USES_ATTEMPT = 32;
     /** Value of an {@code available} that is not there: the account has no guard, or no amount was declined. */
     public static final long NONE = Long.MIN_VALUE;
 

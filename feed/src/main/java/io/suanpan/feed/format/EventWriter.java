@@ -1,5 +1,6 @@
 package io.suanpan.feed.format;
 
+import io.suanpan.backoffice.events.AttemptEvent;
 import io.suanpan.backoffice.events.BookEvent;
 import io.suanpan.backoffice.events.ChangeEvent;
 import io.suanpan.backoffice.events.DayCutEvent;
@@ -69,6 +70,9 @@ public final class EventWriter {
             head("order_change", event);
             json.name("op").text(change.call().operation().text()).name("amount").unsigned(change.amount());
             step(change.call().operation(), change.call().order());
+        } else if (event instanceof AttemptEvent attempt) {
+            head("attempt_used", event);
+            json.name("op").text(attempt.operation().text());
         } else {
             head("day_cut", event);
             dayCut((DayCutEvent) event);

@@ -169,8 +169,9 @@ public final class Orders {
         }
         isAnswered = order.state() != null && !isGuessed();
         if (isAnswered) {
+            final int ofRepeat = ResultFrame.REPLAYED | (usesAttempt ? ResultFrame.USES_ATTEMPT : 0);
             answers.write(results, result, code, repeated == null ? call.step : repeated)
-                .marks((short) (repeated == null ? 0 : ResultFrame.REPLAYED)).postings((short) plan.count()).nextAttempt(nextAttempt(code))
+                .marks((short) (repeated == null ? 0 : ofRepeat)).postings((short) plan.count()).nextAttempt(nextAttempt(code))
                 .bound((short) (code == ResultCode.OUT_OF_BOUNDS ? confinement.passed() : 0));
         }
         if (usesAttempt && repeated != null) {
