@@ -8,10 +8,13 @@ import io.suanpan.client.Reason;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import io.suanpan.client.Transfer;
+import io.suanpan.engine.command.Id128;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +39,8 @@ final class Bearings {
     private final ChannelNights nights;
     /** Transfers of persons that count for no item yet, oldest first. */
     private final List<Transfer> unused = new ArrayList<>();
+    /** Newest date of a correction, by the key of its item. */
+    private final Map<Id128, LocalDate> corrected = new HashMap<>();
     private LocalDate readFrom = LocalDate.MAX;
     private Statement older;
 
@@ -107,6 +112,19 @@ final class Bearings {
         return unused.stream().filter(transfer -> !transfer.bookDate().isBefore(first)).toList();
     }
 
+    /** The same, without those that any channel has used since they were read. */
+    List<Transfer> unexplained(final LocalDate first) throws IOException {
+        final Set<UUID> used = nights.bearings();
+        unused.removeIf(transfer -> used.contains(transfer.id()));
+        return unused(first);
+    }
+
+    /** Returns true if an item with one of some keys was corrected from a date on. */
+    boolean hasCorrection(final LocalDate first, final List<Id128> keys) throws IOException {
+        read(first);
+        return keys.stream().anyMatch(key -> !corrected.getOrDefault(key, LocalDate.MIN).isBefore(first));
+    }
+
     /** Those of one account. */
     List<Transfer> unused(final LocalDate first, final long account) throws IOException {
         return unused(first).stream().filter(transfer -> taken(transfer, account) != 0).toList();
@@ -115,14 +133,20 @@ final class Bearings {
     /** Finds one unused transfer, or else the oldest ones, that take one of two amounts from an account. They count for the item now. */
     List<Transfer> use(final OpenItem item, final long account, final long amount, final long other) throws IOException {
         final List<Transfer> own = unused(item.since(), account);
-        final List<Transfer> found = Stream.concat(own.stream().map(List::of),
+        final List<Transfer> found = Stream.concat(
+            own.stream().sorted(Comparator.comparing(each -> !Id128.of(each.id()).equals(item.id()))).map(List::of),
             IntStream.rangeClosed(2, Math.min(own.size(), MOST_PARTS)).mapToObj(count -> own.subList(0, count))).filter(some -> {
                 final long sum = taken(some, account);
                 return sum != 0 && (sum == amount || sum == other);
             }).findFirst().orElse(List.of());
-        unused.removeAll(found);
-        found.forEach(transfer -> nights.corrections().onBorne(item, transfer.id()));
+        found.forEach(transfer -> use(item, transfer));
         return found;
+    }
+
+    /** Lets a transfer count for an item. */
+    void use(final OpenItem item, final Transfer transfer) {
+        unused.remove(transfer);
+        nights.corrections().onBorne(item, transfer.id());
     }
 
     private void read(final LocalDate first) throws IOException {
@@ -135,9 +159,10 @@ final class Bearings {
             final List<Transfer> found = new ArrayList<>();
             for (final StatementRow row : page == null ? List.<StatementRow>of() : page.rows()) {
                 readFrom = Objects.requireNonNullElse(row.bookDate(), LocalDate.MIN);
-                if (row.bookDate() != null && row.kind().equals("transfer") && row.refunded() == 0 && !isOfDecision(row)
-                    && !used.contains(row.id()) && row.debitAccountId() != nights.channel().account()
-                    && row.creditAccountId() != nights.channel().account()) {
+                if (row.debitAccountId() == nights.channel().account() || row.creditAccountId() == nights.channel().account()) {
+                    corrected.putIfAbsent(Id128.of(row.userData128()), readFrom);
+                } else if (row.bookDate() != null && row.kind().equals("transfer") && row.refunded() < row.amount() && !isOfDecision(row)
+                    && !used.contains(row.id())) {
                     found.add(row);
                 }
             }

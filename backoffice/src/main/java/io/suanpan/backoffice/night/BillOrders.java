@@ -99,9 +99,18 @@ final class BillOrders {
             ? new Found(scope, number, order) : null;
     }
 
-    /** Counts the sales or refunds of a row that the dates before one have made, less their failures. */
+    /** Counts the movements of a row that the dates before one have made, less their failures. */
     int standing(final Kind kind, final KeyParts parts, final String number, final Id128 key, final long amount, final LocalDate date) {
         final Predicate<LocalDate> isEarlier = day -> day == null || day.isBefore(date);
+        if (kind == Kind.OTHER) {
+            return 0;
+        }
+        if (kind.isDispute()) { // only an order shows that the books lack one
+            final Found disputed = only(parts, number);
+            return disputed == null ? 1
+                : (int) disputed.done(kind == Kind.CHARGEBACK ? OrderEvent.Kind.DISPUTE : OrderEvent.Kind.DISPUTE_WON)
+                    .filter(step -> isEarlier.test(step.bookDate())).count();
+        }
         final Found found = kind == Kind.PAYMENT ? only(parts, number) : order(parts, parts.order().isEmpty() ? number : parts.order());
         if (found != null && (kind == Kind.PAYMENT || !found.refunds(number).isEmpty())) {
             final Predicate<OrderEvent> counts = step -> isEarlier.test(step.bookDate())

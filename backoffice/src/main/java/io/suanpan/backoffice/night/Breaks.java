@@ -127,7 +127,8 @@ public final class Breaks {
         final Risks.Risk risk = review == null ? null
             : review.undecided().stream().filter(each -> each.item.id().equals(Id128.of(found.id()))).findAny().orElse(null);
         require(risk == null || !risk.item.kind().isSummed(), found, "book a day's fees or remittances with their own transfer code");
-        final Transfer stray = choice == Choice.MERCHANT && risk != null ? review.stray(risk) : null;
+        final Transfer stray = choice == Choice.MERCHANT && review != null && (risk == null || !risk.isUnexplained)
+            ? review.stray(found) : null;
         if (stray != null) {
             require(false, found, "transfer " + stray.id() + " between a merchant and the suspense account counts for no break, so it may "
                 + "be meant for this one. Refund that transfer and decide again, or transfer the rest yourself");

@@ -32,17 +32,21 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Reconciliation of one channel, date after date. Each date begins with the items that the one before has left open. */
 final class ChannelNights {
@@ -56,12 +60,15 @@ final class ChannelNights {
     private final Corrections corrections;
     /** First date that is not reconciled. */
     private LocalDate next;
+    private LocalDate firstCompared = LocalDate.MAX;
     private boolean isChecked;
     /** Dates that a draft has passed without their whole bills, and those of them whose postings it has not read. */
     private final NavigableSet<LocalDate> lacking = new TreeSet<>();
     private final Set<LocalDate> unread = new HashSet<>();
     /** Items that have come from dates before the first; null = not read. */
     private Set<UUID> inherited;
+    /** Items of the dates whose bills lack a file. */
+    private final Map<LocalDate, Optional<Set<UUID>>> withoutFile = new HashMap<>();
 
     ChannelNights(final Channel channel, final Books books, final NightDirectory directory, final NightReport report,
         final Merchants merchants, final List<ChannelNights> all) {
@@ -86,6 +93,11 @@ final class ChannelNights {
     /** First date that is not reconciled. */
     LocalDate next() {
         return next;
+    }
+
+    /** First date that this run has compared; the last of all dates if there is none. */
+    LocalDate firstCompared() {
+        return firstCompared;
     }
 
     /** Whether the results before {@link #next} are known to be those of the present bills. */
@@ -116,9 +128,39 @@ final class ChannelNights {
     /** Returns true if the results have all rows of the item of a claim, so that they would show it if it were open. */
     boolean hasCompared(final Held held) {
         if (held.since().isBefore(channel.firstDate()) && inherited().contains(held.item())) {
-            return held.changed().isBefore(channel.firstDate()) || hasCompared(held.changed());
+            return held.changed().isBefore(channel.firstDate()) || hasRows(held, held.changed());
         }
-        return hasCompared(held.since()) && hasCompared(held.changed());
+        return hasRows(held, held.since()) && hasRows(held, held.changed());
+    }
+
+    /** A file that is gone denies no row, so the results of its date must show the item. A claim without an amount needs no row. */
+    private boolean hasRows(final Held held, final LocalDate date) {
+        return hasCompared(date) && (held.owed() == 0
+            || withoutFile.computeIfAbsent(date, this::itemsWithoutFile).map(ids -> ids.contains(held.item())).orElse(true));
+    }
+
+    /** Empty = the bill has all its files. */
+    private Optional<Set<UUID>> itemsWithoutFile(final LocalDate date) {
+        try {
+            if (!DayBill.of(channel, date).isNoPart()) {
+                return Optional.empty();
+            }
+            final Set<UUID> ids = new HashSet<>();
+            itemsOf(date, item -> ids.add(Corrections.uuid(item.id())));
+            return Optional.of(ids);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns true if a reconciled date was compared with no file at all. */
+    boolean hadNoBill(final LocalDate date) throws IOException {
+        if (!hasCompared(date)) {
+            return false;
+        }
+        try (ItemFile items = new ItemFile(file(date))) {
+            return items.origin().bill().equals(DayBill.NONE);
+        }
     }
 
     private Set<UUID> inherited() {
@@ -220,21 +262,24 @@ final class ChannelNights {
      * Reconciles until a bill is missing. A draft goes on, with those files that it can read.
      *
      * @param settled newest date to which changed settings do not apply any more
+     * @param hadBill tells whether the ledger has claims that rest on the bill of a date
      */
-    void reconcile(final LocalDate last, final LocalDate settled, final DayPostings days, final ReconcileProgress progress)
-        throws IOException {
+    void reconcile(final LocalDate last, final LocalDate settled, final DayPostings days, final ReconcileProgress progress,
+        final Predicate<LocalDate> hadBill) throws IOException {
         final Account account = books.accounts(channel.account()).get(0);
         if (account == null || account.ledger() != channel.money().ledger()) {
             throw new BadInputException("account " + channel.account() + " must be open in ledger " + channel.money().ledger());
         }
         forgetOutdated(settled);
         isChecked = true;
+        firstCompared = next;
         for (; !next.isAfter(last); next = next.plusDays(1)) {
             final DayBill bill = DayBill.of(channel, next);
             if (bill.missing() != null && !directory.isDraft()) {
                 report.add(NightReport.Outcome.WAITING, next + " " + channel.name() + ": waits for " + bill.missing()
-                    + ". If that day has no bill, create the empty file " + bill.missing().getFileName() + '.' + DayBill.NONE
-                    + " beside it");
+                    + (hadBill.test(next) ? ". An earlier run has found breaks on that date. Put back the file that it has read"
+                        : ". If that day has no bill, create the empty file " + bill.missing().getFileName() + '.' + DayBill.NONE
+                            + " beside it"));
                 return;
             }
             if (directory.isDraft()) {

@@ -6,7 +6,9 @@ import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.night.NightReport.Outcome;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
+import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.stored.Board;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
@@ -27,6 +29,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +57,7 @@ final class Channels {
     private final NightReport report;
     private final LocalDate settled;
     private final Map<Plan, WithheldList> lists = new LinkedHashMap<>();
+    private final Map<Long, Withholding> earlier = new HashMap<>();
     /** Those whose control total has failed at their first date that is not reconciled. */
     private final List<ChannelNights> unexplained = new ArrayList<>();
     /** True if the reconciliation of each channel is known to be up to date. */
@@ -124,7 +128,7 @@ final class Channels {
             report.attempt(nights.channel().name(), Step.RECONCILED, () -> Collections.min(List.of(nights.next(), report.newest())),
                 () -> {
                     try {
-                        nights.reconcile(last, settled, days, progress);
+                        nights.reconcile(last, settled, days, progress, date -> hadBill(nights.channel(), date));
                     } catch (final ChannelTotal.Unexplained e) {
                         unexplained.add(nights);
                         throw e;
@@ -140,6 +144,13 @@ final class Channels {
                 }
             }
         }
+    }
+
+    /** A draft also lists items of a date whose bill is missing, but only those that the books have. */
+    private boolean hadBill(final Channel channel, final LocalDate date) {
+        return plan.plans(channel.money().ledger()).stream().map(each -> earlier(each.controlAccount()).of(channel.account()))
+            .filter(Objects::nonNull).flatMap(part -> part.held().stream())
+            .anyMatch(held -> held.changed().equals(date) && held.claim().cause() != Claim.Cause.SALE_NOT_YET_CONFIRMED);
     }
 
     /** Accounts of the channels whose control total has failed up to a date. Only their own money waits. */
@@ -176,6 +187,15 @@ final class Channels {
             report.attempt(nights.channel().name(), Step.DIFFERENCES, report::newest,
                 () -> new Doubts(nights.channel(), books, directory).review(nights.next(), report));
         }
+        final Set<Long> suspenses = new HashSet<>();
+        for (final Differences each : List.copyOf(differences)) {
+            if (suspenses.add(each.channel().suspense())
+                && !report.attempt(each.channel().name(), Step.RECONCILED, report::newest, each::reviewTransfers)) {
+                differences.remove(each);
+                isChecked = false;
+                report.unknown(Step.DIFFERENCES, Step.CARRIED);
+            }
+        }
     }
 
     /** Channels that hold back a settlement plan. */
@@ -185,8 +205,25 @@ final class Channels {
 
     /** Returns what the settlements of a plan must know after this run. Changes nothing. */
     Withholding withholding(final Plan of, final Withholding old) {
-        lists.put(of, new WithheldList(books, of, directory, settled, old, of(of), differences));
+        lists.put(of, new WithheldList(books, of, directory, settled, old, inherited(of, old), of(of), differences));
         return lists.get(of).next;
+    }
+
+    /** A merchant can change its plan, so a plan also takes the claims of the others. A new one asks all that have written lately. */
+    private List<Withholding.Part> inherited(final Plan of, final Withholding old) {
+        final boolean isNew = old.parts().isEmpty();
+        final Set<Long> siblings = plan.plans(of.ledger()).stream().map(Plan::controlAccount).collect(Collectors.toSet());
+        final Set<Long> controls = new TreeSet<>(siblings);
+        controls.addAll(isNew && !all.isEmpty() ? Board.writers(books, of.ledger()) : Set.of());
+        controls.remove(of.controlAccount());
+        return controls.stream().flatMap(control -> earlier(control).parts().stream().filter(part -> (isNew && siblings.contains(control))
+            || all.stream().anyMatch(nights -> nights.channel().account() == part.account()))).toList();
+    }
+
+    /** State of a control account when this run has first asked for it. One that the node has forgotten has no claims. */
+    private Withholding earlier(final long control) {
+        return earlier.computeIfAbsent(control, any -> books.accounts(control).get(0) == null ? Withholding.NONE
+            : Objects.requireNonNullElse(Withholding.read(books, new Runs(books, control), Long.MAX_VALUE), Withholding.NONE));
     }
 
     /** The same, and puts it into the ledger. */
@@ -199,7 +236,9 @@ final class Channels {
         if (!isChecked || !of(of).stream().allMatch(nights -> hasTried(nights, date))) {
             return false;
         }
-        final List<String> obstacles = differences.stream().filter(each -> plan.counts(of, each.channel())).map(each -> each.obstacle(date))
+        final List<String> obstacles = differences.stream().filter(each -> plan.counts(of, each.channel()))
+            .map(each -> of.waitsForBills() && !each.unsearched().isAfter(date) ? each.channel().name() + " has failed rows whose sales "
+                + "may have been paid. Check the exception failed-rows, and accept its date" : each.obstacle(date))
             .filter(Objects::nonNull).toList();
         for (final String obstacle : obstacles) {
             report.add(Outcome.STOPPED, date + " is not settled: " + obstacle);
@@ -218,7 +257,8 @@ final class Channels {
         for (final Differences each : differences) {
             for (final Risks.Risk risk : each.undecided()) {
                 final UUID id = Corrections.uuid(risk.item.id());
-                breaks.put(id, new Break(id, each.channel().name(), risk.state, risk.item.since(), risk.item.describe(),
+                breaks.put(id, new Break(id, each.channel().name(), risk.state, risk.item.since(),
+                    risk.isUnexplained ? "transfer that no break explains" : risk.item.describe(),
                     each.channel().money().ledger(), risk.item.owed(), risk.dues, sum(risk.open.values()), directory.isWaiting(risk.item)));
             }
         }
@@ -284,12 +324,12 @@ final class Channels {
             .text(state);
     }
 
-    /** The payees come first, and nobody bears more than the item has. */
+    /** Nobody bears a margin, or more than the item has. */
     private Break kept(final Plan of, final long account, final List<Held> claims) {
         final Held first = claims.get(0);
         final Map<Long, Long> dues = new LinkedHashMap<>();
         long rest = Math.max(0, -first.owed());
-        for (final Held held : claims) {
+        for (final Held held : claims.stream().filter(each -> !each.isMargin()).toList()) {
             final long part = Math.min(rest, held.claim().amount());
             dues.merge(held.claim().account(), part, Long::sum);
             rest -= Math.max(0, part);

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  */
 final class Corrections {
     /** Items that withhold nothing are watched so long. */
-    private static final int WATCHED_DAYS = 92;
+    static final int WATCHED_DAYS = 92;
 
     private final Books books;
     private final Channel channel;

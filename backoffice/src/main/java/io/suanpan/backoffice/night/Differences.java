@@ -36,8 +36,10 @@ final class Differences {
     private final Channel channel;
     private final NightDirectory directory;
     private final NightReport report;
+    private final Doubts doubts;
     private final Facts facts;
     private final Risks risks;
+    private final SoleItems sole;
     private final Path list;
     private final LocalDate accepted;
     /** Amounts without an owner that no person has accepted, by the date on which the items began: a later row does not free that date. */
@@ -54,6 +56,7 @@ final class Differences {
     /** Oldest chargeback that the books lack, and whose order is not known; null = there is none. */
     private OpenItem orphan;
     private LocalDate oldest = LocalDate.MAX;
+    private LocalDate unsearched;
     private long differences;
     private long carriedOver;
     private List<Held> held;
@@ -65,8 +68,11 @@ final class Differences {
         this.directory = directory;
         this.report = report;
         channel = nights.channel();
+        doubts = new Doubts(channel, books, directory);
         facts = new Facts(books, nights, report);
-        risks = new Risks(books, nights, facts);
+        final Bearings bearings = new Bearings(books, nights);
+        risks = new Risks(books, nights, facts, bearings);
+        sole = new SoleItems(nights, bearings, this::hasRule);
         list = directory.file("open-" + channel.name() + ".csv");
         accepted = directory.accepted();
     }
@@ -77,6 +83,7 @@ final class Differences {
      * @param cutoffs last book dates that are due in the coming settlements
      */
     Differences review(final Set<LocalDate> cutoffs) throws IOException {
+        unsearched = doubts.firstUnsearched(report.dates().stream().filter(nights.next()::isAfter).toList());
         writeLists();
         for (final LocalDate cutoff : cutoffs) {
             nights.itemsOf(cutoff, item -> {
@@ -110,6 +117,13 @@ final class Differences {
         return this;
     }
 
+    /** Lists the transfers of persons that no item of any channel explains. */
+    void reviewTransfers() throws IOException {
+        final LocalDate first = Collections.min(List.of(nights.firstCompared(), report.today().minusDays(Corrections.WATCHED_DAYS)));
+        risks.judgeTransfers(Collections.max(List.of(first, channel.firstDate())), directory::isCleared);
+        nights.corrections().save();
+    }
+
     Channel channel() {
         return channel;
     }
@@ -133,8 +147,8 @@ final class Differences {
     }
 
     /** Transfer of a person that may have moved the money of an item; null = there is none. */
-    Transfer stray(final Risks.Risk risk) throws IOException {
-        return risks.stray(risk.item, risk.dues);
+    Transfer stray(final Break item) throws IOException {
+        return risks.stray(item.since(), item.dues());
     }
 
     /** Books an item on its order. Returns false if that is not possible. */
@@ -151,6 +165,11 @@ final class Differences {
     LocalDate stopped() {
         return Stream.concat(changed.keySet().stream(), Stream.of(risks.unjudged())).sorted().filter(date -> obstacle(date) != null)
             .findFirst().orElse(LocalDate.MAX);
+    }
+
+    /** First date with a failed row whose sale can have been paid; the last of all dates if there is none. */
+    LocalDate unsearched() {
+        return unsearched;
     }
 
     /** Reason why a book date must not be settled; null = there is none. */
@@ -195,11 +214,12 @@ final class Differences {
     }
 
     private void onOpen(final OpenItem item, final Corrections.Booked corrections) throws IOException {
-        final boolean isYoung = !item.since().plusDays(channel.carryDays()).isBefore(nights.next());
         LocalDate bookDate = facts.find(item);
-        if (bookDate == null && nights.isChecked() && !directory.isDraft() && facts.hasRule(item, isYoung) && !directory.isWaiting(item)
-            && !risks.mayBeBorne(item, corrections)) {
-            bookDate = facts.book(item);
+        if (bookDate == null && nights.isChecked() && !directory.isDraft() && hasRule(item)) {
+            bookDate = sole.isSole(item) && !risks.mayBeBorne(item, corrections) ? facts.book(item) : null;
+            if (bookDate == null) {
+                sole.onOpen(item);
+            }
         }
         if (bookDate != null) {
             booked.computeIfAbsent(item.changed(), date -> new EnumMap<>(Kind.class)).merge(item.kind(), item.owed(), Long::sum);
@@ -210,7 +230,7 @@ final class Differences {
         if (corrections.amount() != 0) {
             miscorrected.add(item.id());
         }
-        final boolean isCarried = item.mayArrive() && isYoung;
+        final boolean isCarried = item.mayArrive() && isYoung(item);
         listOpen(item, isCarried);
         if (!isCarried) {
             proposals.add(item, corrections.next(), item.owed() - corrections.amount());
@@ -221,7 +241,18 @@ final class Differences {
         }
     }
 
+    private boolean isYoung(final OpenItem item) {
+        return !item.since().plusDays(channel.carryDays()).isBefore(nights.next());
+    }
+
+    private boolean hasRule(final OpenItem item) {
+        return facts.hasRule(item, isYoung(item)) && !directory.isWaiting(item);
+    }
+
     private void onCorrected(final Corrections.Entry entry, final Corrections.Booked corrections) throws IOException {
+        if (entry.item().owed() == 0 && corrections.amount() != 0 && nights.hadNoBill(entry.item().since())) {
+            return; // only the ledger knows this decision, and a bill that is gone does not deny it
+        }
         final OpenItem rest = entry.rest(corrections);
         final boolean isRight = rest.owed() == 0 || directory.isCleared(rest);
         if (!isRight) {

@@ -13,7 +13,8 @@ import java.util.List;
 
 /**
  * Findings about one channel that can hide money, although its rows match. Each needs a person until its date is accepted, or the plan
- * ignores its kind. They change neither settlement, proof nor exit code, on which released scripts rely.
+ * ignores its kind. They change neither settlement, proof nor exit code, on which released scripts rely. Only a plan that waits for bills
+ * also waits for the sale of a failed row.
  */
 final class Doubts {
     private static final String NO_TOTALS = "no-totals";
@@ -81,6 +82,22 @@ final class Doubts {
         }
     }
 
+    /** First of some dates that has failed rows whose sales were not found; the last of all dates if there is none. */
+    LocalDate firstUnsearched(final List<LocalDate> dates) throws IOException {
+        final LocalDate accepted = directory.accepted();
+        for (final LocalDate date : channel.ignored().contains(FAILED_ROWS) ? List.<LocalDate>of() : dates) {
+            if (date.isAfter(accepted) && FileLookup.exists(file(date)) && Files.readAllLines(file(date)).contains(FAILED_ROWS)) {
+                return date;
+            }
+        }
+        return LocalDate.MAX;
+    }
+
+    /** Name of the file of a date. */
+    static String name(final Channel channel) {
+        return "doubts-" + channel.name() + ".txt";
+    }
+
     private static String text(final String[] words) {
         return switch (words[0]) {
             case NO_TOTALS -> "the bill has no totals, so it can lack its last rows. Compare its sum with the channel's";
@@ -93,6 +110,6 @@ final class Doubts {
     }
 
     private Path file(final LocalDate date) {
-        return directory.file(date, "doubts-" + channel.name() + ".txt");
+        return directory.file(date, name(channel));
     }
 }

@@ -62,7 +62,7 @@ final class Facts {
             if (item.failedRefund() > 0) {
                 return FAILED_REFUND;
             }
-            return item.lackingNo() == null || item.owed() == 0 ? null : switch (item.kind()) {
+            return item.lackingNo() == null || Long.signum(item.owed()) != item.kind().sign() ? null : switch (item.kind()) {
                 case CHARGEBACK -> CHARGEBACK;
                 case CHARGEBACK_REVERSAL -> CHARGEBACK_REVERSAL;
                 case REFUND -> REFUND;

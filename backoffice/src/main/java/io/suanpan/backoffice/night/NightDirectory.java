@@ -69,6 +69,10 @@ final class NightDirectory implements Closeable {
                 if (FileLookup.exists(original.resolve(items))) {
                     Files.createDirectories(empty.resolve(date.toString()));
                     Files.createSymbolicLink(empty.resolve(items), original.resolve(items));
+                    final Path doubts = items.resolveSibling(Doubts.name(channel));
+                    if (FileLookup.exists(original.resolve(doubts))) {
+                        Files.copy(original.resolve(doubts), empty.resolve(doubts));
+                    }
                 }
             }
         }

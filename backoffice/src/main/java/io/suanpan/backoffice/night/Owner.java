@@ -5,9 +5,11 @@ import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.OrderSteps;
+import io.suanpan.client.Fee;
 import io.suanpan.client.OrderEvent;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.client.Reason;
+import io.suanpan.client.Rule;
 import io.suanpan.client.Transfer;
 import java.time.LocalDate;
 import java.util.LinkedHashMap;
@@ -174,7 +176,25 @@ record Owner(String sale, UUID posting, LocalDate date, Map<Long, Long> shares, 
         final Map<Long, Long> weights = new LinkedHashMap<>(held);
         Weights.divide(Math.max(0, Math.abs(item.owed()) - Weights.sum(held)), gone)
             .forEach((account, part) -> weights.merge(account, part, Long::sum));
-        return with(weights, item.kind() == Kind.REFUND ? among(weights).parts : weights, held);
+        return with(weights, item.kind() == Kind.REFUND ? refundable(books).among(weights).parts : weights, held);
+    }
+
+    /** The sale without the fees that its rule keeps. If the rule is not known, it keeps all. */
+    private Owner refundable(final Books books) {
+        final OrderRecord sold = order.order();
+        if (sold.fee() == 0 || sold.rule() == null) {
+            return this;
+        }
+        final Rule rule = books.read(Rule.read(sold.rule(), sold.ruleVersion()));
+        if (rule != null && rule.fees().stream().noneMatch(Fee::isKept)) {
+            return this;
+        }
+        final List<Transfer> legs = rule == null || fees != null ? List.of()
+            : order.sales().flatMap(step -> books.legs(step.id()).stream()).filter(leg -> rule.fees().stream()
+                .noneMatch(fee -> fee.isKept() && fee.creditAccountId() == leg.creditAccountId() && fee.code() == leg.code())).toList();
+        return new Owner(sale, posting, date, shares,
+            legs.isEmpty() ? shares : Weights.ofAll(legs, sold.payers().keySet(), shares.keySet()),
+            fees, left, gross, order);
     }
 
     /** Amounts that the payees had left at the end of a date, before fees. */

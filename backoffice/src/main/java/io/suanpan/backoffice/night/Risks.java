@@ -17,8 +17,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,6 +46,8 @@ final class Risks {
     private final List<Held> held = new ArrayList<>();
     private boolean isOverfull;
     private LocalDate unjudged = LocalDate.MAX;
+    /** First date whose transfers of persons are judged. */
+    private LocalDate explainedFrom = LocalDate.MAX;
 
     /** Open or corrected item. */
     static final class Risk {
@@ -64,6 +68,10 @@ final class Risks {
         final Set<Long> merchants = new HashSet<>();
         /** True if a merchant has given or got money for it. */
         boolean isTouched;
+        /** Date of its newest transfer. */
+        private LocalDate moved = LocalDate.MIN;
+        /** True if it is only a transfer of a person that no item explains. */
+        boolean isUnexplained;
         /** Amount by which the channel owes more than the books say, as far as the merchants are concerned. */
         long rest;
 
@@ -83,11 +91,11 @@ final class Risks {
         }
     }
 
-    Risks(final Books books, final ChannelNights nights, final Facts facts) {
+    Risks(final Books books, final ChannelNights nights, final Facts facts, final Bearings bearings) {
         this.books = books;
         this.nights = nights;
         this.facts = facts;
-        bearings = new Bearings(books, nights);
+        this.bearings = bearings;
     }
 
     /** Takes an open item. Returns the accounts of its payees. */
@@ -140,13 +148,13 @@ final class Risks {
         shares(nights.owner(item), -item.owed()).forEach((account, share) -> dues.put(account, share.borne()));
         final List<Transfer> known = bearings.known(item, corrections, dues.keySet());
         return corrections.amount() != 0 || accounts(known).anyMatch(account -> Bearings.taken(known, account) != 0)
-            || stray(item, dues) != null;
+            || stray(item.since(), dues) != null;
     }
 
     /** Finds a transfer of a person that counts for no item, and has moved money the way that is due; null = there is none. */
-    Transfer stray(final OpenItem item, final Map<Long, Long> dues) throws IOException {
+    Transfer stray(final LocalDate since, final Map<Long, Long> dues) throws IOException {
         for (final Map.Entry<Long, Long> due : dues.entrySet()) {
-            final List<Transfer> unused = bearings.unused(item.since().minusDays(EARLY_DAYS), due.getKey());
+            final List<Transfer> unused = bearings.unused(since.minusDays(EARLY_DAYS), due.getKey());
             if (Long.signum(Bearings.taken(unused, due.getKey())) * Long.signum(due.getValue()) > 0) {
                 return unused.get(unused.size() - 1);
             }
@@ -175,9 +183,37 @@ final class Risks {
             judge(risk);
         }
         Stream.concat(sales.stream(), risks.values().stream().filter(risk -> risk.owner == null).map(List::of))
-            .filter(sale -> sale.stream().allMatch(Risk::isOver))
+            .filter(sale -> sale.stream().allMatch(risk -> risk.isOver() && risk.moved.plusDays(Corrections.WATCHED_DAYS).isBefore(today)))
             .forEach(sale -> nights.corrections().retire(sale.stream().map(risk -> risk.item).toList(), today));
         return held;
+    }
+
+    /**
+     * Makes an item of each transfer between a merchant and the suspense account that counts for none, from a date on. It has the id of
+     * the transfer, and its claims join those of {@link #judge}. Call it after all channels are judged.
+     */
+    void judgeTransfers(final LocalDate first, final Predicate<OpenItem> isCleared) throws IOException {
+        explainedFrom = first;
+        final Set<Transfer> undone = new HashSet<>();
+        for (final Transfer transfer : bearings.unexplained(first)) {
+            final long account = accounts(List.of(transfer)).findAny().orElse(0L);
+            final OpenItem item = OpenItem.unknown(Id128.of(transfer.id()), transfer.bookDate());
+            if (account == 0 || !transfer.bookDate().isBefore(nights.next()) || undone.contains(transfer) || isCleared.test(item)
+                || risks.containsKey(transfer.id())) {
+                continue;
+            }
+            final List<Transfer> given = new ArrayList<>(bearings.use(item, account, -Bearings.taken(transfer, account), 0));
+            if (!given.isEmpty()) {
+                undone.addAll(given);
+                bearings.use(item, transfer);
+            }
+            given.add(transfer);
+            final Risk risk = new Risk(item, null, Break.State.IN_SUSPENSE, nights.corrections().booked(transfer.id()), 0, 0);
+            risk.isUnexplained = true;
+            risk.shares.put(account, Owner.Share.NONE);
+            risks.put(transfer.id(), risk);
+            judge(risk, given);
+        }
     }
 
     /** Items that a person can still decide. */
@@ -189,10 +225,15 @@ final class Risks {
     boolean hasJudged(final Held earlier) {
         final Risk risk = risks.get(earlier.item());
         if (risk == null) {
-            return !isOverfull;
+            return !isOverfull && !(earlier.owed() == 0 && earlier.since().isBefore(explainedFrom) && isOfPerson(earlier.item()));
         }
         final boolean isDenied = earlier.isGain() ? earlier.owed() > 0 && risk.rest <= 0 : risk.rest >= 0;
         return isDenied || risk.merchants.contains(earlier.claim().account());
+    }
+
+    private boolean isOfPerson(final UUID id) {
+        final Transfer record = books.record(id);
+        return Bearings.taken(record, nights.channel().suspense()) != 0 && Bearings.taken(record, nights.channel().account()) == 0;
     }
 
     private void takeSameMovement(final Risk risk) {
@@ -231,7 +272,7 @@ final class Risks {
                 Owner.Share::plus));
     }
 
-    /** Each account owes its share, less what transfers have taken from it. That is withheld, whatever has made it due. */
+    /** Finds the transfers of an item, and judges it. */
     private void judge(final Risk risk) throws IOException {
         final List<Transfer> given = bearings.known(risk.item, risk.corrections, risk.shares.keySet());
         if (risk.owner == null && risk.corrections.amount() != 0 && accounts(given).findAny().isEmpty()) {
@@ -244,7 +285,13 @@ final class Risks {
                 given.addAll(bearings.use(risk.item, share.getKey(), due, due + share.getValue().gross() - share.getValue().borne()));
             }
         }
+        judge(risk, given);
+    }
+
+    /** Each account owes its share, less what transfers have taken from it. That is withheld, whatever has made it due. */
+    private void judge(final Risk risk, final List<Transfer> given) {
         given.sort(Comparator.comparingLong(Transfer::sequence));
+        risk.moved = given.stream().map(Transfer::bookDate).filter(Objects::nonNull).max(LocalDate::compareTo).orElse(LocalDate.MIN);
         for (final long account : risk.shares.keySet()) {
             risk.merchants.add(account);
             risk.isTouched |= Bearings.taken(given, account) != 0;
@@ -257,7 +304,7 @@ final class Risks {
         // What an account does not bear itself is withheld until the others have borne theirs.
         if (risk.rest < 0 && !(risk.isTouched && risk.dues.isEmpty())) {
             risk.shares.forEach((account, share) -> open(risk, account, Math.max(0, share.withheld() - Math.max(0, share.borne())),
-                since(risk), owed));
+                since(risk), owed, true));
         }
     }
 
@@ -295,7 +342,7 @@ final class Risks {
                 since = transfer.bookDate();
             }
         }
-        open(risk, account, due > 0 || risk.state != Break.State.CARRIED ? due : 0, since, owed);
+        open(risk, account, due > 0 || risk.state != Break.State.CARRIED ? due : 0, since, owed, false);
     }
 
     /**
@@ -303,9 +350,10 @@ final class Risks {
      *
      * @param owed amount of the item; 0 = a decision has moved money, so only a run that has its bills can decide it again
      */
-    private void open(final Risk risk, final long account, final long amount, final LocalDate since, final long owed) {
+    private void open(final Risk risk, final long account, final long amount, final LocalDate since, final long owed,
+        final boolean isMargin) {
         if (amount != 0) {
-            final Held open = add(risk, account, amount, since, null, owed);
+            final Held open = add(risk, account, amount, since, null, owed, isMargin);
             if (amount > 0) {
                 risk.open.merge(account, open, (one, other) -> one.with(one.claim().amount() + other.claim().amount(), null));
             }
@@ -341,12 +389,12 @@ final class Risks {
     /** Adds a claim that was borne on a date, if it has an amount. */
     private void claim(final Risk risk, final long account, final long amount, final LocalDate since, final LocalDate borne) {
         if (amount > 0) {
-            add(risk, account, amount, since, borne, risk.item.owed());
+            add(risk, account, amount, since, borne, risk.item.owed(), false);
         }
     }
 
     private Held add(final Risk risk, final long account, final long amount, final LocalDate since, final LocalDate borne,
-        final long owed) {
+        final long owed, final boolean isMargin) {
         final UUID id = Corrections.uuid(risk.item.id());
         final Claim.Cause cause = switch (risk.item.kind()) {
             case PAYMENT -> risk.state == Break.State.CARRIED ? Claim.Cause.SALE_NOT_YET_CONFIRMED : Claim.Cause.SALE_NOT_CONFIRMED;
@@ -354,7 +402,7 @@ final class Risks {
             default -> risk.owner == null ? Claim.Cause.SALE_NOT_CONFIRMED : Claim.Cause.CHARGEBACK;
         };
         held.add(new Held(new Claim(account, amount, cause, since, borne, risk.owner == null ? id : risk.owner.posting()), id, owed,
-            risk.item.since(), risk.item.changed()));
+            risk.item.since(), risk.item.changed(), isMargin));
         return held.get(held.size() - 1);
     }
 }

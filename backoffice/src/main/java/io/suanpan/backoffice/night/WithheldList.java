@@ -37,33 +37,53 @@ final class WithheldList {
     /**
      * Calculates the state.
      *
+     * @param inherited   parts of other plans, whose open claims count unless this plan has their items
      * @param own         channels of the run that count for the plan
      * @param differences those whose review has succeeded
      */
     WithheldList(final Books books, final Plan plan, final NightDirectory directory, final LocalDate settled, final Withholding old,
-        final List<ChannelNights> own, final List<Differences> differences) {
+        final List<Part> inherited, final List<ChannelNights> own, final List<Differences> differences) {
         this.books = books;
         this.plan = plan;
         this.directory = directory;
         firstUnsettled = plan.firstUnsettled(settled);
+        final Map<Long, List<Held>> claims = claims(old, inherited);
         final SortedMap<Long, Part> parts = new TreeMap<>();
         own.stream().collect(Collectors.groupingBy(nights -> nights.channel().account())).forEach((account, channels) -> parts.put(account,
-            own(channels, differences.stream().filter(each -> channels.contains(each.nights())).toList(), old.of(account))));
+            own(channels, differences.stream().filter(each -> channels.contains(each.nights())).toList(), old.of(account),
+                claims.getOrDefault(account, List.of()))));
         final List<Part> fresh = List.copyOf(parts.values());
-        for (final Part part : old.parts()) {
-            parts.computeIfAbsent(part.account(),
-                account -> foreign(account == Withholding.UNNAMED && !own.isEmpty() ? unnamed(part, fresh, differences) : part));
-        }
+        claims.forEach((account, held) -> {
+            final Part known = old.of(account);
+            final Part part = known == null ? new Part(account, LocalDate.MAX, LocalDate.MAX, held)
+                : new Part(account, known.next(), known.stopped(), held);
+            parts.computeIfAbsent(account,
+                any -> foreign(account == Withholding.UNNAMED && !own.isEmpty() ? unnamed(part, fresh, differences) : part));
+        });
         parts.values()
             .removeIf(part -> part.account() == Withholding.UNNAMED && part.next().equals(LocalDate.MAX) && part.held().isEmpty());
         next = new Withholding(List.copyOf(parts.values()));
     }
 
+    /** Earlier claims by the account of their channel. */
+    private static Map<Long, List<Held>> claims(final Withholding old, final List<Part> inherited) {
+        final Map<Long, List<Held>> claims = new TreeMap<>();
+        old.parts().forEach(part -> claims.put(part.account(), new ArrayList<>(part.held())));
+        for (final Part part : inherited) {
+            final Set<List<Object>> known = claims.getOrDefault(part.account(), List.of()).stream().map(WithheldList::key)
+                .collect(Collectors.toSet());
+            part.held().stream().filter(held -> held.claim().isOpen() && !known.contains(key(held)))
+                .forEach(held -> claims.computeIfAbsent(part.account(), any -> new ArrayList<>()).add(held));
+        }
+        return claims;
+    }
+
     /** Channels can share an account. The old part can be null. */
-    private Part own(final List<ChannelNights> channels, final List<Differences> reviews, final Part old) {
+    private Part own(final List<ChannelNights> channels, final List<Differences> reviews, final Part old, final List<Held> claims) {
         final Channel channel = channels.get(0).channel();
         final LocalDate first = min(channels.stream().map(nights -> nights.channel().firstDate()));
-        final Part before = old != null ? old : new Part(channel.account(), first, LocalDate.MAX, List.of());
+        final Part before = old != null ? new Part(old.account(), old.next(), old.stopped(), claims)
+            : new Part(channel.account(), first, LocalDate.MAX, claims);
         if (reviews.size() < channels.size() || !channels.stream().allMatch(ChannelNights::isChecked)) {
             return new Part(before.account(), before.next(), min(Stream.of(before.stopped(), first)), before.held());
         }
@@ -81,8 +101,9 @@ final class WithheldList {
             skipped = LocalDate.MAX;
             stopped = LocalDate.MAX;
         }
+        final LocalDate unsearched = plan.waitsForBills() ? min(reviews.stream().map(Differences::unsearched)) : LocalDate.MAX;
         return new Part(before.account(), min(Stream.concat(Stream.of(skipped), channels.stream().map(ChannelNights::firstLacking))),
-            min(Stream.concat(Stream.of(stopped), reviews.stream().map(Differences::stopped))), held);
+            min(Stream.concat(Stream.of(stopped, unsearched), reviews.stream().map(Differences::stopped))), held);
     }
 
     private Part foreign(final Part part) {

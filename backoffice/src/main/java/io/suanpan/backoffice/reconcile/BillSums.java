@@ -76,6 +76,9 @@ public final class BillSums {
     }
 
     void onRow(final BillRow row) {
+        if (row.kind() == Kind.OTHER && row.status() == Status.FAILED) {
+            return; // it counts only as the undoing of another row
+        }
         rows[row.kind().ordinal()]++;
         theirs[row.kind().ordinal()] = theirs(row.kind()).add(BigInteger.valueOf(row.amount()));
         onDue(row);
@@ -98,7 +101,7 @@ public final class BillSums {
     void onUndoing(final Row row) {
         moved += row.moved();
         keyed.add(row.keyed(row.moved()));
-        if (row.kind() == Kind.PAYMENT) {
+        if (row.kind() != Kind.REFUND) {
             net = net.add(BigInteger.valueOf(row.moved()));
         }
     }

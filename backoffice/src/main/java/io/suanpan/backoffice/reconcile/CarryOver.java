@@ -41,7 +41,7 @@ public final class CarryOver implements Match.Listener {
 
     /** Earlier book dates, beyond their open items. */
     public interface Earlier {
-        /** Counts the sales or refunds of a row that the books have from earlier dates, less their failures. */
+        /** Counts the movements of a row that the books have from earlier dates, less their failures. */
         int standing(Kind kind, KeyParts parts, String number, Id128 key, long amount);
 
         /** Items with a key that a person has ended. Books and bills still differ by them. */
@@ -190,7 +190,7 @@ public final class CarryOver implements Match.Listener {
         for (ListIterator<Match> each = matches.listIterator(); each.hasNext();) {
             final Match match = each.next();
             final Row row = match.theirs();
-            if (!Match.has(row, Status.FAILED) || match.kind().isDispute() || row.amount() == 0) {
+            if (!Match.has(row, Status.FAILED) || row.amount() == 0) {
                 continue;
             }
             if (confirmed.hasUnbooked(row) || (match.ours() == null && awaiting(match).isEmpty() && confirmed.has(row))) {

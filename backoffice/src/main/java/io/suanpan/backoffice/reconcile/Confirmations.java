@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Counts the sales or refunds of one key that earlier bills have made and not failed. Equal pairs leave no trace, so the count is that of
+ * Counts the movements of one key that earlier bills have made and not failed. Equal pairs leave no trace, so the count is that of
  * the books, plus the differences of all items, open or decided. For one book date.
  */
 final class Confirmations {
@@ -72,6 +72,6 @@ final class Confirmations {
     /** Refunds can share a number, so their amounts tell them apart. */
     private static int ours(final Row side, final Row row) {
         return side == null || (row.kind() != Kind.PAYMENT && side.amount() != row.amount()) ? 0
-            : Long.signum(side.moved()) * row.kind().sign();
+            : Long.signum(side.moved()) * Long.signum(side.amount()) * row.kind().sign();
     }
 }

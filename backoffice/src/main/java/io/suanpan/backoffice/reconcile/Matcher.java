@@ -1,7 +1,6 @@
 package io.suanpan.backoffice.reconcile;
 
 import io.suanpan.backoffice.reconcile.bill.KeyParts;
-import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -195,12 +194,11 @@ final class Matcher {
     }
 
     /**
-     * A failure that follows its sale or refund moves the money back. One before it, or with another number of the channel, is another
+     * A failure that follows its row moves the money back. One before it, or with another number of the channel, is another
      * attempt.
      */
     private static void undoFailed(final List<Row> bill) {
-        if (bill.size() < 2
-            || bill.stream().noneMatch(row -> (row.kind() == Kind.PAYMENT || row.kind() == Kind.REFUND) && row.status() == Status.FAILED)) {
+        if (bill.size() < 2 || bill.stream().noneMatch(row -> row.status() == Status.FAILED)) {
             return;
         }
         for (final Row sale : bill.stream().filter(row -> row.status() == Status.SUCCESS).toList()) {

@@ -140,7 +140,8 @@ public final class OpenItem {
             return "correction that the bills do not explain";
         }
         return (isFailedSale() || isUndoneSale() ? "failed sale"
-            : kind().text().replace('_', ' ') + " (" + match.outcome().text().replace('_', ' ') + ')')
+            : (kind() != Kind.REFUND && Match.has(match.theirs(), Status.UNDONE) ? "failed " : "") + kind().text().replace('_', ' ') + " ("
+                + match.outcome().text().replace('_', ' ') + ')')
             + (saleNo().isEmpty() ? "" : " " + saleNo());
     }
 

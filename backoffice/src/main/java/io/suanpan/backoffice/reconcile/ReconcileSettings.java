@@ -2,6 +2,7 @@ package io.suanpan.backoffice.reconcile;
 
 import io.suanpan.backoffice.reconcile.bill.Bill;
 import io.suanpan.backoffice.reconcile.bill.Kind;
+import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.engine.command.Id128;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -47,6 +48,11 @@ public record ReconcileSettings(
         /** Whether the reference of a posting, if it has one, is the number that is compared. */
         public boolean comparesReferences() {
             return field == KeyField.USER_DATA_128 && form == OrderNumber.HASH && !byChannelNo;
+        }
+
+        /** Key that the correction of a row with a number carries. */
+        public Id128 carried(final String number) {
+            return new Row(Kind.OTHER.letter() + keyOf(number), Status.SUCCESS, 0, number, "", "", 0).carried();
         }
 
         /** Key for an order number, encoded as in our postings. */

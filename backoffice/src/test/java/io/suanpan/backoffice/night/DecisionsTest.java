@@ -1,17 +1,21 @@
 package io.suanpan.backoffice.night;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.night.Breaks.Choice;
 import io.suanpan.client.Account;
+import io.suanpan.client.Batch;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
+import io.suanpan.client.Outcome;
 import io.suanpan.engine.file.FileTree;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Stories of one order A of 1000, with decisions between its rows and postings. The marketplace gets 30 %. Nobody may be paid more than the
@@ -49,9 +54,14 @@ class DecisionsTest {
     @BeforeEach
     void open(@TempDir final Path home) throws IOException {
         shop = new Shop(home, PLAN);
+        prepare();
+    }
+
+    private void prepare() throws IOException {
         List.of(SELLER, MARKET).forEach(shop::account);
         shop.merchants(SELLER + ",Seller,2,default,", MARKET + ",Market,3,default,");
         shop.send(Command.setRule("market", Fee.to(MARKET, 30).ratePpm(300_000)));
+        shop.send(Command.setRule("kept", Fee.to(MARKET, 30).ratePpm(300_000).kept()));
         shop.send(Command.setRule("ours", Fee.to(Shop.COSTS, 30).ratePpm(20_000)));
         shop.write("map.conf", """
             columns { merchant-no = no, refund-no = step, dispute-no = step, amount = amount, kind = kind, status = state }
@@ -114,15 +124,40 @@ class DecisionsTest {
         pay-fee; refund; bill P1000; bill; correct; move suspense merchant 200; move suspense merchant 94 |  980 |   0 |   0
         pay; refund; bill P1000; bill; correct; move suspense merchant 210; move suspense market 90 |  700 |   0 | 300
         pay; refund; bill P1000; bill; correct; move suspense merchant 300                          |  790 |   0 | 210
+        pay; refund; bill P1000; bill; move suspense merchant 210; fail; bill R-300!                |  700 |   0 | 300
+        pay; bill; bill; move merchant suspense 700; bill P1000                                     |  700 |   0 | 300
+        pay; bill; bill; move merchant suspense 700; night; lose; bill P1000                        |  700 |   0 | 300
+        pay; bill; bill; move merchant suspense 700; bill P1000; decide; bill; lose                 |  700 |   0 | 300
+        pay; bill P1300; correct; move suspense merchant 210; night; lose; replace 0 P1000          |  700 |   0 | 300
+        pay; move suspense merchant 50; bill P1000; move merchant suspense 50                       |  700 |   0 | 300
+        pay; move suspense merchant 50; bill P1000; clear                                           |  750 |   0 | 300
+        # Rows that concern an item which we have written off
+        pay; bill P1000 C-300; bill; bill C-300; clear; bill C300; clear                            |  400 |   0 | 300
+        pay; bill P1000 C-300; bill; bill C-300; clear; lose; bill C300; clear                      |  400 |   0 | 300
+        pay; refund; bill P1000 R-300; bill R-300; clear; bill R-300!; clear                        |  490 |   0 | 210
+        pay; bill P1300; clear; bill R-300; clear                                                   |  700 |   0 | 300
+        pay; bill P1300; clear; bill; lose; forget; bill R-300; forget; clear; lose; night; clear   |  700 |   0 | 300
+        # Failed rows of other kinds
+        pay; bill P1000 O300; decide; bill O300!                                                    |  700 |   0 | 300
+        pay; bill P1000 O-300; decide; bill O-300!; bill O-300!                                     |  700 |   0 | 300
+        pay; bill P1000 O300 O300!                                                                  |  700 |   0 | 300
+        pay; bill P1000 O300! C300! C-200!                                                          |  700 |   0 | 300
+        pay; bill P1000 C-300; bill C300; bill C300!                                                |  400 |   0 | 300
+        pay; bill P1000 C-300; bill C300; bill; bill C300!; bill C300!                              |  400 |   0 | 300
+        pay; bill P1000 C-300; bill; bill C-300!                                                    |  700 |   0 | 300
+        # Fees that a refund does not return
+        pay-kept; bill P1000; no-rules; bill R-500; no-rules; correct                               |  200 |   0 | 300
+        # Amounts that only the ledger keeps
+        pay; bill P1000; bill O-300; lose; none 1                                                   |  400 |   0 | 300
+        pay; bill P1000; bill P1000!; lose; none 1                                                  |    0 |   0 |   0
+        pay-fee; bill P1000; no-rules; bill R-500; lose; none 1                                     |  490 |   0 |   0
         # Keys for which the ledger has no index
         numbers; bill P1000; bill; bill P1000!                                                      |    0 |   0 |   0
         numbers; bill P1000; lose; bill P1000!; decide; bill P1000!                                 |    0 |   0 |   0
         numbers; bill P1000!; bill P1000!                                                           |    0 |   0 |   0
         """)
     void shouldPayWhatHasReallyMoved(final String story, final long merchant, final long seller, final long market) throws IOException {
-        for (final String act : story.split("; ", -1)) {
-            act(act.split(" ", -1));
-        }
+        play(story);
         final List<Long> real = List.of(LARGE + merchant, LARGE + seller, LARGE + market);
         PAID.forEach(account -> shop.send(shop.posting(Command.transfer(), Shop.BANK, account, LARGE, 1)));
         act("bill");
@@ -159,7 +194,72 @@ class DecisionsTest {
         act("bill", "C-300");
 
         assertEquals(400, shop.ledger.balance(Shop.MERCHANT));
-        assertThrows(BadInputException.class, () -> act("decide"));
+        final String chargeback = shop.breaks().list().stream().filter(each -> each.owed() == -300).findAny().orElseThrow().id().toString();
+        assertThrows(BadInputException.class, () -> shop.breaks().decide(chargeback, Choice.MERCHANT));
+    }
+
+    @Test
+    void shouldNotTakeAKeptAmountThatAPersonHasTaken() throws IOException {
+        plan += "first-date = " + Shop.day(1);
+        play("pay-fee; bill P1000!; lose; bill; move merchant suspense 980; bill");
+
+        assertTrue(assertThrows(BadInputException.class, () -> act("decide")).getMessage().contains("counts for no break"));
+        assertEquals(0, shop.ledger.balance(Shop.MERCHANT));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plan.conf, second.conf", "second.conf"})
+    void shouldKeepAnAmountWhoseMerchantChangesItsPlan(final String plans) throws IOException {
+        plan += "first-date = " + Shop.day(1);
+        play("pay; bill P1000!; lose; bill");
+        shop.account(12_909);
+        Files.move(shop.home.resolve("merchants.csv"), shop.home.resolve("second.csv"));
+        shop.write("merchants.csv", "account,name,bank_account,terms,reserve_account\n");
+        shop.write("second.conf",
+            Files.readString(shop.home.resolve("plan.conf")) + "control-account = 12909, merchants = second.csv, output = second");
+        plan += "\nsettlement.plans = [" + plans + "]";
+        shop.plan(plan);
+        play("bill; bill");
+        assertEquals(List.of(0L, 0L, 0L), paid());
+
+        play("clear; bill");
+        assertEquals(List.of(700L, 0L, 300L), paid());
+    }
+
+    @Test
+    void shouldKeepATransferThatNobodyExplains() throws IOException {
+        play("move suspense merchant 50; bill");
+        for (int days = 0; days <= Corrections.WATCHED_DAYS; days++) {
+            write(day++, Stream.of());
+            shop.cut();
+        }
+        play("night; bill; bill");
+
+        assertEquals(List.of(0L, 0L, 0L), paid());
+        assertEquals(List.of(50L), shop.breaks().list().stream().map(Break::withheld).toList());
+    }
+
+    @Test
+    void shouldWaitForAPersonIfTheSaleOfAFailedRowIsTooOldToFind(@TempDir final Path home) throws IOException {
+        try (RestorableLedger books = new RestorableLedger(300_000)) {
+            shop.close();
+            shop = new Shop(home, PLAN, books.client);
+            prepare();
+            shop.terms("missing-bill = wait, terms.default.cycle = \"T+2\"");
+            play("numbers; bill P1000");
+            for (int rows = 0; rows < 260_000; rows += 2_000) {
+                final Batch batch = new Batch();
+                IntStream.range(0, 2_000).forEach(i -> batch.add(shop.posting(Command.transfer(), Shop.CHANNEL, Shop.COSTS, 1, 70)));
+                shop.client.execute(batch).forEach(outcome -> assertEquals(Outcome.Status.SUCCEEDED, outcome.status(), outcome::text));
+            }
+            play("bill P1000!");
+
+            final String report = shop.night().json();
+            assertTrue(report.contains("failed-rows"), report);
+            assertEquals(List.of(0L, 0L, 0L), paid());
+            shop.night(run -> run.accepting(Shop.day(1)));
+            assertEquals(List.of(1_000L, 0L, 0L), paid());
+        }
     }
 
     @Test
@@ -192,12 +292,26 @@ class DecisionsTest {
         assertEquals(List.of(0L, 0L, 0L), paid());
     }
 
+    private void play(final String story) throws IOException {
+        for (final String act : story.split("; ", -1)) {
+            act(act.split(" ", -1));
+        }
+    }
+
     private void act(final String... words) throws IOException {
         final OrderCommand sale = OrderCommand.pay("A", Shop.CHANNEL, Shop.MERCHANT, 1_000);
         final OrderCommand refund = OrderCommand.refund("A", "R");
         switch (words[0]) {
             case "pay" -> shop.send(sale.rule("market"));
             case "pay-fee" -> shop.send(sale.rule("ours"));
+            case "pay-kept" -> shop.send(sale.rule("kept"));
+            case "no-rules" -> shop.plan(plan + "channels.pay.book.refunds = false");
+            case "none" -> {
+                final Path bill = shop.home.resolve("bill-" + Shop.day(Integer.parseInt(words[1])) + ".csv");
+                Files.delete(bill);
+                assertFalse(shop.night().json().contains(".none"));
+                shop.write(bill.getFileName() + ".none", "");
+            }
             case "cart" -> shop.send(OrderCommand.pay("A", 1_000).payer(Shop.CHANNEL, 1_000).payee(Shop.MERCHANT, 600).payee(SELLER, 400)
                 .rule("market"));
             case "numbers" -> {

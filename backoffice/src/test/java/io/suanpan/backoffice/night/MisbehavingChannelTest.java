@@ -104,7 +104,7 @@ class MisbehavingChannelTest {
         try (Shop opened = new Shop(home, "")) {
             begin(opened, settings);
             while (today < Campaign.size(5, 16)) {
-                IntStream.range(0, 5).forEach(i -> sell(Trouble.values()[random.nextInt(Trouble.values().length)], PRICE));
+                IntStream.range(0, 5).forEach(i -> sell(Trouble.values()[random.nextInt(Trouble.values().length)], price()));
                 closeDay();
                 for (int acts = 1 + random.nextInt(4); acts > 0; acts--) {
                     act();
@@ -112,6 +112,11 @@ class MisbehavingChannelTest {
             }
             end();
         }
+    }
+
+    /** Only its amount tells the item of a person's transfer. No price equals another, its half, or its rest after the commission. */
+    private long price() {
+        return 2 * PRICE + 20 + 200L * (sales.size() % 100);
     }
 
     private static List<String> plans() {
@@ -276,7 +281,7 @@ class MisbehavingChannelTest {
     }
 
     private void act() throws IOException {
-        switch (random.nextInt(15)) {
+        switch (random.nextInt(17)) {
             case 0 -> {
                 tell("lost directory");
                 delete("nights");
@@ -312,8 +317,28 @@ class MisbehavingChannelTest {
                 replace(random.nextInt(today));
                 night();
             }
+            case 14, 15 -> {
+                night();
+                transferByHand();
+            }
             default -> night();
         }
+    }
+
+    /** The operator moves the money of one break, and leaves it to a later run to notice that. */
+    private void transferByHand() throws IOException {
+        final List<Break> open = shop.breaks().list().stream().filter(each -> each.state() == Break.State.DIFFERENCE && !isRepeat(each))
+            .filter(each -> Math.abs(each.owed()) > PART).toList();
+        if (!open.isEmpty()) {
+            final Break chosen = open.get(random.nextInt(open.size()));
+            tell("by hand " + chosen.text());
+            chosen.dues().forEach(
+                (account, due) -> shop.move(due > 0 ? account : Shop.SUSPENSE, due > 0 ? Shop.SUSPENSE : account, Math.abs(due), 70));
+        }
+    }
+
+    private boolean isRepeat(final Break each) {
+        return each.owed() > 0 && repeated.contains(each.subject().substring(each.subject().lastIndexOf(' ') + 1));
     }
 
     private void copy(final String from, final String to) throws IOException {
@@ -356,13 +381,13 @@ class MisbehavingChannelTest {
         open.removeIf(each -> each.state() == Break.State.UNRECONCILED || (each.state() == Break.State.KEPT && each.owed() > 0));
         Collections.shuffle(open, random);
         for (final Break each : open.subList(0, Math.min(most, open.size()))) {
-            final boolean isRepeat = each.owed() > 0 && repeated.contains(each.subject().substring(each.subject().lastIndexOf(' ') + 1));
-            final Choice choice = isRepeat ? Choice.US : most < open.size() && random.nextInt(4) == 0 ? Choice.WAIT : Choice.MERCHANT;
+            final Choice choice = isRepeat(each) ? Choice.US : most < open.size() && random.nextInt(4) == 0 ? Choice.WAIT : Choice.MERCHANT;
             tell(choice + " " + each.text());
             try {
                 shop.breaks().decide(each.id().toString(), choice);
-            } catch (final BadInputException e) { // the sale is not booked yet, or another decision has ended the break
-                assertTrue(e.getMessage().matches(".*(no merchant is known|is not the id of an open break).*"), () -> e + " " + story);
+            } catch (final BadInputException e) { // the sale is not booked yet, or another break has ended it or comes first
+                assertTrue(e.getMessage().matches(".*(no merchant is known|is not the id of an open break|counts for no break).*"),
+                    () -> e + " " + story);
             }
         }
     }

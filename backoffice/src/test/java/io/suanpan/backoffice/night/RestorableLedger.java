@@ -17,12 +17,18 @@ import java.io.IOException;
 final class RestorableLedger implements AutoCloseable {
     SuanpanClient client;
 
+    private final int transfers;
     private StubLog journal;
     private StubLog backup;
     private Suanpan engine;
     private TcpDoor port;
 
     RestorableLedger() throws IOException {
+        this(20_000);
+    }
+
+    RestorableLedger(final int transfers) throws IOException {
+        this.transfers = transfers;
         open(new StubLog(), false);
     }
 
@@ -48,7 +54,7 @@ final class RestorableLedger implements AutoCloseable {
     private void open(final StubLog log, final boolean isRestored) throws IOException {
         journal = log;
         final LedgerContext ledger = new LedgerContext().accounts(100).holds(1_000);
-        MapHistory.configure(ledger, 20_000);
+        MapHistory.configure(ledger, transfers);
         engine = Suanpan.open(new SuanpanContext().commandLog(log).history(new MapHistory()).ledger(ledger));
         if (isRestored) {
             engine.execute(Act.RESTORED.command());

@@ -37,6 +37,10 @@ public record BillRow(Kind kind, Status status, long amount, String merchantNo, 
         return kind == Kind.OTHER ? of(KeyParts.NONE, order) : this;
     }
 
+    BillRow withStatus(final Status other) {
+        return new BillRow(kind, other, amount, merchantNo, channelNo, time, line, orderNo, key);
+    }
+
     /** Row that belongs to no order, with the channel's word for it and the money that we receive. */
     static BillRow beside(final Kind kind, final long received, final String word, final String channelNo, final String time,
         final long line) {

@@ -179,12 +179,16 @@ public final class MappedBill implements Bill {
             columns.label(cells, ColumnMap.TIME), cells.line(), number.equals(own) && !disputed.isEmpty() ? disputed : number);
     }
 
-    /** Reads a row that belongs to no order; null = it has moved no money in this currency. */
+    /** Reads a row that belongs to no order; null = it has moved no money in this currency, and cannot undo another. */
     private BillRow beside(final Cells cells, final Kind kind) {
         final boolean isNet = !(columns.text(cells, ColumnMap.NET_DEBIT) + columns.text(cells, ColumnMap.NET_CREDIT)).isEmpty();
         final String stated = columns.text(cells,
             isNet && columns.has(ColumnMap.FEE_CURRENCY) ? ColumnMap.FEE_CURRENCY : ColumnMap.CURRENCY);
-        if ((!stated.isEmpty() && !Currencies.code(stated).equals(currency)) || status(cells) != Status.SUCCESS) {
+        if (!stated.isEmpty() && !Currencies.code(stated).equals(currency)) {
+            return null;
+        }
+        final Status status = status(cells);
+        if (status != Status.SUCCESS && (status != Status.FAILED || kind != Kind.OTHER)) {
             return null;
         }
         final int column = columns.amountColumn(cells);
@@ -193,13 +197,15 @@ public final class MappedBill implements Bill {
             received = columns.amountOf(cells, ColumnMap.NET_CREDIT) - Math.abs(columns.amountOf(cells, ColumnMap.NET_DEBIT));
         } else {
             received = (cells.text(column).isEmpty() ? 0 : columns.amount(cells, column)) * (map.refundsNegative ? 1 : kind.sign());
-            addFees(cells);
+            if (status == Status.SUCCESS) {
+                addFees(cells);
+            }
         }
         if (kind == Kind.FEE) {
             fees.add(cells, column, -received);
         }
         return BillRow.beside(kind, received, columns.label(cells, ColumnMap.KIND), columns.label(cells, ColumnMap.CHANNEL_NO),
-            columns.label(cells, ColumnMap.TIME), cells.line())
+            columns.label(cells, ColumnMap.TIME), cells.line()).withStatus(status)
             .naming(
                 columns.label(cells, columns.text(cells, ColumnMap.DISPUTED_NO).isEmpty() ? ColumnMap.MERCHANT_NO : ColumnMap.DISPUTED_NO));
     }

@@ -5,14 +5,17 @@ import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Reason;
+import io.suanpan.client.Statement;
 import io.suanpan.client.Transfer;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -37,6 +40,12 @@ public final class Board {
         if (accounts.get(0) != null && accounts.get(1) == null) {
             books.send(Command.openAccount(account(plan.ledger())).ledger(plan.ledger()).code(accounts.get(0).code()));
         }
+    }
+
+    /** Control accounts that have written the newest notes of a currency. */
+    public static Set<Long> writers(final Books books, final int ledger) {
+        final Statement.Page page = books.read(Statement.of(account(ledger)).newestFirst().limit(Books.ROWS));
+        return page == null ? Set.of() : page.rows().stream().map(Transfer::debitAccountId).collect(Collectors.toSet());
     }
 
     static Command note(final Plan plan, final UUID id) {

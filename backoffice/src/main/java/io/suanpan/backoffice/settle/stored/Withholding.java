@@ -31,6 +31,9 @@ public record Withholding(List<Part> parts) {
     private static final long CLAIMS = 0x5E7720;
     private static final long PARTS = 0x5E7722;
     private static final long GAINS = 0x5E7723;
+    /** Kinds of a claim in the notes. */
+    private static final long GAIN = 1;
+    private static final long MARGIN = 2;
     private static final int MOST_TRIES = 16;
 
     /**
@@ -57,11 +60,12 @@ public record Withholding(List<Part> parts) {
     /**
      * Claim, with the item that causes it. A negative one is in the merchant's favour: it is only listed, and changes no payout.
      *
-     * @param owed    amount of the item; 0 = it is not known
-     * @param since   book date of the item's first row
-     * @param changed book date of its newest row
+     * @param owed     amount of the item; 0 = it is not known
+     * @param since    book date of the item's first row
+     * @param changed  book date of its newest row
+     * @param isMargin true if the account loses it only by another booking than that of a decision
      */
-    public record Held(Claim claim, UUID item, long owed, LocalDate since, LocalDate changed) {
+    public record Held(Claim claim, UUID item, long owed, LocalDate since, LocalDate changed, boolean isMargin) {
         public boolean isGain() {
             return claim.amount() < 0;
         }
@@ -69,7 +73,7 @@ public record Withholding(List<Part> parts) {
         /** The same with another amount, and the date on which that was borne, or null. */
         public Held with(final long amount, final LocalDate borne) {
             return new Held(new Claim(claim.account(), amount, claim.cause(), claim.since(), borne, claim.posting()), item, owed, since,
-                changed);
+                changed, isMargin);
         }
     }
 
@@ -158,7 +162,7 @@ public record Withholding(List<Part> parts) {
         for (final Part part : parts) {
             numbers.add(part.account).add(part.next.toEpochDay()).add(part.stopped.toEpochDay()).add(part.held.size());
             part.held
-                .forEach(held -> numbers.add(held.isGain() ? 1 : 0).add(held.item.getMostSignificantBits())
+                .forEach(held -> numbers.add(held.isGain() ? GAIN : held.isMargin ? MARGIN : 0).add(held.item.getMostSignificantBits())
                     .add(held.item.getLeastSignificantBits()).add(held.owed)
                     .add(held.since.toEpochDay()).add(held.changed.toEpochDay()));
         }
@@ -179,9 +183,9 @@ public record Withholding(List<Part> parts) {
             final List<Held> held = new ArrayList<>();
             parts.add(new Part(numbers.get(), LocalDate.ofEpochDay(numbers.get()), LocalDate.ofEpochDay(numbers.get()), held));
             for (long count = numbers.get(); count > 0; count--) {
-                held.add(new Held((numbers.get() == 0 ? claims : gains).next(), new UUID(numbers.get(), numbers.get()), numbers.get(),
-                    LocalDate.ofEpochDay(numbers.get()),
-                    LocalDate.ofEpochDay(numbers.get())));
+                final long kind = numbers.get();
+                held.add(new Held((kind == GAIN ? gains : claims).next(), new UUID(numbers.get(), numbers.get()), numbers.get(),
+                    LocalDate.ofEpochDay(numbers.get()), LocalDate.ofEpochDay(numbers.get()), kind == MARGIN));
             }
         }
         return new Withholding(parts);
@@ -194,7 +198,8 @@ public record Withholding(List<Part> parts) {
             return NONE;
         }
         return new Withholding(List.of(new Part(UNNAMED, next, stopped, claims.stream().map(claim -> new Held(claim,
-            UUID.nameUUIDFromBytes(claim.posting().toString().getBytes(StandardCharsets.UTF_8)), 0, claim.since(), next.minusDays(1)))
+            UUID.nameUUIDFromBytes(claim.posting().toString().getBytes(StandardCharsets.UTF_8)), 0, claim.since(), next.minusDays(1),
+            false))
             .toList())));
     }
 
