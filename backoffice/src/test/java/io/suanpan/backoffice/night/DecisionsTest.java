@@ -145,8 +145,6 @@ class DecisionsTest {
         pay; bill P1000 C-300; bill C300; bill C300!                                                |  400 |   0 | 300
         pay; bill P1000 C-300; bill C300; bill; bill C300!; bill C300!                              |  400 |   0 | 300
         pay; bill P1000 C-300; bill; bill C-300!                                                    |  700 |   0 | 300
-        # Fees that a refund does not return
-        pay-kept; bill P1000; no-rules; bill R-500; no-rules; correct                               |  200 |   0 | 300
         # Amounts that only the ledger keeps
         pay; bill P1000; bill O-300; lose; none 1                                                   |  400 |   0 | 300
         pay; bill P1000; bill P1000!; lose; none 1                                                  |    0 |   0 |   0
@@ -224,6 +222,13 @@ class DecisionsTest {
 
         play("clear; bill");
         assertEquals(List.of(700L, 0L, 300L), paid());
+    }
+
+    @Test
+    void shouldReturnNoKeptFeeByTransfer() throws IOException {
+        play("pay-kept; no-rules; bill P1000 R-500");
+
+        assertEquals(List.of(Map.of(Shop.MERCHANT, 500L)), shop.breaks().list().stream().map(Break::dues).toList());
     }
 
     @Test
