@@ -9,6 +9,7 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.FeeBand;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderCall;
 import io.suanpan.engine.command.Party;
@@ -81,6 +82,8 @@ final class OrderLawsTest {
     private RandomGenerator random;
     private OrderRig rig;
     private RulesVersion last;
+    /** Whether the last attempt that was made is an authorization. */
+    private boolean isAuthorized;
     private long first;
     private long ids;
 
@@ -110,7 +113,7 @@ final class OrderLawsTest {
         random = new SplittableRandom(seed);
         last = to;
         for (final Runnable kind : List.<Runnable>of(this::liveThroughAnOrder, this::shipInTwoSequences, this::undoCaptures,
-            this::spendUnderALimit, this::reportInTwoSequences)) {
+            this::spendUnderALimit, this::reportInTwoSequences, this::refundInBothWays)) {
             rig = new OrderRig(OrderOracle.forgetting(1_024), posting -> {}, seed, 64);
             rig.ledger().rules(from);
             first = 1;
@@ -130,6 +133,7 @@ final class OrderLawsTest {
         gotBack.clear();
         moved.clear();
         possibleFailures.clear();
+        isAuthorized = false;
         if (!rig.ledger().rules().has(RuleChange.ORDER_CALLS)) {
             payWithAnId();
         }
@@ -256,6 +260,13 @@ final class OrderLawsTest {
             || (WITH_ATTEMPTS.contains(operation) && (call.flags() & OrderFrames.BY_CHANNEL) == 0);
         require(isDecision || !BY_ACCOUNTS.contains(result.code())
             || (result.replayed() && result.details().order().nextAttempt() > call.order().attempt()), Law.FACT_MOVES_ITS_AMOUNT);
+        final boolean isRefused = result.code() == ResultCode.ORDER_NOT_AUTHORIZED || result.code() == ResultCode.ORDER_CANCELLED;
+        if (operation == Operation.CAPTURE_ORDER && !isDecision && call.amount() > 0 && isRefused && !result.replayed()) {
+            require(!isAuthorized, Law.FACT_MOVES_ITS_AMOUNT);
+        }
+        if (operation == Operation.PAY_ORDER && result.code() == ResultCode.OK) {
+            isAuthorized = (call.flags() & OrderFrames.AUTHORIZE) != 0;
+        }
         final boolean isRefund = operation == Operation.REFUND_ORDER && !isDecision
             && ((call.flags() & OrderFrames.INCLUDES_FEES) != 0 || last != RulesVersion.NEWEST);
         if ((isRefund || operation == Operation.DISPUTE_ORDER) && call.amount() > 0) {
@@ -335,6 +346,27 @@ final class OrderLawsTest {
         } else if (kind < 9) {
             apply(Command.of(Operation.UNFREEZE).id(account).flags(AccountFlags.DEBIT_FROZEN | AccountFlags.CREDIT_FROZEN).build());
         }
+    }
+
+    /** A refund of an order comes again as a command with its number, for each posting that it has taken from. */
+    private void refundInBothWays() {
+        upgrade();
+        open(fees());
+        final boolean isCaptured = random.nextBoolean();
+        final Id128 payment = done(isCaptured ? cart().authorize(0) : cart()).id();
+        final List<Id128> sales = new ArrayList<>();
+        for (int seller = 1; seller <= SELLERS; seller++) {
+            sales.add(isCaptured ? done(OrderCall.capture("A", "C" + seller).payee(first + seller)).id() : LegIds.leg(payment, seller));
+        }
+        final int only = random.nextInt(SELLERS + 1);
+        final OrderCall refund = OrderCall.refund("A", "R").amount(900);
+        done(only == 0 ? refund : refund.payee(first + only));
+        final List<Balances> before = balances();
+        for (final Id128 sale : only == 0 ? sales : sales.subList(only - 1, only)) {
+            apply(Command.of(Operation.REFUND).id(ReferenceIds.id("refund", "R", 1)).merchantReference("R").reference(sale).amount(300)
+                .build());
+        }
+        require(last != RulesVersion.NEWEST || before.equals(balances()), Law.REPEAT_MOVES_NOTHING);
     }
 
     // Law 4

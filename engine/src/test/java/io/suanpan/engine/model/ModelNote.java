@@ -32,6 +32,8 @@ record ModelNote(OrderEvent event, Command call, Figures figures, int ledger, lo
     static final int REPEAT = 258;
     /** Code of the note that leads from a capture to its order. */
     static final int KEY = 259;
+    /** Code of the note that stops a refund by id. */
+    static final int GUARD = 260;
     private static final int TEXT_BYTES = 56;
 
     ModelNote(final OrderEvent event, final Command call, final Figures figures) {
@@ -54,8 +56,8 @@ record ModelNote(OrderEvent event, Command call, Figures figures, int ledger, lo
 
     /** The same cancellation, as an attempt of the refund with a number. */
     ModelNote asAttempt(final String number, final int attempt) {
-        return new ModelNote(new OrderEvent(event.kind(), event.result(), number, attempt, event.amount(), 0, event.id(), event.timestamp(),
-            event.bookDate()), call, null);
+        return new ModelNote(new OrderEvent(event.kind(), event.result(), number, attempt, event.amount(), event.fee(), event.id(),
+            event.timestamp(), event.bookDate()), call, null);
     }
 
     boolean isDone() {

@@ -45,6 +45,8 @@ final class ModelOrder {
     private final List<OrderEvent> expiries = new ArrayList<>();
     /** Highest attempts of repeats, by the timestamps of their events. */
     private final Map<Long, Integer> repeats = new HashMap<>();
+    /** Restores the last authorization after declined attempts; null = there is none to restore. */
+    private Runnable resumption;
     private boolean isRetried;
     private long raisedDueNs;
     private Map<String, String> metadata = Map.of();
@@ -181,7 +183,8 @@ final class ModelOrder {
         final boolean reserves = done.isDone(Kind.AUTHORIZATION) || done.isDone(Kind.RAISE);
         final boolean givesBack = done.isDone(Kind.CANCELLATION) || (done.isDone(Kind.REFUND) && events.contains(done));
         final boolean canFail = done.isDone(Kind.AUTHORIZATION) && !openHolds().isEmpty();
-        return state.rules() >= 7 && !needsIds() && (postings.isEmpty() ? reserves : givesBack || canFail);
+        final boolean canBeOvertaken = done.isDone(Kind.CANCELLATION) && wasAuthorized();
+        return state.rules() >= 7 && !needsIds() && (postings.isEmpty() ? reserves || canBeOvertaken : givesBack || canFail);
     }
 
     /** Event that a failure with an attempt is about, or with 0 the first; null = there is none. */
@@ -574,7 +577,11 @@ final class ModelOrder {
 
     private void read(final ModelNote note) {
         final List<ModelRecord> legs = note.hasPostings() ? legs(note.event().id()) : List.of();
+        if (note.isDone(Kind.CAPTURE)) {
+            resume();
+        }
         if (note.isAttemptToPay()) {
+            resumption = note.isDone() ? null : isMade() ? resumption() : resumption;
             final List<OrderEvent> before = List.copyOf(expiries());
             expiries.clear();
             expiries.addAll(before);
@@ -587,8 +594,8 @@ final class ModelOrder {
             isLastDeclineFollowed = false;
             raisedDueNs = 0;
         }
-        final boolean isRefund = state.rules() >= 6 && note.isDone(Kind.CANCELLATION) && !postings.isEmpty() && note.event().amount() > 0
-            && !note.event().id().equals(Id128.ZERO);
+        final boolean isRefund = state.rules() >= 6 && note.isDone(Kind.CANCELLATION) && !postings.isEmpty()
+            && (note.event().amount() > 0 || note.event().fee() > 0) && !note.event().id().equals(Id128.ZERO);
         final ModelNote earlier = isRefund ? last(number.text(), Kind.REFUND, Kind.CANCELLATION) : null;
         events.add(isRefund
             ? note.asAttempt(number.text(), Math.max(note.event().attempt(), earlier == null ? 1 : earlier.event().attempt() + 1)) : note);
@@ -598,6 +605,35 @@ final class ModelOrder {
         legs.stream().filter(leg -> note.isDone(Kind.CAPTURE) && leg.kind() == Operation.REFUND).forEach(back -> postings.replaceAll(
             fee -> fee.target().id().equals(back.content().reference()) ? fee.again(fee.kind(), fee.amount() - back.content().amount())
                 : fee));
+    }
+
+    private Runnable resumption() {
+        final ModelNote made = opening;
+        final List<ModelMove> itsHolds = List.copyOf(holds);
+        final List<OrderEvent> earlier = List.copyOf(expiries);
+        final Map<String, String> itsMetadata = metadata;
+        final long dueNs = raisedDueNs;
+        return () -> {
+            opening = made;
+            holds.addAll(itsHolds);
+            expiries.clear();
+            expiries.addAll(earlier);
+            metadata = itsMetadata;
+            raisedDueNs = dueNs;
+        };
+    }
+
+    /** Returns true if the channel can capture an attempt of it. */
+    boolean wasAuthorized() {
+        return resumption != null || (isMade() && !holds.isEmpty());
+    }
+
+    /** Turns back to the authorization before the declined attempts, if there is one. */
+    void resume() {
+        if (resumption != null) {
+            resumption.run();
+            resumption = null;
+        }
     }
 
     /** Legs up to the first one that is forgotten. */

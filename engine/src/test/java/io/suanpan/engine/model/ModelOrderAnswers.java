@@ -54,8 +54,10 @@ final class ModelOrderAnswers {
                     : order.opening();
             default -> order.opening();
         };
-        final boolean reopens = order.number().state().rules() >= 7 && call.operation() == Operation.DISPUTE_ORDER
-            && (call.flags() & OrderFrames.DESPITE_REFUNDS) != 0 && order.captured() > 0;
+        final boolean reopens = call.operation() == Operation.CAPTURE_ORDER
+            ? (call.flags() & OrderFrames.BY_CHANNEL) != 0 && order.wasAuthorized()
+            : order.number().state().rules() >= 7 && call.operation() == Operation.DISPUTE_ORDER
+                && (call.flags() & OrderFrames.DESPITE_REFUNDS) != 0 && order.captured() > 0;
         if (order.number().state().rules() < 5 || order.needsIds() || (order.state() == OrderState.CANCELLED && !reopens)) {
             return 0;
         }

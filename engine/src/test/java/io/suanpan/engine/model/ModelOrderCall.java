@@ -39,8 +39,8 @@ final class ModelOrderCall {
     private final OrderTerms terms;
     private final ModelOrder order;
     private final boolean isPayment;
-    private final ModelFeeRules.Version rule;
 
+    private ModelFeeRules.Version rule;
     private List<ModelMove> moves = List.of();
     private long amount;
     private int timeoutS;
@@ -103,6 +103,10 @@ final class ModelOrderCall {
         }
         if (isCounted && attempt > next) {
             return refuse(ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED);
+        }
+        if (kind() == Kind.CAPTURE && isFact()) {
+            order.resume();
+            rule = order.rule();
         }
         final ResultCode wrong = ofState == null || ofState == ResultCode.EXCEEDS_ORIGINAL_AMOUNT ? plan() : ofState;
         assertTrue(ofState == null || wrong == ofState || wrong == ResultCode.PARTY_NOT_FOUND, "the table of states");
@@ -455,12 +459,14 @@ final class ModelOrderCall {
     }
 
     private Result refuse(final ResultCode code) {
-        return ModelOrderAnswers.of(stamped, order, code, note(code, Id128.ZERO), false);
+        return ModelOrderAnswers.of(stamped, new ModelOrder(order.number()), code, note(code, Id128.ZERO), false);
     }
 
     private ModelNote note(final ResultCode code, final Id128 id) {
         final boolean isRefund = kind() == Kind.REFUND && code == ResultCode.OK && state.rules() >= 7;
-        final long fee = isRefund ? moves.stream().filter(new ModelFacts(order)::isOnTop).mapToLong(ModelMove::amount).sum() : terms.fee();
+        final boolean isBack = isRefund || (kind() == Kind.CANCELLATION && code == ResultCode.OK && state.rules() >= 7);
+        final long fee = isBack ? moves.stream().filter(move -> move.kind() != Operation.RELEASE)
+            .filter(new ModelFacts(order)::isOnTop).mapToLong(ModelMove::amount).sum() : terms.fee();
         final boolean leads = moves.stream().anyMatch(move -> move.kind() == Operation.TRANSFER && move.isFee())
             || (isRefund && stamped.has(OrderFrames.KEEP_FEES) && terms.stepPayee() == 0 && order.hasFeesByPayee());
         return new ModelNote(new OrderEvent(kind(), code, terms.stepNumber(), attempt, amount, fee, id,

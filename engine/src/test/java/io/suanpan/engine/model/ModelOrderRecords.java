@@ -7,6 +7,7 @@ import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderEvent.Kind;
+import io.suanpan.engine.command.OrderTerms;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.Reversed;
 import io.suanpan.engine.command.TransferFlags;
@@ -94,7 +95,28 @@ final class ModelOrderRecords {
         }
         text(text(note.call().order().metadata()), 257, first);
         newlyMarked.forEach(capture -> noteKey(capture, first));
+        final OrderTerms terms = call.command().order();
+        if (state.rules() >= 7 && note.isDone(Kind.REFUND) && terms.scope().isEmpty()
+            && order.made(terms.stepNumber(), Kind.REFUND).stream().noneMatch(made -> made.isDone(Kind.REFUND))) {
+            final ModelNumber number = new ModelNumber(state, "", terms.stepNumber(), call.timestamp());
+            final Id128 plain = number.id("refund", number.afterDeclines("refund"));
+            moves.stream().filter(ModelMove::isSale).map(move -> move.target().id())
+                .filter(sale -> !sale.equals(order.postings().get(0).target().id()))
+                .forEach(sale -> state.insertBareId(first, Command.of(Operation.REFERENCE).id(ModelNumber.refundId(sale, plain))
+                    .code(ModelNote.GUARD).order(terms).build(), ModelRecord.TOMBSTONE, null));
+        }
+        if (kind == Kind.CAPTURE && note.has(OrderFrames.BY_CHANNEL)) {
+            countUnreserved(moves);
+        }
         post(note.event().id(), moves, kind, timeoutS);
+    }
+
+    /** Counts each payer whose hold has ended, and the fees on top that have no hold. */
+    private void countUnreserved(final List<ModelMove> moves) {
+        moves.stream().filter(move -> move.kind() == Operation.CAPTURE && move.target().status() != HoldStatus.HELD).map(ModelMove::debit)
+            .distinct().forEach(payer -> state.velocities().use(payer, 0, 1, state.bookDate()));
+        moves.stream().filter(move -> move.kind() == Operation.TRANSFER && move.debit() == order.holds().get(0).debit())
+            .forEach(fee -> state.velocities().use(fee.debit(), fee.amount(), 0, state.bookDate()));
     }
 
     private void noteKey(final Id128 capture, final Stamped time) {

@@ -31,7 +31,10 @@ final class ModelReferences {
                 yield isMade(hold) && (number.gives(ModelNumber.HOLD, hold.id()) ? !isPaymentOfNumber && isPaid(number, hold)
                     : isPaymentOfNumber && isCaptured(number, hold.content()));
             }
-            case REFUND -> isMade(number.known(ModelNumber.refundId(command.reference(), command.id())));
+            case REFUND -> {
+                final ModelRecord made = number.known(ModelNumber.refundId(command.reference(), command.id()));
+                yield isMade(made) || (made != null && made.isNote() && made.content().code() == ModelNote.GUARD);
+            }
             default -> isPaymentOfNumber && isCaptured(number, command);
         };
         return isTwice ? stamped.decline(ResultCode.EXISTS_WITH_DIFFERENT_FLAGS) : others.get();

@@ -27,9 +27,11 @@ final class ModelStateTable {
             return order.state() == null ? ResultCode.ORDER_NOT_FOUND
                 : order.state() == OrderState.CANCELLED && !isKnown ? ResultCode.ORDER_CANCELLED : null;
         }
-        if (call == Operation.CAPTURE_ORDER && (command.flags() & OrderFrames.BY_CHANNEL) != 0 && order.state() != null
-            && order.state() != OrderState.CANCELLED) {
-            return order.isMade() && !order.holds().isEmpty() ? null : ResultCode.ORDER_NOT_AUTHORIZED;
+        if (call == Operation.CAPTURE_ORDER && (command.flags() & OrderFrames.BY_CHANNEL) != 0 && order.state() != null) {
+            if (order.state() == OrderState.CANCELLED) {
+                return order.wasAuthorized() && !order.needsIds() ? null : ResultCode.ORDER_CANCELLED;
+            }
+            return order.wasAuthorized() ? null : ResultCode.ORDER_NOT_AUTHORIZED;
         }
         if (call == Operation.CAPTURE_ORDER && isOfDispute && order.number().state().rules() < 5) {
             return ResultCode.ORDER_NOT_AUTHORIZED;

@@ -17,6 +17,7 @@ import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.Posting;
 import io.suanpan.engine.ledger.books.PostingListener;
 import io.suanpan.engine.ledger.books.Roles;
+import io.suanpan.engine.wire.OrderFrames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -47,6 +48,8 @@ public final class OrderAudit implements PostingListener {
     private final Map<Id128, Leg> refunded = new HashMap<>();
     private final Set<String> done = new HashSet<>();
     private final Set<Id128> followed = new HashSet<>();
+    /** Sequences of the calls that have captured a hold after its end. */
+    private final Set<Long> lateCaptures = new HashSet<>();
     private boolean heedsNumbers;
     private boolean refundsHeedOrders;
     private int undone;
@@ -104,6 +107,11 @@ public final class OrderAudit implements PostingListener {
         final boolean isNew = !posting.expired() && Payment.isLeg(posting.kind());
         final Leg named = isNew ? null : legs.get(posting.reference());
         if (named != null && named.isHold()) {
+            if (named.left == 0 && posting.kind() == Operation.CAPTURE && posting.order() != null) {
+                lateCaptures.add(posting.sequence());
+                named.sale.factAt = posting.sequence();
+                named.sale.cancelledAt = Long.MAX_VALUE;
+            }
             named.left = posting.endsHold() ? 0 : named.left;
         } else if (!isNew) {
             giveBack(posting, named == null ? refunded.get(posting.reference()) : named,
@@ -152,6 +160,7 @@ public final class OrderAudit implements PostingListener {
     /** A failure, an expiry or a fact after a cancellation lets a job be done again. Its postings tell whether that charges twice. */
     private void allowAgain(final Command command, final Result result) {
         final String order = name(command.order());
+        require(!lateCaptures.remove(result.sequence()) || isTaken(command.operation(), command.flags()), "a late capture", command);
         if (command.operation() == Operation.PAY_ORDER && result.order().attempt() > 1) {
             done.removeIf(job -> job.startsWith(order + " " + Operation.RAISE_ORDER));
             done.remove(done.add(order + " attempt " + result.order().attempt()) && wasOnlyHeld(sale(order), result) ? order : "");
@@ -162,7 +171,7 @@ public final class OrderAudit implements PostingListener {
         } else if (command.operation() == Operation.CANCEL_ORDER) {
             done.remove(order + " " + Operation.FAIL_REFUND + " " + command.order().number());
         }
-        if (FACTS.contains(command.operation())) {
+        if (FACTS.contains(command.operation()) || isTaken(command.operation(), command.flags())) {
             done.remove(order + " " + Operation.CANCEL_ORDER + " ");
         }
     }
@@ -225,6 +234,10 @@ public final class OrderAudit implements PostingListener {
 
     private static boolean isFact(final Posting posting) {
         return posting.order() != null && FACTS.contains(posting.order().call());
+    }
+
+    private static boolean isTaken(final Operation call, final int flags) {
+        return call == Operation.CAPTURE_ORDER && (flags & OrderFrames.BY_CHANNEL) != 0;
     }
 
     private void requireCancelled(final Command command, final Result result) {

@@ -13,6 +13,8 @@ public final class OrderNotes {
     public static final int REPEAT = 258;
     /** Leads from a capture that shares its fees to its order. Its id follows from the capture's, so it is none of the order's series. */
     public static final int KEY = 259;
+    /** A refund has taken from a posting. Its id follows from that posting and the refund's number, so {@code refund} finds it. */
+    public static final int GUARD = 260;
 
     /** First word of the text in a note, and the number of its words. */
     public static final int TEXT_AT = RecordTable.AMOUNT;

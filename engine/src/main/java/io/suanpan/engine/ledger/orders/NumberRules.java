@@ -8,6 +8,7 @@ import io.suanpan.engine.ids.OrderIds;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.IdIndex;
+import io.suanpan.engine.ledger.books.OrderNotes;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.Roles;
 import io.suanpan.engine.ledger.cache.OpenBatch;
@@ -60,8 +61,9 @@ public final class NumberRules {
             return ResultCode.OK;
         }
         if (use == NumberUse.REFUND) {
-            return refuseIf(isDone(idempotency.known(NumberUse.refundLo(buffer, offset), NumberUse.refundHi(buffer, offset),
-                CommandFrame.timestamp(buffer, offset))));
+            final int made = idempotency.known(NumberUse.refundLo(buffer, offset), NumberUse.refundHi(buffer, offset),
+                CommandFrame.timestamp(buffer, offset));
+            return refuseIf(isDone(made) || isGuard(made));
         }
         call.read(batch.entry(), batch.reference(offset));
         reader.read(attempts.isPaymentOfNumber() ? NumberUse.PAYMENT : use, null);
@@ -142,6 +144,11 @@ public final class NumberRules {
 
     private boolean isDone(final int record) {
         return record != IdIndex.NONE && records.debitOrdinal(records.at(record)) != 0;
+    }
+
+    private boolean isGuard(final int record) {
+        return record != IdIndex.NONE && records.kind(records.at(record)) == RecordTable.NOTE
+            && records.code(records.at(record)) == OrderNotes.GUARD;
     }
 
     private static ResultCode refuseIf(final boolean isTwice) {

@@ -171,9 +171,9 @@ final class Order {
 
     /** At the channel, the cancellation of a paid order is a refund. It becomes the next attempt of that with the order's number. */
     void numberCancellations(final Call call) {
-        for (int i = 0; i < stepCount && legs.count() > 0; i++) {
+        for (int i = Math.max(0, firstDone(OrderEvent.Kind.CAPTURE)); i < stepCount && legs.count() > 0; i++) {
             final Step step = steps[i];
-            if (step.kind == OrderEvent.Kind.CANCELLATION && step.amount > 0 && (step.idLo | step.idHi) != 0) {
+            if (step.kind == OrderEvent.Kind.CANCELLATION && (step.amount > 0 || step.fee > 0) && (step.idLo | step.idHi) != 0) {
                 call.readOrderNumber(step.number);
                 final Step before = findBefore(i, OrderEvent.Kind.REFUND, step.number);
                 step.attempt = Math.max(step.attempt, before == null ? 1 : before.attempt + 1);
@@ -205,6 +205,26 @@ final class Order {
 
     boolean isMade() {
         return opening != null && opening.isDone();
+    }
+
+    /** Returns true if its last attempt was declined, but an earlier one was made. */
+    boolean hidesAuthorization() {
+        return isRetried && !isMade() && firstDone(OrderEvent.Kind.AUTHORIZATION) >= 0;
+    }
+
+    /** Returns true if the channel can capture money for it, whatever has ended its holds. */
+    boolean wasAuthorized() {
+        return !needsIds && (holds.count() > 0 || hidesAuthorization());
+    }
+
+    /** Index of its first event of a kind that was done; -1 = there is none. */
+    int firstDone(final OrderEvent.Kind kind) {
+        for (int i = 0; i < stepCount; i++) {
+            if (steps[i].kind == kind && steps[i].isDone()) {
+                return i;
+            }
+        }
+        return -1;
     }
 
     /** First attempt that was made. There must be one. */

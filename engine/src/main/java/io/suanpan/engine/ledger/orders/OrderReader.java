@@ -59,6 +59,8 @@ final class OrderReader implements NamedRecords.Visitor {
     private long[] text;
     private int textWords;
     private int metadataWords;
+    /** Whether a declined attempt after one that was made is only an event of the timeline. */
+    private boolean skipsLaterDeclines;
     private boolean isFollowed;
     private boolean isHoldFollowed;
     /** Id of the {@code hold} of this number; 0 = there is none. */
@@ -93,6 +95,19 @@ final class OrderReader implements NamedRecords.Visitor {
      * @param source finds records that have left the memory; null for commands, whose results must follow from the journal alone
      */
     void read(final NumberUse use, final RecordHistory source) {
+        read(use, source, false);
+        if (order.hidesAuthorization() && order.firstDone(OrderEvent.Kind.CAPTURE) >= 0) {
+            read(use, source, true);
+        }
+    }
+
+    /** Reads the order again, with the last attempt that was made as its present one. A capture by the channel belongs to that. */
+    void resumeAuthorization() {
+        read(NumberUse.NONE, null, true);
+    }
+
+    private void read(final NumberUse use, final RecordHistory source, final boolean withoutLaterDeclines) {
+        skipsLaterDeclines = withoutLaterDeclines;
         history = source;
         lastNs = 0;
         event = null;
@@ -391,7 +406,7 @@ final class OrderReader implements NamedRecords.Visitor {
         lastNs = records.words[at + RecordTable.TIMESTAMP];
         switch (records.code(at)) {
             case OrderNotes.TEXT -> textWords = appendText(text, textWords);
-            case OrderNotes.METADATA -> metadataWords = appendText(event.isAttemptToPay() ? order.metadata : event.metadata, metadataWords);
+            case OrderNotes.METADATA -> onMetadata();
             case OrderNotes.TERMS -> onTerms();
             case OrderNotes.REPEAT -> onRepeat();
             default -> onEvent();
@@ -404,6 +419,16 @@ final class OrderReader implements NamedRecords.Visitor {
         return words + OrderNotes.TEXT_WORDS;
     }
 
+    private void onMetadata() {
+        if (!event.isAttemptToPay() || beginsAttempt()) {
+            metadataWords = appendText(event.isAttemptToPay() ? order.metadata : event.metadata, metadataWords);
+        }
+    }
+
+    private boolean beginsAttempt() {
+        return event.isAttemptToPay() && (event.isDone() || !skipsLaterDeclines);
+    }
+
     private void onEvent() {
         event = order.steps[order.stepCount++];
         event.read(records, at);
@@ -411,7 +436,7 @@ final class OrderReader implements NamedRecords.Visitor {
         text = event.number;
         textWords = 0;
         metadataWords = 0;
-        if (event.isAttemptToPay()) {
+        if (beginsAttempt()) {
             beginAttempt();
         }
     }
@@ -439,7 +464,7 @@ final class OrderReader implements NamedRecords.Visitor {
     private void onTerms() {
         event.readTerms(records.words, at);
         order.raisedDueNs = event.dueNs == 0 ? order.raisedDueNs : event.dueNs;
-        if (event.isAttemptToPay()) {
+        if (beginsAttempt()) {
             order.ledger = event.ledger;
             order.code = event.code;
             order.payers.add(event.payer, event.amount);

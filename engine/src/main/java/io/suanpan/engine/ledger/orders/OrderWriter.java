@@ -146,6 +146,9 @@ final class OrderWriter {
         if (notesKeys) {
             noteKey(step, firstNs);
         }
+        if (call.ids.hasRefund() && !order.hasRefunded(step.number) && books.rules().has(RuleChange.REFUND_GUARDS_ITS_PARTS)) {
+            guardParts(firstNs);
+        }
         postings();
     }
 
@@ -165,13 +168,28 @@ final class OrderWriter {
             return;
         }
         final Step made = order.firstMade();
-        final int at = begin(lo, hi, RecordTable.kindWord(books.bookDate(), RecordTable.NOTE, 0, RecordTable.TOMBSTONE, 0), timestamp);
+        final int at = beginNote(lo, hi, timestamp);
         records.words[at + OrderNotes.KEY_LO] = call.ids.lo(OrderIds.Form.ORDER, 1);
         records.words[at + OrderNotes.KEY_HI] = call.ids.hi(OrderIds.Form.ORDER, 1);
         records.words[at + OrderNotes.MADE_LO] = made.idLo;
         records.words[at + OrderNotes.MADE_HI] = made.idHi;
         records.words[at + RecordTable.TERMS] = RecordTable.terms(0, OrderNotes.KEY, 0);
         enter(at);
+    }
+
+    /** Stops a {@code refund} with this number of each posting that it takes from. For the order's first one, its own id does that. */
+    private void guardParts(final long timestamp) {
+        final long ofNumber = call.ids.lo(OrderIds.Form.REFUND, order.nextRefund);
+        for (int i = 0; i < plan.count(); i++) {
+            final Move move = plan.get(i);
+            final long lo = OrderIds.refundLo(move.referenceHi, move.referenceLo, ofNumber);
+            final long hi = OrderIds.refundHi(move.referenceHi, move.referenceLo, ofNumber);
+            if (move.role == Roles.SALE && !move.leg.equals(order.legs.get(0)) && isFree(lo, hi)) {
+                final int at = beginNote(lo, hi, timestamp);
+                records.words[at + RecordTable.TERMS] = RecordTable.terms(0, OrderNotes.GUARD, 0);
+                enter(at);
+            }
+        }
     }
 
     private void changePostings() {
@@ -281,8 +299,17 @@ final class OrderWriter {
             }
             case CAPTURE, LAST_CAPTURE -> capture(move, move.leg);
             case RELEASE -> releases.end(move.leg.slot, HoldStatus.RELEASED);
-            default -> books.transfer(move.debit, move.credit, move.amount);
+            default -> transfer(move);
         }
+    }
+
+    /** A capture transfers a fee on top only if no hold reserves it, so the limits have not counted that. */
+    private void transfer(final Move move) {
+        if (call.step.kind == OrderEvent.Kind.CAPTURE && call.step.isTakenByChannel() && move.kind == Move.Kind.TRANSFER
+            && move.debit == order.holds.get(0).debit) {
+            velocities.count(move.debit, move.amount, 0);
+        }
+        books.transfer(move.debit, move.credit, move.amount);
     }
 
     private void capture(final Move move, final Leg hold) {
@@ -345,8 +372,11 @@ final class OrderWriter {
 
     private int beginNote(final long timestamp) {
         order.notes++;
-        return begin(call.ids.noteLo(order.notes), call.ids.noteHi(order.notes),
-            RecordTable.kindWord(books.bookDate(), RecordTable.NOTE, 0, RecordTable.TOMBSTONE, 0), timestamp);
+        return beginNote(call.ids.noteLo(order.notes), call.ids.noteHi(order.notes), timestamp);
+    }
+
+    private int beginNote(final long idLo, final long idHi, final long timestamp) {
+        return begin(idLo, idHi, RecordTable.kindWord(books.bookDate(), RecordTable.NOTE, 0, RecordTable.TOMBSTONE, 0), timestamp);
     }
 
     /** Begins a record whose other words are 0. Returns the index of its first word. */

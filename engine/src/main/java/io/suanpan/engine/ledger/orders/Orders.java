@@ -375,7 +375,8 @@ public final class Orders {
         return switch (repeated.kind) {
             case AUTHORIZATION -> order.legs.count() == 0 || order.hasOpenHold;
             case RAISE -> order.legs.count() == 0;
-            case REFUND, CANCELLATION -> order.legs.count() > 0 && !repeated.equals(order.plainRefund);
+            case REFUND -> order.legs.count() > 0 && !repeated.equals(order.plainRefund);
+            case CANCELLATION -> order.legs.count() > 0 || order.wasAuthorized();
             default -> false;
         };
     }
@@ -401,6 +402,7 @@ public final class Orders {
     /** Returns true if the call is a fact about money that a cancelled order has had. */
     private boolean mayReopen() {
         return switch (call.step.kind) {
+            case CAPTURE -> call.step.isTakenByChannel() && order.wasAuthorized();
             case DISPUTE -> call.has(OrderFrames.DESPITE_REFUNDS) && order.captured() > 0;
             case DISPUTE_WON, DISPUTE_LOST, REFUND_FAILED -> facts.subject() != null;
             default -> false;
@@ -426,8 +428,7 @@ public final class Orders {
 
     /** Attempt of the call's payment or step that would be judged now; 0 = none, or the first of a call that has not asked for another. */
     private int nextAttempt(final ResultCode code) {
-        final boolean reopens = call.step.kind == OrderEvent.Kind.DISPUTE && mayReopen()
-            && books.rules().has(RuleChange.FACTS_PASS_CLOSED_ACCOUNTS);
+        final boolean reopens = hasAttempts() && mayReopen() && books.rules().has(RuleChange.FACTS_PASS_CLOSED_ACCOUNTS);
         if (!books.rules().has(RuleChange.TRUE_FIGURES) || order.needsIds || (order.state() == OrderState.CANCELLED && !reopens)
             || call.step.isOutcome()) {
             return 0;
@@ -454,6 +455,9 @@ public final class Orders {
         final Step step = call.step;
         final boolean isFirstAttempt = step.isAttemptToPay() && !order.isMade() && !order.isRetried;
         final boolean isCancelled = order.state() == OrderState.CANCELLED;
+        if (step.kind == OrderEvent.Kind.CAPTURE && step.isTakenByChannel() && order.hidesAuthorization()) {
+            reader.resumeAuthorization();
+        }
         step.result = judge();
         if (books.rules().has(RuleChange.TRUE_FIGURES)) {
             search.correct(step.result);
@@ -501,7 +505,7 @@ public final class Orders {
     private void dropPlan(final Step step) {
         plan.clear();
         step.dueNs = 0;
-        if (step.kind == OrderEvent.Kind.REFUND) {
+        if (step.kind == OrderEvent.Kind.REFUND || step.kind == OrderEvent.Kind.CANCELLATION) {
             step.fee = 0;
         }
         if (!step.result.isTransient()) {

@@ -36,6 +36,8 @@ final class Plan {
         boolean isPending;
         boolean isPayer;
         boolean isPayee;
+        /** Whether a capture debits it for a hold that has ended. */
+        boolean paysLate;
 
         long netDebit() {
             return isPending ? debits : Math.max(0, Math.max(0, debits - credits) - unchecked);
@@ -141,6 +143,7 @@ final class Plan {
         if ((kind == Move.Kind.CAPTURE || kind == Move.Kind.LAST_CAPTURE) && amount > leg.left) { // no hold has checked the excess
             change(leg.debit).debits = plus(change(leg.debit).debits, amount - leg.left);
             change(leg.credit).credits = plus(change(leg.credit).credits, amount - leg.left);
+            change(leg.debit).paysLate |= leg.slot < 0;
         }
         final boolean isBack = kind == Move.Kind.REFUND || kind == Move.Kind.REVERSAL;
         final Move move = add(kind, isBack ? leg.credit : leg.debit, isBack ? leg.debit : leg.credit, amount, leg.role, leg.code);
@@ -237,6 +240,8 @@ final class Plan {
         for (int i = 0; i < accountCount; i++) {
             if (changes[i].isPayer) {
                 velocities.count(changes[i].row, changes[i].netDebit(), changes[i].times());
+            } else if (changes[i].paysLate) {
+                velocities.count(changes[i].row, 0, 1);
             }
         }
     }
@@ -312,6 +317,7 @@ final class Plan {
         change.isPending = false;
         change.isPayer = false;
         change.isPayee = false;
+        change.paysLate = false;
         return change;
     }
 }

@@ -29,7 +29,7 @@ final class Step {
     long amount;
     /** Amount that the call has named, or {@code CommandFrame.ALL}. */
     long asked;
-    /** Fee of a dispute, or the fees on top that a refund has returned. */
+    /** Fee of a dispute, or the fees on top that a refund or a cancellation has returned. */
     long fee;
     long feeAccount;
     /** Most that would have been accepted, or {@link ResultFrame#NONE}. */

@@ -71,7 +71,7 @@ final class StepRules {
         if (isReported()) {
             return call.has(OrderFrames.INCLUDES_FEES) ? step.asked == first.amount + facts.movedOnTop(first) : isSame;
         }
-        return isSame && step.fee == first.fee;
+        return isSame && (step.kind == OrderEvent.Kind.CANCELLATION || step.fee == first.fee);
     }
 
     private boolean isReported() {
@@ -215,6 +215,7 @@ final class StepRules {
             final Leg leg = order.legs.get(i);
             leg.due = leg.role != Roles.DISPUTE_FEE || returnsDisputeFees ? leg.left : 0;
         }
+        step.fee = books.rules().has(RuleChange.REFUND_HAS_CHANNELS_AMOUNT) ? order.legs.dueOnTop() : 0;
         plan.giveBack(Move.Kind.REVERSAL, order.legs);
         fees.cover();
         plan.release(order.holds);
