@@ -113,6 +113,10 @@ public enum RuleChange {
     REFUND_HAS_CHANNELS_AMOUNT(7, "with a fee on top, a refund by the channel is refused or books another amount than the channel's"),
     /** The fees of each payee follow from its own sums. A refund's note leads to its postings where later calls need them. */
     PAYEES_PAY_OWN_FEES(7, "the fees of an order with several payees depend on the order of its captures and refunds"),
+    /** Our refunds count what a payer has got beyond its other parts. */
+    REFUND_HEEDS_EXCESS(7, "after a chargeback of one part, a refund of another can give a payer more than it has paid"),
+    /** The fees of an order follow what commands with ids have returned. */
+    FEES_HEED_COMMANDS(7, "the next capture or refund of an order undoes what a refund or reversal by id has done with the fees"),
     /** Velocity limits keep the sequence of the first hold that they have counted. Older holds give nothing back. */
     LIMIT_KNOWS_ITS_HOLDS(7, "the end of a hold refills a velocity limit that has never counted it"),
     /** A command with an id can undo a whole capture among several, with the fees of a refund. A note leads to its order. */

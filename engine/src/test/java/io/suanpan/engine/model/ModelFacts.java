@@ -70,7 +70,7 @@ final class ModelFacts {
     long mostOf(final Command call, final long payee) {
         final boolean takesDisputed = (call.flags() & OrderFrames.BY_CHANNEL) != 0 && order.number().state().rules() >= 7;
         return named(call).stream().filter(sale -> sale.credit() == payee)
-            .mapToLong(sale -> takesDisputed ? unrefunded(sale) : sale.target().refundable()).sum();
+            .mapToLong(sale -> takesDisputed ? unrefunded(sale) : refundable(call, sale)).sum();
     }
 
     /** Fees on top that the payer has paid by a capture, or got by a refund. */
@@ -122,7 +122,32 @@ final class ModelFacts {
     /** Amount of one that names none. */
     long all(final Command call) {
         final boolean isDespite = call.operation() == Operation.DISPUTE_ORDER && (call.flags() & OrderFrames.DESPITE_REFUNDS) != 0;
-        return named(call).stream().mapToLong(sale -> isDespite ? undisputed(sale) : sale.target().refundable()).sum();
+        return named(call).stream().mapToLong(sale -> isDespite ? undisputed(sale) : refundable(call, sale)).sum();
+    }
+
+    /** Part of a posting that a call can take. Our refunds give no payer more than it is charged, from its first parts on. */
+    long refundable(final Command call, final ModelMove sale) {
+        if (order.number().state().rules() < 7 || call.operation() != Operation.REFUND_ORDER
+            || (call.flags() & OrderFrames.BY_CHANNEL) != 0) {
+            return sale.target().refundable();
+        }
+        final long charged = order.postings().stream().filter(leg -> leg.debit() == sale.debit() && (leg.isSale() || isOnTop(leg)))
+            .mapToLong(ModelMove::left).sum();
+        final long earlier = named(call).stream().takeWhile(leg -> !leg.target().id().equals(sale.target().id()))
+            .filter(leg -> leg.debit() == sale.debit()).mapToLong(leg -> leg.target().refundable()).sum();
+        return Math.max(0, Math.min(sale.target().refundable(), charged - earlier));
+    }
+
+    boolean refundsFirstPayer(final Command call) {
+        final List<Party> shares = call.order().payees();
+        return shares.isEmpty() ? named(call).stream().anyMatch(sale -> sale.debit() == order.ordered().get(0).debit())
+            : shares.stream().anyMatch(share -> isPaidByFirstPayer(call, share.account()));
+    }
+
+    /** Part of the fees on top that their payer has not got as an excess of the sale. */
+    long owedOnTop() {
+        return Math.max(0, order.postings().stream().mapToLong(leg -> isOnTop(leg) ? leg.left()
+            : leg.isSale() && leg.debit() == order.ordered().get(0).debit() ? Math.min(0, leg.left()) : 0).sum());
     }
 
     /** Takes what is left first, then what was refunded, and then the fees on top. */

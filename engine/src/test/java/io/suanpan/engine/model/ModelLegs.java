@@ -157,7 +157,8 @@ final class ModelLegs {
         final long amount = shares.stream().mapToLong(Party::amount).sum();
         final ModelOrderMoves moves = new ModelOrderMoves(state, order.rule(), false);
         final List<ModelMove> all = command.operation() == Operation.REVERSE && amount >= order.left() ? moves.cancel(order)
-            : amount == 0 ? List.of() : moves.refund(order, OrderCall.refund(order.number().text(), "R").payees(shares).build(), amount, 0);
+            : amount == 0 ? List.of()
+            : moves.refundById(order, OrderCall.refund(order.number().text(), "R").payees(shares).build(), amount);
         return all.stream().filter(move -> move.isFee() && (move.kind() == Operation.REFUND || move.kind() == Operation.REVERSE)).toList();
     }
 

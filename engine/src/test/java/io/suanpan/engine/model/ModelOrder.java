@@ -310,7 +310,11 @@ final class ModelOrder {
     }
 
     long refundedWithoutFees() {
-        return refundsWithoutFees().mapToLong(note -> note.event().amount()).sum();
+        return refundsWithoutFees().mapToLong(note -> note.event().amount()).sum() + new ModelWithheld(this).amount();
+    }
+
+    Stream<ModelNote> standingRefunds() {
+        return events.stream().filter(note -> note.isDone(Kind.REFUND) && end(note) == null);
     }
 
     long takenByDisputes() {

@@ -196,6 +196,8 @@ final class ModelOrderCall {
         final boolean isReported = kind() == Kind.REFUND || kind() == Kind.CAPTURE;
         final boolean isSameAmount = (isReported && stamped.has(OrderFrames.INCLUDES_FEES))
             ? command.amount() == first.event().amount() + new ModelFacts(order).movedOnTop(first)
+                || (kind() == Kind.REFUND && command.amount() == first.event().amount()
+                    && !new ModelFacts(order).refundsFirstPayer(command))
             : (command.amount() == first.call().amount() || command.amount() == first.event().amount());
         final int ignored = isReported ? OrderFrames.BY_CHANNEL | OrderFrames.INCLUDES_FEES : 0;
         return ModelChecks.first(

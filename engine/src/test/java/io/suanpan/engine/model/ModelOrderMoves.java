@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -39,6 +40,7 @@ final class ModelOrderMoves {
     private final Map<Integer, Map<Long, Long>> changesOfPayees = new TreeMap<>();
     private final boolean isFact;
     private boolean isByChannel;
+    private boolean isById;
     /** Part of a capture that the channel has taken for the fees on top; null = it has named none. */
     private Long takenOnTop;
 
@@ -173,15 +175,22 @@ final class ModelOrderMoves {
         return moves;
     }
 
+    /** The same for a command with an id, which sets the parts of the sale itself. */
+    List<ModelMove> refundById(final ModelOrder order, final Command call, final long amount) {
+        isById = true;
+        return refund(order, call, amount, 0);
+    }
+
     List<ModelMove> refund(final ModelOrder order, final Command call, final long amount, final long onTop) {
         final ModelFacts facts = new ModelFacts(order);
         final List<Party> shares = call.order().payees();
         final ModelRefund refund = new ModelRefund(order.postings(), rule, 0);
+        final ToLongFunction<ModelMove> weight = leg -> isById ? leg.target().refundable() : facts.refundable(call, leg);
         if (shares.isEmpty()) {
-            take(order, refund, amount, leg -> leg.isNamedBy(call));
+            take(order, refund, amount, leg -> leg.isNamedBy(call), weight);
         }
         facts.sales(call)
-            .forEach(share -> take(order, refund, share.amount(), leg -> leg.isNamedBy(call) && leg.credit() == share.account()));
+            .forEach(share -> take(order, refund, share.amount(), leg -> leg.isNamedBy(call) && leg.credit() == share.account(), weight));
         final boolean withFees = (call.flags() & OrderFrames.KEEP_FEES) == 0 && amount > 0;
         final Map<Id128, Long> set = new HashMap<>();
         final boolean hasParts = Stream
@@ -200,7 +209,7 @@ final class ModelOrderMoves {
                     order.refundedWithoutFees() + order.takenByDisputes());
             }
             refund.returnWhatLacks();
-        } else if (withFees && hasParts) {
+        } else if (withFees && (hasParts || new ModelWithheld(order).amount() > 0)) {
             refund.returnFeesOfParts(order.refundedWithoutFees() + order.takenByDisputes());
             refund.returnWhatLacks();
         } else if (withFees) {
@@ -208,7 +217,16 @@ final class ModelOrderMoves {
                 order.refundedWithoutFees() + order.takenByDisputes(), RoundingMode.UP);
             refund.returnWhatLacks();
         }
-        if (facts.isOfChannel(call)) {
+        if (state.rules() >= 7 && !((call.flags() & OrderFrames.BY_CHANNEL) != 0 && facts.refundsFirstPayer(call))) {
+            long rest = facts.owedOnTop();
+            for (final ModelMove leg : order.postings().stream().filter(facts::isOnTop).toList()) {
+                set.put(leg.target().id(), Math.min(rest, set.getOrDefault(leg.target().id(), refund.due(leg))));
+                rest -= set.get(leg.target().id());
+            }
+        }
+        final boolean completes = Math.min(order.captured(), refunded(order)) + amount == order.captured() && !facts.refundsFirstPayer(call)
+            && order.standingRefunds().noneMatch(note -> note.has(OrderFrames.INCLUDES_FEES) && note.event().fee() > 0);
+        if (facts.isOfChannel(call) && !completes) {
             long rest = onTop;
             for (final boolean isKept : List.of(false, true)) {
                 rest -= spread(rest, order.postings().stream()
@@ -230,9 +248,10 @@ final class ModelOrderMoves {
     }
 
     /** Takes what is left of some parts, and then what disputes have of them. */
-    private static void take(final ModelOrder order, final ModelRefund refund, final long amount, final Predicate<ModelMove> isNamed) {
-        final long ofLeft = Math.min(amount, order.postings().stream().filter(isNamed).mapToLong(leg -> leg.target().refundable()).sum());
-        refund.take(ofLeft, isNamed);
+    private static void take(final ModelOrder order, final ModelRefund refund, final long amount, final Predicate<ModelMove> isNamed,
+        final ToLongFunction<ModelMove> weight) {
+        final long ofLeft = Math.min(amount, order.postings().stream().filter(isNamed).mapToLong(weight).sum());
+        refund.take(ofLeft, isNamed, weight);
         final List<ModelMove> sales = order.postings().stream().filter(leg -> amount > ofLeft && isNamed.test(leg)).toList();
         final Iterator<Long> beyond = ModelMove
             .divide(amount - ofLeft, sales.stream().map(leg -> new ModelFacts(order).unrefunded(leg) - refund.due(leg)).toList())
@@ -272,7 +291,7 @@ final class ModelOrderMoves {
             .filter(leg -> leg.isSale() && leg.credit() == payee).mapToLong(ModelMove::amount).sum()).toList();
         final List<Long> gross = new ArrayList<>(captured);
         final List<Long> sold = IntStream.range(0, payees.size()).mapToObj(i -> Math.max(0, captured.get(i)
-            - Math.max(0, new ModelFacts(order).refundedWithFees(payees.get(i)) + moreRefundedOf.getOrDefault(payees.get(i), 0L))))
+            - Math.max(0, new ModelWithheld(order).refundedWithFees(payees.get(i)) + moreRefundedOf.getOrDefault(payees.get(i), 0L))))
             .toList();
         final List<Long> net = new ArrayList<>(sold);
         final Map<Integer, Long> kept = new HashMap<>();
@@ -284,8 +303,10 @@ final class ModelOrderMoves {
                     : Math.min(net.get(i), ModelMove.part(shares.get(i), sold.get(i), captured.get(i), RoundingMode.UP));
                 gross.set(i, gross.get(i) - shares.get(i));
                 net.set(i, net.get(i) - (rule.keeps(number) ? 0 : wanted));
+                final List<ModelMove> own = postingsOf(order, number).stream().filter(leg -> leg.debit() == payee).toList();
+                final long once = staysReturned(order, number) ? Math.min(wanted, own.stream().mapToLong(ModelMove::amount).sum()) : 0;
                 final long paid = payee == fee(number).creditAccountId() ? wanted
-                    : postingsOf(order, number).stream().filter(leg -> leg.debit() == payee).mapToLong(this::left).sum();
+                    : Math.max(once, own.stream().mapToLong(this::left).sum());
                 final long change = isClosed(payee) ? 0 : wanted - paid;
                 changesOfPayees.computeIfAbsent(number, any -> new LinkedHashMap<>()).put(payee, change);
                 kept.merge(number, paid + change, Long::sum);
@@ -351,7 +372,7 @@ final class ModelOrderMoves {
             final Fee fee = fee(number);
             final int role = ModelMove.SALE + number;
             final long paid = isToPayer(order, fee) ? keeps(number, order.captured(), refunded(order))
-                : postingsOf(order, number).stream().mapToLong(this::paid).sum();
+                : postingsOf(order, number).stream().mapToLong(staysReturned(order, number) ? ModelMove::amount : this::paid).sum();
             final long reserved = order.openHolds().stream().filter(leg -> leg.role() == role && moreRefunded == 0).mapToLong(order::left)
                 .sum();
             final boolean isOfBase = !fee.onTop() && (refunded == 0 || !fee.kept() || (fee.of() != 0 && rule.keeps(fee.of())));
@@ -364,6 +385,10 @@ final class ModelOrderMoves {
             changes.add(total - paid);
         }
         return changes;
+    }
+
+    private boolean staysReturned(final ModelOrder order, final int number) {
+        return state.rules() >= 7 && rule.keeps(number) && !order.hasMoreThanRates();
     }
 
     private long refunded(final ModelOrder order) {

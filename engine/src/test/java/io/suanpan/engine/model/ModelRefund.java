@@ -27,12 +27,12 @@ final class ModelRefund {
         this.rule = rule;
         legs = postings.stream().filter(leg -> leg.isSale() || (leg.isFee() && (rule == null || !rule.keeps(leg.role() - ModelMove.SALE))))
             .toList();
-        take(amount, isNamed);
+        take(amount, isNamed, leg -> leg.target().refundable());
     }
 
-    void take(final long amount, final Predicate<ModelMove> isNamed) {
+    void take(final long amount, final Predicate<ModelMove> isNamed, final ToLongFunction<ModelMove> weight) {
         final List<ModelMove> sales = legs.stream().filter(isNamed).toList();
-        final Iterator<Long> parts = ModelMove.divide(amount, sales.stream().map(leg -> leg.target().refundable()).toList()).iterator();
+        final Iterator<Long> parts = ModelMove.divide(amount, sales.stream().map(weight::applyAsLong).toList()).iterator();
         sales.forEach(leg -> due.put(leg, parts.next()));
     }
 

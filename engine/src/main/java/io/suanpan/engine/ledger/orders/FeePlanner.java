@@ -222,7 +222,8 @@ final class FeePlanner {
         final long before = followsSums() ? order.refundedWithFees() : 0;
         calculate(order.captured());
         for (int fee = 1; fee <= count; fee++) {
-            final long posted = followsSums() ? order.legs.left(Roles.SALE + fee) : order.legs.amount(Roles.SALE + fee);
+            final long posted = followsSums() && !ofPayees.staysReturned(fee) ? order.legs.left(Roles.SALE + fee)
+                : order.legs.amount(Roles.SALE + fee);
             paid[fee] = isToOwnPayer(fee) ? toKeep(fee, order.captured(), before) : posted;
         }
         final long captured = order.captured() + moreCaptured;

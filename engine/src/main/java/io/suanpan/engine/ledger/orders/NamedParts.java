@@ -59,6 +59,32 @@ final class NamedParts {
         return sum;
     }
 
+    /** Lowers the weights of the last parts, so that no payer gets more than it is still charged. Returns the sum. */
+    long limitToWhatIsCharged() {
+        final boolean hasExcess = order.legs.excess(AccountTable.NONE) > 0;
+        long sum = 0;
+        for (int i = 0; i < order.legs.count(); i++) {
+            final Leg leg = order.legs.get(i);
+            if (hasExcess && leg.weight > 0) {
+                leg.weight = Math.min(leg.weight, Math.max(0, chargedFrom(i)));
+            }
+            sum += leg.weight;
+        }
+        return sum;
+    }
+
+    /** Amount that the payer of a part is charged, without what is left of its earlier parts. */
+    private long chargedFrom(final int part) {
+        long sum = 0;
+        for (int i = 0; i < order.legs.count(); i++) {
+            final Leg leg = order.legs.get(i);
+            if (leg.debit == order.legs.get(part).debit && (leg.role == Roles.SALE || leg.isOnTop)) {
+                sum += i < part && has(leg) ? Math.min(0, leg.left) : leg.left;
+            }
+        }
+        return sum;
+    }
+
     /** Returns true if the first payer, who pays the fees on top, has a part among some legs: with one payee, or with 0 any. */
     boolean concernFirstPayer(final Legs legs, final long payee) {
         for (int i = 0; i < legs.count(); i++) {

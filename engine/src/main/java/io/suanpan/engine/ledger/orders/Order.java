@@ -69,6 +69,9 @@ final class Order {
     long disputed;
     long chargedBack;
     long refundedWithoutFees;
+    /** Part of that which commands with ids have refunded, and the fee that shows it. See {@link WithheldFees}. */
+    long withheldByIds;
+    int withheldFee;
     boolean hasOpenHold;
     boolean hasExpired;
     /** Book date of that expiry; 0 = it is not known. */
@@ -132,6 +135,7 @@ final class Order {
         disputed = 0;
         chargedBack = 0;
         refundedWithoutFees = 0;
+        withheldByIds = 0;
         paidHoldLo = 0;
         paidHoldHi = 0;
         needsIds = false;
@@ -457,8 +461,17 @@ final class Order {
     /** Returns true if the channel has set the amount of a refund that has not failed. */
     boolean hasRefundOfChannelsAmount() {
         for (int i = 0; i < stepCount; i++) {
-            final Step step = steps[i];
-            if (step.kind == OrderEvent.Kind.REFUND && step.isDone() && step.end == null && (step.flags & OrderFrames.INCLUDES_FEES) != 0) {
+            if (steps[i].isStandingRefund() && (steps[i].flags & OrderFrames.INCLUDES_FEES) != 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns true if such a refund has returned fees on top. */
+    boolean hasChannelReturnedOnTop() {
+        for (int i = 0; i < stepCount; i++) {
+            if (steps[i].isStandingRefund() && (steps[i].flags & OrderFrames.INCLUDES_FEES) != 0 && steps[i].fee > 0) {
                 return true;
             }
         }

@@ -495,6 +495,9 @@ final class OrderReader implements NamedRecords.Visitor {
                 order.payees.add(books.accounts.rows[leg.credit], leg.amount);
             }
         }
+        if (order.rule != FeeRules.NONE && books.rules().has(RuleChange.FEES_HEED_COMMANDS)) {
+            WithheldFees.find(order, fees);
+        }
         takeTerms();
         if (order.opening.amount < 0 || capturedOfOpenHolds > order.captured()) { // or the ledger has forgotten a capture
             onOtherMoney();

@@ -1,7 +1,6 @@
 package io.suanpan.engine.ledger.orders;
 
 import io.suanpan.engine.command.Fee;
-import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.FeeRules;
@@ -85,7 +84,16 @@ final class PayeeFees {
             final Leg leg = order.legs.get(i);
             if (leg.role == Roles.SALE) {
                 captured[payee(leg.credit)] += leg.amount;
-                refunded[payee(leg.credit)] += leg.weight - leg.left + leg.due;
+                refunded[payee(leg.credit)] += leg.weight - leg.left;
+            }
+        }
+        if (order.withheldByIds > 0) {
+            subtractWithheld();
+        }
+        for (int i = 0; i < order.legs.count(); i++) {
+            final Leg leg = order.legs.get(i);
+            if (leg.role == Roles.SALE) {
+                refunded[payee(leg.credit)] += leg.due;
             }
         }
         sumPlan();
@@ -114,12 +122,42 @@ final class PayeeFees {
         return total;
     }
 
+    /** Returns true for a kept rate. It belongs to its own capture, so no later step charges again what a reversal has returned. */
+    boolean staysReturned(final int fee) {
+        return fees.isKept(fee) && books.rules().has(RuleChange.FEES_HEED_COMMANDS) && FeeAmounts.hasOnlyRates(books.feeRules, order.rule);
+    }
+
     int row(final int payee) {
         return rows[payee];
     }
 
     long due(final int fee, final int payee) {
         return dues[fee][payee];
+    }
+
+    /** What is left of the fee of each payee tells whose parts commands with ids have refunded without fees. */
+    private void subtractWithheld() {
+        long allPaid = 0;
+        long sold = order.withheldByIds;
+        for (int payee = 0; payee < order.payees.count; payee++) {
+            allPaid += paidBefore(rows[payee]);
+            sold += captured[payee] - Math.max(0, Math.min(captured[payee], refunded[payee]));
+        }
+        for (int payee = 0; payee < order.payees.count && allPaid > 0; payee++) {
+            final long charged = FeeAmounts.proportion(sold, paidBefore(rows[payee]), allPaid);
+            refunded[payee] = Math.min(refunded[payee], Math.max(0, captured[payee] - charged));
+        }
+    }
+
+    /** The legs already have what the failure of a refund gives again. */
+    private long paidBefore(final int row) {
+        long paid = sum(order.withheldFee, row, true);
+        for (int i = 0; i < plan.count(); i++) {
+            final Move move = plan.get(i);
+            paid -= move.kind == Move.Kind.RESTITUTION && move.role == Roles.SALE + order.withheldFee && move.debit == row ? move.amount
+                : 0;
+        }
+        return paid;
     }
 
     private void sumPlan() {
@@ -140,16 +178,22 @@ final class PayeeFees {
             wanted = Math.min(net[payee], share - FeeAmounts.proportion(share, refunded[payee], captured[payee]));
             net[payee] -= wanted;
         }
-        final long paid = order.payees.accounts[payee] == fees.receiver(fee) ? wanted : paid(fee, rows[payee]);
+        final long paid = order.payees.accounts[payee] == fees.receiver(fee) ? wanted : paid(fee, rows[payee], wanted);
         dues[fee][payee] = plan.isShutOut(rows[payee]) ? 0 : wanted - paid;
         return paid + dues[fee][payee];
     }
 
-    private long paid(final int fee, final int row) {
+    private long paid(final int fee, final int row, final long wanted) {
+        final long left = sum(fee, row, true);
+        return staysReturned(fee) ? Math.max(left, Math.min(wanted, sum(fee, row, false))) : left;
+    }
+
+    /** Sum of the postings by which an account has paid a fee, or of what is left of them. */
+    private long sum(final int fee, final int row, final boolean isLeft) {
         long sum = 0;
         for (int i = 0; i < order.legs.count(); i++) {
             final Leg leg = order.legs.get(i);
-            sum += leg.role == Roles.SALE + fee && leg.debit == row ? leg.left : 0;
+            sum += leg.role == Roles.SALE + fee && leg.debit == row ? isLeft ? leg.left : leg.amount : 0;
         }
         return sum;
     }
@@ -159,6 +203,6 @@ final class PayeeFees {
     }
 
     private static boolean isWithoutFees(final Step step) {
-        return step.kind == OrderEvent.Kind.REFUND && step.isDone() && step.end == null && (step.flags & OrderFrames.KEEP_FEES) != 0;
+        return step.isStandingRefund() && (step.flags & OrderFrames.KEEP_FEES) != 0;
     }
 }

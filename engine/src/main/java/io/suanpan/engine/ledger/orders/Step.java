@@ -96,6 +96,11 @@ final class Step {
         return result == ResultCode.OK;
     }
 
+    /** Returns true for a refund that was done, and has not failed. */
+    boolean isStandingRefund() {
+        return kind == OrderEvent.Kind.REFUND && isDone() && end == null;
+    }
+
     /** Highest attempt that it has used up. */
     int lastAttempt() {
         return Math.max(attempt, repeatedAs);

@@ -69,7 +69,8 @@ final class StepRules {
     private boolean hasSameAmount(final Step first) {
         final boolean isSame = step.asked == first.asked || step.asked == first.amount;
         if (isReported()) {
-            return call.has(OrderFrames.INCLUDES_FEES) ? step.asked == first.amount + facts.movedOnTop(first) : isSame;
+            return !call.has(OrderFrames.INCLUDES_FEES) ? isSame : step.asked == first.amount + facts.movedOnTop(first)
+                || (step.asked == first.amount && step.kind == OrderEvent.Kind.REFUND && !refundsFirstPayer());
         }
         return isSame && (step.kind == OrderEvent.Kind.CANCELLATION || step.fee == first.fee);
     }
@@ -177,7 +178,7 @@ final class StepRules {
         if (call.has(OrderFrames.HAS_PARTIES)) {
             return refundShares();
         }
-        final long left = parts.weighLeft(order.legs);
+        final long left = limit(parts.weighLeft(order.legs));
         step.amount = step.asked == CommandFrame.ALL ? left : step.asked;
         final boolean isFact = call.has(OrderFrames.BY_CHANNEL);
         final long most = isFact ? facts.weighUnrefunded() : left;
@@ -190,7 +191,7 @@ final class StepRules {
         }
         final long ofFees = onTop == 0 ? 0 : Math.max(step.amount - most, facts.shareOnTop(step.amount));
         step.amount -= ofFees;
-        parts.weighLeft(order.legs);
+        limit(parts.weighLeft(order.legs));
         order.legs.divide(Math.min(step.amount, left));
         if (isFact) {
             facts.weighUnrefunded();
@@ -233,7 +234,7 @@ final class StepRules {
             if (order.payees.indexOf(shares.accounts[i]) < 0) {
                 return ResultCode.PARTY_NOT_FOUND;
             }
-            final long most = takesDisputed ? weighUnrefundedOf(shares.accounts[i]) : parts.weighLeftOf(shares.accounts[i]);
+            final long most = takesDisputed ? weighUnrefundedOf(shares.accounts[i]) : limit(parts.weighLeftOf(shares.accounts[i]));
             missing[i] = Math.max(0, shares.amounts[i] - most);
             final long room = parts.concernFirstPayer(order.legs, shares.accounts[i]) ? onTop - ofFees : 0;
             if (missing[i] > room) {
@@ -257,13 +258,34 @@ final class StepRules {
 
     /** It takes what is left first, and then what disputes have. */
     private void takeShare(final long payee, final long amount) {
-        final long left = parts.weighLeftOf(payee);
+        final long left = limit(parts.weighLeftOf(payee));
         order.legs.divide(Math.min(amount, left));
         if (amount > left) {
             weighUnrefundedOf(payee);
             order.legs.divide(amount - left);
         }
         parts.giveBack(payee, plan);
+    }
+
+    /** Limits the weights of our own refund, which have a sum. Returns the new sum. */
+    private long limit(final long left) {
+        return call.has(OrderFrames.BY_CHANNEL) || !books.rules().has(RuleChange.REFUND_HEEDS_EXCESS) ? left : parts.limitToWhatIsCharged();
+    }
+
+    private boolean refundsFirstPayer() {
+        if (!call.has(OrderFrames.HAS_PARTIES)) {
+            return parts.concernFirstPayer(order.legs, 0);
+        }
+        boolean isAny = false;
+        for (int i = 0; i < call.payees.count; i++) {
+            isAny |= parts.concernFirstPayer(order.legs, call.payees.accounts[i]);
+        }
+        return isAny;
+    }
+
+    /** The last refund of another payer returns the rest of the fees on top, unless the channel has set what their payer gets. */
+    private boolean completesOurRefunds() {
+        return order.refundedWithFees() + step.amount == order.captured() && !refundsFirstPayer() && !order.hasChannelReturnedOnTop();
     }
 
     private long weighUnrefundedOf(final long payee) {
@@ -298,7 +320,7 @@ final class StepRules {
      */
     private void finishRefund(final long onTop, final int firstRole) {
         final boolean isByPayee = setFeeDues();
-        if (call.has(OrderFrames.INCLUDES_FEES)) {
+        if (call.has(OrderFrames.INCLUDES_FEES) && !completesOurRefunds()) {
             order.legs.returnOnTop(onTop);
         }
         step.fee = books.rules().has(RuleChange.REFUND_HAS_CHANNELS_AMOUNT) ? order.legs.dueOnTop() : 0;
@@ -319,6 +341,9 @@ final class StepRules {
             fees.refundByPayee(step.amount);
         } else if (returnsFees) {
             returnFees();
+        }
+        if (books.rules().has(RuleChange.REFUND_HEEDS_EXCESS) && !(call.has(OrderFrames.BY_CHANNEL) && refundsFirstPayer())) {
+            order.legs.keepExcessOnTop(books.accounts.find(order.payers.accounts[0]));
         }
         if (books.rules().has(RuleChange.CLOSED_ACCOUNTS_KEEP_FEES)) {
             leaveOutClosedAccounts();
@@ -344,7 +369,7 @@ final class StepRules {
         final long withoutFees = order.refundedWithoutFees + order.disputed + order.chargedBack;
         if (hasSeveralCaptures()) {
             fees.refund(step.amount);
-        } else if (order.hasNamedParty || step.namesParty()) {
+        } else if (order.hasNamedParty || step.namesParty() || order.withheldByIds > 0) {
             order.legs.returnFeesOfParts(withoutFees == 0);
         } else {
             final long total = order.refunded() - order.refundedWithoutFees + step.amount;

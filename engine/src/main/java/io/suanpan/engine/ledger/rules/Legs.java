@@ -2,6 +2,7 @@ package io.suanpan.engine.ledger.rules;
 
 import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.Roles;
 import java.util.Arrays;
@@ -96,6 +97,26 @@ public final class Legs {
             sum += legs[i].role == role ? legs[i].left : 0;
         }
         return sum;
+    }
+
+    /** Amount that a payer, or with {@link AccountTable#NONE} all, has got back beyond its parts of the sale. */
+    public long excess(final int payer) {
+        long sum = 0;
+        for (int i = 0; i < count; i++) {
+            sum += legs[i].role == Roles.SALE && (payer == AccountTable.NONE || legs[i].debit == payer) ? Math.max(0, -legs[i].left) : 0;
+        }
+        return sum;
+    }
+
+    /** Lowers what is due of the fees on top, so that they keep what their payer has already got as an excess. */
+    public void keepExcessOnTop(final int payer) {
+        long rest = Math.max(0, weighOnTop(false) + weighOnTop(true) - excess(payer));
+        for (int i = 0; i < count; i++) {
+            if (legs[i].isOnTop) {
+                legs[i].due = Math.min(legs[i].due, rest);
+                rest -= legs[i].due;
+            }
+        }
     }
 
     /** Returns true if something is left of a leg of the sale. */
