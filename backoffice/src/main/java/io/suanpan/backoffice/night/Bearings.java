@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -130,17 +129,14 @@ final class Bearings {
         return unused(first).stream().filter(transfer -> taken(transfer, account) != 0).toList();
     }
 
-    /** Finds one unused transfer, or else the oldest ones, that take one of two amounts from an account. They count for the item now. */
-    List<Transfer> use(final OpenItem item, final long account, final long amount, final long other) throws IOException {
-        final List<Transfer> own = unused(item.since(), account);
-        final List<Transfer> found = Stream.concat(
-            own.stream().sorted(Comparator.comparing(each -> !Id128.of(each.id()).equals(item.id()))).map(List::of),
+    /** Finds each unused transfer from a date on, and then the oldest ones together, that take one of two amounts from an account. */
+    List<List<Transfer>> fitting(final LocalDate first, final long account, final long amount, final long other) throws IOException {
+        final List<Transfer> own = unused(first, account);
+        return Stream.concat(own.stream().map(List::of),
             IntStream.rangeClosed(2, Math.min(own.size(), MOST_PARTS)).mapToObj(count -> own.subList(0, count))).filter(some -> {
                 final long sum = taken(some, account);
                 return sum != 0 && (sum == amount || sum == other);
-            }).findFirst().orElse(List.of());
-        found.forEach(transfer -> use(item, transfer));
-        return found;
+            }).toList();
     }
 
     /** Lets a transfer count for an item. */

@@ -165,6 +165,17 @@ final class Corrections {
             Stream.concat(bearings(item).stream(), Stream.of(transfer)).toList()));
     }
 
+    /** Notes a person's transfer that fits several items. It is an item of its own from now on. */
+    void onContested(final Transfer transfer) {
+        if (!isContested(transfer)) {
+            put(new Entry(OpenItem.unknown(Id128.of(transfer.id()), transfer.bookDate()), State.DOUBTED, List.of()));
+        }
+    }
+
+    boolean isContested(final Transfer transfer) {
+        return entries.containsKey(Id128.of(transfer.id()));
+    }
+
     /** Ends items that withhold nothing, if all of them are corrected and old. Forgets those that no bill has. */
     void retire(final List<OpenItem> items, final LocalDate today) {
         if (items.stream().allMatch(item -> entries.containsKey(item.id()) && item.changed().plusDays(WATCHED_DAYS).isBefore(today))) {

@@ -60,6 +60,8 @@ final class Risks {
         final long uncorrected;
         /** Amounts that merchants lose by it; negative = they gain. */
         private final Map<Long, Owner.Share> shares = new LinkedHashMap<>();
+        /** Transfers that count for it. */
+        private final List<Transfer> given = new ArrayList<>();
         /** Amounts that merchants have still to give; negative = to get. */
         final Map<Long, Long> dues = new LinkedHashMap<>();
         /** Amounts that are withheld for it, by account. */
@@ -174,14 +176,19 @@ final class Risks {
             .collect(Collectors.groupingBy(risk -> risk.owner.sale(), LinkedHashMap::new, Collectors.toList())).values();
         owned.stream().filter(risk -> risk.rest < 0).forEach(this::takeSameMovement);
         sales.forEach(this::shrinkUnconfirmed);
-        // A transfer to the suspense account is first that of the oldest item in it.
         // An item that no bill has needs no owner: all that was transferred for it must go back.
-        for (final Risk risk : risks.values().stream().filter(each -> each.owner != null || each.rest == 0)
+        final List<Risk> judged = risks.values().stream().filter(each -> each.owner != null || each.rest == 0)
             .sorted(Comparator.comparing((final Risk each) -> each.state != Break.State.IN_SUSPENSE)
                 .thenComparing(each -> each.item.since()))
-            .toList()) {
-            judge(risk);
+            .toList();
+        for (final Risk risk : judged) {
+            findKnown(risk);
         }
+        // The second round finds what has undone a transfer of the first.
+        if (adopt(judged)) {
+            adopt(judged);
+        }
+        judged.forEach(this::judge);
         Stream.concat(sales.stream(), risks.values().stream().filter(risk -> risk.owner == null).map(List::of))
             .filter(sale -> sale.stream().allMatch(risk -> risk.isOver() && risk.moved.plusDays(Corrections.WATCHED_DAYS).isBefore(today)))
             .forEach(sale -> nights.corrections().retire(sale.stream().map(risk -> risk.item).toList(), today));
@@ -202,17 +209,20 @@ final class Risks {
                 || risks.containsKey(transfer.id())) {
                 continue;
             }
-            final List<Transfer> given = new ArrayList<>(bearings.use(item, account, -Bearings.taken(transfer, account), 0));
+            final List<Transfer> given = bearings.fitting(item.since(), account, -Bearings.taken(transfer, account), 0).stream().findFirst()
+                .orElse(List.of());
             if (!given.isEmpty()) {
+                given.forEach(each -> bearings.use(item, each));
                 undone.addAll(given);
                 bearings.use(item, transfer);
             }
-            given.add(transfer);
             final Risk risk = new Risk(item, null, Break.State.IN_SUSPENSE, nights.corrections().booked(transfer.id()), 0, 0);
             risk.isUnexplained = true;
             risk.shares.put(account, Owner.Share.NONE);
             risks.put(transfer.id(), risk);
-            judge(risk, given);
+            risk.given.addAll(given);
+            risk.given.add(transfer);
+            judge(risk);
         }
     }
 
@@ -272,24 +282,48 @@ final class Risks {
                 Owner.Share::plus));
     }
 
-    /** Finds the transfers of an item, and judges it. */
-    private void judge(final Risk risk) throws IOException {
-        final List<Transfer> given = bearings.known(risk.item, risk.corrections, risk.shares.keySet());
-        if (risk.owner == null && risk.corrections.amount() != 0 && accounts(given).findAny().isEmpty()) {
-            given.addAll(counterpart(risk));
+    /** Finds the transfers that name an item. An item that is a person's transfer is left to {@link #judgeTransfers} until it has one. */
+    private void findKnown(final Risk risk) throws IOException {
+        risk.given.addAll(bearings.known(risk.item, risk.corrections, risk.shares.keySet()));
+        final UUID id = Corrections.uuid(risk.item.id());
+        final Transfer own = risk.owner != null ? null
+            : bearings.unused(risk.item.since()).stream().filter(each -> each.id().equals(id)).findAny().orElse(null);
+        if (own != null && risk.given.isEmpty()) {
+            risks.remove(id);
+        } else if (own != null) {
+            bearings.use(risk.item, own);
+            risk.given.add(own);
         }
-        accounts(given).forEach(account -> risk.shares.putIfAbsent(account, Owner.Share.NONE));
-        for (final Map.Entry<Long, Owner.Share> share : risk.shares.entrySet()) {
-            final long due = due(risk, share.getKey(), given);
-            if (due != 0 && risk.state != Break.State.CARRIED) {
-                given.addAll(bearings.use(risk.item, share.getKey(), due, due + share.getValue().gross() - share.getValue().borne()));
+    }
+
+    /** Lets items take the transfers of persons that evidently belong to them. Returns true if there were any. */
+    private boolean adopt(final List<Risk> judged) throws IOException {
+        final Adoptions adoptions = new Adoptions(bearings, nights.corrections());
+        for (final Risk risk : judged) {
+            accounts(risk.given).forEach(account -> risk.shares.putIfAbsent(account, Owner.Share.NONE));
+            if (risk.owner == null && risk.corrections.amount() != 0 && risk.shares.isEmpty()) {
+                // A person can have passed on a correction whose item no bill has.
+                final long amount = -risk.corrections.amount();
+                final Adoptions.Want want = new Adoptions.Want(risk.item, risk.corrections, amount, amount, risk.given);
+                for (final long account : accounts(bearings.unused(risk.item.since())).toList()) {
+                    adoptions.ask(want, account);
+                }
+            }
+            for (final Map.Entry<Long, Owner.Share> share : risk.shares.entrySet()) {
+                final long due = due(risk, share.getKey(), risk.given);
+                if (due != 0 && risk.state != Break.State.CARRIED) {
+                    final long gross = due + share.getValue().gross() - share.getValue().borne();
+                    adoptions.ask(new Adoptions.Want(risk.item, risk.corrections, due, gross, risk.given), share.getKey());
+                }
             }
         }
-        judge(risk, given);
+        return adoptions.adopt();
     }
 
     /** Each account owes its share, less what transfers have taken from it. That is withheld, whatever has made it due. */
-    private void judge(final Risk risk, final List<Transfer> given) {
+    private void judge(final Risk risk) {
+        final List<Transfer> given = risk.given;
+        accounts(given).forEach(account -> risk.shares.putIfAbsent(account, Owner.Share.NONE));
         given.sort(Comparator.comparingLong(Transfer::sequence));
         risk.moved = given.stream().map(Transfer::bookDate).filter(Objects::nonNull).max(LocalDate::compareTo).orElse(LocalDate.MIN);
         for (final long account : risk.shares.keySet()) {
@@ -306,17 +340,6 @@ final class Risks {
             risk.shares.forEach((account, share) -> open(risk, account, Math.max(0, share.withheld() - Math.max(0, share.borne())),
                 since(risk), owed, true));
         }
-    }
-
-    /** Finds the transfers by which a person has passed on a correction whose item no bill has. */
-    private List<Transfer> counterpart(final Risk risk) throws IOException {
-        for (final long account : accounts(bearings.unused(risk.item.since())).toList()) {
-            final List<Transfer> found = bearings.use(risk.item, account, -risk.corrections.amount(), 0);
-            if (!found.isEmpty()) {
-                return found;
-            }
-        }
-        return List.of();
     }
 
     /** A person can let a payee bear its part before fees, or divide the whole amount in another way. */

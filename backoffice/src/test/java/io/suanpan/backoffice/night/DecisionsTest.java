@@ -170,6 +170,37 @@ class DecisionsTest {
         assertEquals(List.of(real, List.of()), List.of(paid(), shop.breaks().list()));
     }
 
+    /** Order B has the price of A, and no commission. No bill has paid either, unless the story says so. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # story                                                                                     | unexplained | merchant | market
+        pay; pay-b; bill; bill; move merchant suspense 1000                                         | 1 |    0 |   0
+        pay; pay-b; bill; bill; correct; move merchant suspense 1000                                | 1 |    0 |   0
+        pay; pay-b; bill; bill; correct; move merchant suspense 400; move merchant suspense 600     | 2 |    0 |   0
+        pay; pay-b; bill; bill; correct; move merchant suspense 1000; night; paid-b                 | 1 | 1000 |   0
+        pay; pay-b; bill; bill; move merchant suspense 1000; lose; paid-b                           | 1 | 1000 |   0
+        pay; bill; bill; correct; move merchant suspense 1000; move merchant suspense 700           | 2 |    0 |   0
+        pay; bill; bill; correct; move merchant suspense 1000                                       | 0 | -300 | 300
+        pay-plain; pay-b; bill; bill; correct; move merchant suspense 1000                          | 1 |    0 |   0
+        pay-plain; pay-b; bill; bill; correct; move merchant suspense 1000; bill; move merchant suspense 1000 | 0 | 0 | 0
+        pay-plain; bill; bill; correct; pay-b; bill; bill; move merchant suspense 1000              | 0 |    0 |   0
+        """)
+    void shouldAdoptNoTransferByGuess(final String story, final long unexplained, final long merchant, final long market)
+        throws IOException {
+        play(story);
+        PAID.forEach(account -> shop.send(shop.posting(Command.transfer(), Shop.BANK, account, LARGE, 1)));
+        play("bill; bill");
+        final List<Break> transfers = shop.breaks().list().stream().filter(each -> each.subject().contains("no break explains")).toList();
+        assertEquals(unexplained, transfers.size());
+        assertTrue(paid().get(0) <= LARGE + merchant && paid().get(2) <= LARGE + market, paid()::toString);
+
+        for (final Break each : transfers) {
+            shop.breaks().decide(each.id().toString(), Choice.MERCHANT);
+        }
+        play("decide; bill; bill");
+        assertEquals(List.of(List.of(LARGE + merchant, LARGE, LARGE + market), List.of()), List.of(paid(), shop.breaks().list()));
+    }
+
     @Test
     void shouldRefuseADecisionWhileATransferOfAPersonCountsForNothing() throws IOException {
         act("pay");
@@ -309,6 +340,12 @@ class DecisionsTest {
         switch (words[0]) {
             case "pay" -> shop.send(sale.rule("market"));
             case "pay-fee" -> shop.send(sale.rule("ours"));
+            case "pay-plain" -> shop.send(sale);
+            case "pay-b" -> shop.send(OrderCommand.pay("B", Shop.CHANNEL, Shop.MERCHANT, 1_000));
+            case "paid-b" -> {
+                shop.write("bill-" + Shop.FIRST + ".csv", "kind,no,step,amount,state\nP,B,,1000,ok\n");
+                shop.night();
+            }
             case "pay-kept" -> shop.send(sale.rule("kept"));
             case "no-rules" -> shop.plan(plan + "channels.pay.book.refunds = false");
             case "none" -> {

@@ -104,7 +104,7 @@ class MisbehavingChannelTest {
         try (Shop opened = new Shop(home, "")) {
             begin(opened, settings);
             while (today < Campaign.size(5, 16)) {
-                IntStream.range(0, 5).forEach(i -> sell(Trouble.values()[random.nextInt(Trouble.values().length)], price()));
+                IntStream.range(0, 5).forEach(i -> sell(Trouble.values()[random.nextInt(Trouble.values().length)], PRICE));
                 closeDay();
                 for (int acts = 1 + random.nextInt(4); acts > 0; acts--) {
                     act();
@@ -112,11 +112,6 @@ class MisbehavingChannelTest {
             }
             end();
         }
-    }
-
-    /** Only its amount tells the item of a person's transfer. No price equals another, its half, or its rest after the commission. */
-    private long price() {
-        return 2 * PRICE + 20 + 200L * (sales.size() % 100);
     }
 
     private static List<String> plans() {
