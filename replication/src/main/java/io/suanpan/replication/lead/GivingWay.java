@@ -1,8 +1,11 @@
 package io.suanpan.replication.lead;
 
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * The rule by which a leader gives way: a pure function of measured facts. Each reason compares the leader with other members that are a
@@ -102,13 +105,27 @@ record GivingWay(long timeoutNs, int members, int leader) {
 
     /** Returns true if the others can elect a leader after a term, and have not done so yet. */
     boolean areElecting(final long term, final Map<Integer, Pulse> others) {
-        return isMajority(others, other -> true) && others.values().stream().noneMatch(other -> other.hasJoined() && other.term() > term);
+        return isMajority(withUnheard(others), other -> true)
+            && others.values().stream().noneMatch(other -> other.hasJoined() && other.term() > term);
     }
 
     /** The others need not follow, because a leader that stalls can be the reason why they do not. */
     private boolean isStalled(final long overdueNs, final Map<Integer, Pulse> others) {
         return overdueNs > 0
-            && isMajority(others, other -> overdueNs > WORSE * other.longestNs() + OUTLIER * Math.min(other.writeNs(), timeoutNs));
+            && isMajority(withUnheard(others),
+                other -> overdueNs > WORSE * other.longestNs() + OUTLIER * Math.min(other.writeNs(), timeoutNs));
+    }
+
+    /**
+     * Adds the members that only another member reaches. Each counts as the best such member does, because a leader that stalls loses
+     * nothing if they cannot write.
+     */
+    private Map<Integer, Pulse> withUnheard(final Map<Integer, Pulse> others) {
+        final Map<Integer, Pulse> all = new HashMap<>(others);
+        IntStream.range(0, members).filter(id -> id != leader && !others.containsKey(id))
+            .forEach(id -> others.values().stream().filter(other -> !other.links().isEmpty() && hears(other, id))
+                .min(Comparator.comparingLong(Pulse::waitNs)).ifPresent(witness -> all.put(id, witness)));
+        return all;
     }
 
     /** Aeron ends a new term if one sync outlasts the timeout. So a leader that still commits does not leave it to such disks. */

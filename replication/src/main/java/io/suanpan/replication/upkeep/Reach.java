@@ -1,6 +1,7 @@
 package io.suanpan.replication.upkeep;
 
 import io.aeron.exceptions.AeronException;
+import java.util.LongSummaryStatistics;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -13,10 +14,15 @@ final class Reach {
     private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
     /** Wait before a member that has a log asks the others. Most starts and elections are over by then. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
+    /** Only the leader sends the log. So if nothing arrives for this long, one member that has purged it is proof enough. */
+    private static final long STUCK_NS = TimeUnit.SECONDS.toNanos(20);
 
     private final UpkeptMember member;
     private long sinceNs;
     private long nextNs;
+    /** End of this member's log, and the time since which it is there. */
+    private long end;
+    private long grownNs;
     private boolean waits;
     private boolean told;
 
@@ -32,20 +38,21 @@ final class Reach {
         if (!waits) {
             waits = true;
             sinceNs = nowNs;
+            grownNs = nowNs;
             nextNs = nowNs;
         }
         if (told || nowNs - nextNs < 0) {
             return;
         }
         nextNs = nowNs + PERIOD_NS;
-        final OutOfReachException fault = fault(nowNs - sinceNs);
+        final OutOfReachException fault = fault(nowNs);
         if (fault != null) {
             told = true;
             member.onOutOfReach(fault);
         }
     }
 
-    private OutOfReachException fault(final long waitedNs) {
+    private OutOfReachException fault(final long nowNs) {
         final LogExtent log;
         try (LogArchive archive = new LogArchive(member.archive())) {
             log = archive.log();
@@ -54,23 +61,18 @@ final class Reach {
         if (log.start() > Math.max(0, snapshot)) {
             return OutOfReachException.baseless(member.id(), log.start());
         }
-        final long start = log.end() == 0 || waitedNs >= PATIENCE_NS ? leastStart() : -1;
-        return start > log.end() ? OutOfReachException.behind(member.id(), log.end(), start) : null;
-    }
-
-    /** Beginning of the log in a running cluster; -1 = no cluster runs without this member. */
-    private long leastStart() {
-        final int majority = (member.others().size() + 1) / 2 + 1;
-        int answers = 0;
-        long least = Long.MAX_VALUE;
-        for (final int other : member.others()) {
-            final long start = start(other);
-            if (start >= 0) {
-                least = Math.min(least, start);
-                answers++;
-            }
+        if (log.end() != end) {
+            end = log.end();
+            grownNs = nowNs;
         }
-        return answers < majority ? -1 : least;
+        if (log.end() > 0 && nowNs - sinceNs < PATIENCE_NS) {
+            return null;
+        }
+        final LongSummaryStatistics starts = member.others().stream().mapToLong(this::start).filter(start -> start >= 0)
+            .summaryStatistics();
+        final long start = nowNs - grownNs >= STUCK_NS ? starts.getMax() : starts.getMin();
+        final boolean runsWithoutIt = starts.getCount() > (member.others().size() + 1) / 2;
+        return runsWithoutIt && start > log.end() ? OutOfReachException.behind(member.id(), log.end(), start) : null;
     }
 
     /** Beginning of another member's log; -1 = it does not answer. */

@@ -41,11 +41,14 @@ class GivingWayTest {
         stuck well well               | NO_APPLY     | 6         | true
         slow well well                | SLOW_DISK    | 9         | true
         lossy well well               | SLOW_ANSWERS | 20        | true
+        hung well apart               | NO_COMMIT    | 3         | false
         hung slow slow                | NO_COMMIT    | 15        | true
         hung well well well down      | NO_COMMIT    | 3         | true
         lossy well well well hung     | SLOW_ANSWERS | 20        | true
         # the others are no majority that can write
         hung well down                |              |           | false
+        well well apart               |              |           | false
+        hung hung apart               |              |           | false
         hung well hung                |              |           | false
         unheard well down             |              |           | false
         stuck well stuck              |              |           | false
@@ -190,6 +193,7 @@ class GivingWayTest {
             case "stuck" -> member.applies = false;
             case "lossy" -> member.loss = 0.1;
             case "cut" -> member.loss = 1;
+            case "apart" -> member.reachesLeader = false;
             case "down" -> member.isUp = false;
             default -> assertEquals("well", fault);
         }

@@ -36,6 +36,8 @@ final class VirtualCluster {
         /** Chance that a probe to or from this member is lost or late. */
         double loss;
         boolean isUp = true;
+        /** False = its link to the leader is cut. */
+        boolean reachesLeader = true;
         boolean hasLargePackets = true;
         boolean applies = true;
 
@@ -115,7 +117,7 @@ final class VirtualCluster {
     private Map<Integer, Pulse> pulses() {
         final Map<Integer, Pulse> pulses = new HashMap<>();
         for (int id = 1; id < members.size(); id++) {
-            if (members.get(id).isUp) {
+            if (members.get(id).isUp && members.get(id).reachesLeader) {
                 pulses.put(id, members.get(id).vitals.pulse().with(members.get(id).links));
             }
         }
@@ -128,7 +130,7 @@ final class VirtualCluster {
         final long[] written = new long[members.size()];
         for (int id = 0; id < written.length; id++) {
             final Member member = members.get(id);
-            member.received = carriesLog && member.isUp ? leader().received : member.received;
+            member.received = carriesLog && member.isUp && member.reachesLeader ? leader().received : member.received;
             member.write();
             written[id] = member.written;
         }
