@@ -162,12 +162,16 @@ public final class CarryOver implements Match.Listener {
         final Confirmations confirmed = new Confirmations(books, items, matches.get(0).either());
         matches.removeIf(match -> Match.has(match.ours(), Status.UNDONE) && endsItsRefund(match.ours()));
         matches.replaceAll(match -> confirmed.isUndoneOnlyByUs(match) ? match.onlyOurs(match.place()) : match);
+        matches.replaceAll(this::withoutAwaitedRefund);
         matches.stream().filter(match -> Match.has(match.theirs(), Status.UNDONE)).forEach(match -> onUndoing(match.theirs(), confirmed));
-        matches.removeIf(match -> !match.isDifference());
+        // A failure on both sides still takes back a row that the books have never had.
+        matches.removeIf(
+            match -> !match.isDifference() && !(Match.has(match.theirs(), Status.FAILED) && confirmed.hasUnbooked(match.theirs())));
         final List<KeyParts> differing = matches.stream().filter(match -> match.outcome() != MatchOutcome.EQUAL).map(Match::parts).toList();
         // The others of its order show the duplicate.
         matches.removeIf(match -> match.outcome() == MatchOutcome.EQUAL && differing.stream().anyMatch(match.parts()::fits));
         findFailures(confirmed);
+        matches.removeIf(match -> !match.isDifference());
         matches.removeIf(this::endsAnItem);
         matches.removeIf(match -> match.theirs() == null && end(items.stream().filter(item -> item.isCompletedBy(match.ours())).toList()));
         matches.removeAll(List.copyOf(matches).stream().filter(this::changesItsItem).toList());
@@ -183,6 +187,16 @@ public final class CarryOver implements Match.Listener {
 
     private boolean endsItsRefund(final Row failure) {
         return end(items.stream().filter(item -> item.isUndoneBy(failure)).toList());
+    }
+
+    /** A refund that has failed on its own date still ends the item of an earlier row. Only its failure is then left to compare. */
+    private Match withoutAwaitedRefund(final Match match) {
+        if (!match.hasRefundWithFailure() || (match.theirs() != null && match.outcome() != MatchOutcome.EQUAL)
+            || !endsAnItem(new Match(MatchOutcome.ONLY_OURS, match.ours().withStatus(Status.SUCCESS), null, false, match.place()))) {
+            return match;
+        }
+        return new Match(match.outcome(), match.ours().withStatus(Status.UNDONE),
+            match.theirs() == null ? null : match.theirs().withStatus(Status.UNDONE), match.duplicate(), match.place());
     }
 
     /** A failed row moves money back if an earlier row has moved it, whatever the books and persons have made of that row. */

@@ -32,9 +32,19 @@ record Match(MatchOutcome outcome, Row ours, Row theirs, boolean duplicate, int 
             Integer.toString(own.length()), theirs == null ? own : own + theirs.line());
     }
 
-    /** Returns true if it only needs to be counted. Our failure of a refund can end the item of an earlier date. */
+    /** Returns true if it only needs to be counted. A failure can concern the item of an earlier date. */
     boolean isPlain() {
-        return !isDifference() && !has(ours, Status.UNDONE);
+        return !isDifference() && !has(ours, Status.UNDONE) && !has(ours, Status.FAILED);
+    }
+
+    /** Returns true if only we have it, and it has left no money moved. No bill needs to have it. */
+    boolean isUnsettled() {
+        return theirs == null && (ours.status() == Status.FAILED || ours.status() == Status.PENDING);
+    }
+
+    /** Returns true if our side is a refund that was made and has failed on the same date. */
+    boolean hasRefundWithFailure() {
+        return has(ours, Status.FAILED) && kind() == Kind.REFUND && ours.isOfCall();
     }
 
     /** Our side alone. The place decides the id of its item. */
@@ -68,7 +78,7 @@ record Match(MatchOutcome outcome, Row ours, Row theirs, boolean duplicate, int 
 
     /** Whether a person should look at it. */
     boolean isDifference() {
-        return outcome != MatchOutcome.EQUAL || duplicate;
+        return (outcome != MatchOutcome.EQUAL || duplicate) && !isUnsettled();
     }
 
     /** Whether a side is pending. Pending movements end by waiting or by a capture, never by a correction. */

@@ -31,6 +31,8 @@ final class Matcher {
     private final Match.Listener listener;
     private long unsettled;
     private int place;
+    /** Places of unsettled rows count down, so that they do not change the ids of the other items. */
+    private int lastPlace;
 
     /** Rows of both sides that may be the same movements. */
     private record Group(List<Row> ours, List<Row> theirs) {
@@ -62,6 +64,7 @@ final class Matcher {
             final Row own = order <= 0 ? ours.row() : null;
             final Row other = order >= 0 ? theirs.row() : null;
             place = 0;
+            lastPlace = Integer.MAX_VALUE;
             if ((own != null && ours.repeats()) || (other != null && theirs.repeats()) || (order == 0 && !isPlainPair(own, other))) {
                 matchKey((own == null ? other : own).key());
                 continue;
@@ -264,10 +267,15 @@ final class Matcher {
     }
 
     private void tell(final Row own, final Row other, final boolean duplicate) throws IOException {
-        if (other == null && (own.status() == Status.FAILED || own.status() == Status.PENDING)) {
-            unsettled++;
-        } else {
-            listener.onMatch(new Match(outcome(own, other), own, other, duplicate, place++));
+        final Match match = new Match(outcome(own, other), own, other, duplicate, place);
+        if (!match.isUnsettled()) {
+            place++;
+            listener.onMatch(match);
+            return;
+        }
+        unsettled++;
+        if (match.hasRefundWithFailure()) {
+            listener.onMatch(match.onlyOurs(lastPlace--));
         }
     }
 }

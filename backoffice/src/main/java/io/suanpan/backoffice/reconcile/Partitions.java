@@ -121,7 +121,9 @@ final class Partitions implements Closeable {
             other.sort("", ReconcileProgress.NONE);
             final Side ourSide = new Side(own, true, context.keys().addLegs(), compared);
             final Matcher matcher = new Matcher(ourSide, new Side(other, false, false, kind -> true), match -> {
-                counts.tallies.merge(new Summary.Group(match.outcome(), match.kind()), Summary.Tally.of(match), Summary.Tally::plus);
+                if (!match.isUnsettled()) {
+                    counts.tallies.merge(new Summary.Group(match.outcome(), match.kind()), Summary.Tally.of(match), Summary.Tally::plus);
+                }
                 if (!match.isPlain()) {
                     synchronized (this) {
                         findings.add(match.line());

@@ -85,6 +85,7 @@ class DecisionsTest {
         bill P1000; pay; bill; bill P1000!                                                          |    0 |   0 |   0
         pay; bill P1000 R-300; refund; bill R-300!                                                  |  700 |   0 | 300
         # Rows and postings after a decision
+        pay; no-rules; bill P1000 R-300; refund; fail; bill; bill                                   |  490 |   0 | 210
         pay; refund; bill P1000; decide                                                             |  700 |   0 | 300
         pay; refund; bill P1000; decide; bill R-300!; bill                                          |  700 |   0 | 300
         pay; refund; bill P1000; decide; fail; bill R-300!                                          |  700 |   0 | 300
@@ -199,6 +200,17 @@ class DecisionsTest {
         }
         play("decide; bill; bill");
         assertEquals(List.of(List.of(LARGE + merchant, LARGE, LARGE + market), List.of()), List.of(paid(), shop.breaks().list()));
+    }
+
+    /** Books and bills both have the refund and its failure, on whichever dates. */
+    @ParameterizedTest
+    @ValueSource(strings = {"bill P1000 R-300; fail; bill R-300!", "bill P1000 R-300; fail; bill; bill R-300!",
+        "no-rules; bill P1000 R-300; refund; fail; bill R-300!",
+        "no-rules; bill P1000 R-300; no-rules; bill R-300!; refund; fail; bill"})
+    void shouldLeaveNoBreakForARefundThatFailsOnTheDateOfItsBooking(final String story) throws IOException {
+        play("pay; " + story + "; bill");
+
+        assertEquals(List.of(List.of(700L, 0L, 300L), List.of()), List.of(paid(), shop.breaks().list()));
     }
 
     @Test
