@@ -113,17 +113,23 @@ final class BillOrders {
         }
         final Found found = kind == Kind.PAYMENT ? only(parts, number) : order(parts, parts.order().isEmpty() ? number : parts.order());
         if (found != null && (kind == Kind.PAYMENT || !found.refunds(number).isEmpty())) {
-            final Predicate<OrderEvent> counts = step -> isEarlier.test(step.bookDate())
+            final Predicate<OrderEvent> counts = step -> stands(step.bookDate(), found.order().code(), date)
                 && (kind == Kind.PAYMENT || step.amount() == amount || step.amount() + step.fee() == amount);
             final Stream<OrderEvent> made = kind == Kind.PAYMENT ? found.sales() : found.refunds(number).stream();
             final Stream<OrderEvent> failed = kind == Kind.PAYMENT ? found.done(OrderEvent.Kind.REFUND, Movement.FAILED_SALE)
                 : found.done(OrderEvent.Kind.REFUND_FAILED, number);
             return (int) Math.max(0, made.filter(counts).count() - failed.filter(counts).count());
         }
-        final Predicate<Transfer> counts = posting -> isEarlier.test(posting.bookDate()) && posting.amount() > 0
+        final Predicate<Transfer> counts = posting -> stands(posting.bookDate(), posting.code(), date) && posting.amount() > 0
             && (kind == Kind.PAYMENT ? isSale(posting) : isRefund(posting) && posting.amount() == amount);
         return (kind == Kind.PAYMENT ? payments(parts, number) : books.search(number)).stream().anyMatch(counts)
             || keyed.find(key).stream().anyMatch(counts) ? 1 : 0;
+    }
+
+    /** A posting with a code that is not compared meets no row of its own date, so it counts like an earlier one. */
+    private boolean stands(final LocalDate booked, final int code, final LocalDate date) {
+        return booked == null || booked.isBefore(date)
+            || (booked.equals(date) && !channel.codes().isEmpty() && !channel.codes().contains(code));
     }
 
     /** Postings without a reference that carry a key. */

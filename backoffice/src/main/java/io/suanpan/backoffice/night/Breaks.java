@@ -4,6 +4,7 @@ import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.reconcile.WorkDirectory;
+import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.SettleException;
@@ -98,7 +99,9 @@ public final class Breaks {
         final Channels channels = new Channels(books, plan, directory, report, settled());
         channels.reconcile(report.newest(), new DayPostings(plan.directory().resolve("postings"), progress), progress);
         review(channels, report);
-        plan.plans().forEach(channels::publish);
+        for (final Plan each : plan.plans()) {
+            channels.inform(each);
+        }
         channels.writeLists();
         return channels;
     }

@@ -205,8 +205,17 @@ final class Channels {
 
     /** Returns what the settlements of a plan must know after this run. Changes nothing. */
     Withholding withholding(final Plan of, final Withholding old) {
-        lists.put(of, new WithheldList(books, of, directory, settled, old, inherited(of, old), of(of), differences));
+        lists.put(of, new WithheldList(books, of, directory, new WithheldList.Dates(settled, firstGuarded(of, old), report.today()), old,
+            inherited(of, old), of(of), differences));
         return lists.get(of).next;
+    }
+
+    /** First date that a new channel must not skip. A plan that begins to use bills pays the dates before its night by the books. */
+    private LocalDate firstGuarded(final Plan of, final Withholding old) {
+        final LocalDate own = settled(books, of);
+        final boolean usesBills = own.isAfter(LocalDate.EPOCH)
+            && old.parts().stream().anyMatch(part -> part.account() != Withholding.UNNAMED);
+        return usesBills ? of.firstUnsettled(own) : Collections.max(List.of(of.firstUnsettled(own), plan.firstDate()));
     }
 
     /** A merchant can change its plan, so a plan also takes the claims of the others. A new one asks all that have written lately. */
@@ -229,6 +238,12 @@ final class Channels {
     /** The same, and puts it into the ledger. */
     Withholding publish(final Plan of) {
         return Withholding.publish(books, of, report.today(), old -> withholding(of, old));
+    }
+
+    /** Tells every settlement of a plan what the bills say, and where they are. */
+    void inform(final Plan of) throws IOException {
+        Drafts.note(of, plan.file(), !of(of).isEmpty());
+        publish(of);
     }
 
     /** Returns true if the bills let a date be settled. Otherwise the report has the reason. Call it after {@link #publish}. */

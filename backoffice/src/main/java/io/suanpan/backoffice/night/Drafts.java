@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Reconciliation for a settlement that comes before the night. It runs the night's code on a temporary copy of the night's results, and
+ * Reconciliation for a settlement outside the night. It runs the night's code on a temporary copy of the night's results, and
  * books nothing. It goes past a bill that is missing, so that what the other bills deny is withheld. Each night leaves the path of its
  * plan in the output directory of its settlement plans.
  */

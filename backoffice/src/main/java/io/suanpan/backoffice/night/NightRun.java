@@ -210,10 +210,8 @@ public final class NightRun {
         return isBooked ? Collections.min(List.of(proof.agreed(), last)) : LocalDate.EPOCH;
     }
 
-    /** Tells every settlement of a plan what the bills say, and where they are. */
     private void withhold(final Plan of) throws IOException {
-        Drafts.note(of, plan.file(), !channels.of(of).isEmpty());
-        channels.publish(of);
+        channels.inform(of);
         if (!channels.of(of).isEmpty() && of.billWarning() != null) {
             report.warn(of.billWarning());
         }

@@ -2,6 +2,7 @@ package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.Standing;
 import io.suanpan.backoffice.settle.stored.Withholding;
 import io.suanpan.backoffice.settle.stored.Withholding.Held;
 import io.suanpan.backoffice.settle.stored.Withholding.Part;
@@ -33,6 +34,16 @@ final class WithheldList {
     private final Plan plan;
     private final NightDirectory directory;
     private final LocalDate firstUnsettled;
+    private final Dates dates;
+
+    /**
+     * Dates of a run.
+     *
+     * @param settled      newest one that all plans have settled
+     * @param firstGuarded first one whose money a new channel must confirm
+     * @param today        first one that is not closed
+     */
+    record Dates(LocalDate settled, LocalDate firstGuarded, LocalDate today) {}
 
     /**
      * Calculates the state.
@@ -41,12 +52,13 @@ final class WithheldList {
      * @param own         channels of the run that count for the plan
      * @param differences those whose review has succeeded
      */
-    WithheldList(final Books books, final Plan plan, final NightDirectory directory, final LocalDate settled, final Withholding old,
+    WithheldList(final Books books, final Plan plan, final NightDirectory directory, final Dates dates, final Withholding old,
         final List<Part> inherited, final List<ChannelNights> own, final List<Differences> differences) {
         this.books = books;
         this.plan = plan;
         this.directory = directory;
-        firstUnsettled = plan.firstUnsettled(settled);
+        this.dates = dates;
+        firstUnsettled = plan.firstUnsettled(dates.settled());
         final Map<Long, List<Held>> claims = claims(old, inherited);
         final SortedMap<Long, Part> parts = new TreeMap<>();
         own.stream().collect(Collectors.groupingBy(nights -> nights.channel().account())).forEach((account, channels) -> parts.put(account,
@@ -83,7 +95,7 @@ final class WithheldList {
         final Channel channel = channels.get(0).channel();
         final LocalDate first = min(channels.stream().map(nights -> nights.channel().firstDate()));
         final Part before = old != null ? new Part(old.account(), old.next(), old.stopped(), claims)
-            : new Part(channel.account(), first, LocalDate.MAX, claims);
+            : new Part(channel.account(), min(Stream.of(first, dates.firstGuarded())), LocalDate.MAX, claims);
         if (reviews.size() < channels.size() || !channels.stream().allMatch(ChannelNights::isChecked)) {
             return new Part(before.account(), before.next(), min(Stream.of(before.stopped(), first)), before.held());
         }
@@ -92,7 +104,7 @@ final class WithheldList {
         held.addAll(keep(before.account(), held,
             before.held().stream().filter(each -> !reviews.stream().allMatch(review -> review.accountsFor(each))).toList()));
 
-        LocalDate skipped = before.next().isBefore(first) && before.hasUnreconciledMoney(books) ? before.next() : LocalDate.MAX;
+        LocalDate skipped = hasPaid(before, min(Stream.of(first, dates.today()))) ? before.next() : LocalDate.MAX;
         LocalDate stopped = before.stopped().isBefore(before.next()) && before.stopped().isAfter(directory.accepted())
             && channels.stream().noneMatch(nights -> nights.hasCompared(before.stopped())) ? before.stopped() : LocalDate.MAX;
         final LocalDate doubted = min(Stream.of(skipped, stopped));
@@ -102,8 +114,21 @@ final class WithheldList {
             stopped = LocalDate.MAX;
         }
         final LocalDate unsearched = plan.waitsForBills() ? min(reviews.stream().map(Differences::unsearched)) : LocalDate.MAX;
-        return new Part(before.account(), min(Stream.concat(Stream.of(skipped), channels.stream().map(ChannelNights::firstLacking))),
+        // A channel that begins in the future can still pay somebody before that.
+        final LocalDate unknown = first.isAfter(dates.today()) ? min(Stream.of(skipped, dates.today())) : skipped;
+        return new Part(before.account(), min(Stream.concat(Stream.of(unknown), channels.stream().map(ChannelNights::firstLacking))),
             min(Stream.concat(Stream.of(stopped, unsearched), reviews.stream().map(Differences::stopped))), held);
+    }
+
+    /** Returns true if an account may have paid somebody on a date that is not reconciled, and is before another. */
+    private boolean hasPaid(final Part part, final LocalDate end) {
+        if (!part.next().isBefore(end) || !part.hasUnreconciledMoney(books)) {
+            return false;
+        }
+        final AccountRows rows = new AccountRows(books, part.account());
+        final Standing opening = rows.before(part.next());
+        final Standing closing = rows.before(end);
+        return opening == null || closing == null || opening.debitsPosted() != closing.debitsPosted();
     }
 
     private Part foreign(final Part part) {

@@ -28,9 +28,7 @@ record Clearance(Withholding withholding, List<Part> heldBack, LocalDate unrecon
         if (runs.of(date) != null) {
             return ofBegun(books, runs, runs.of(date), known);
         }
-        if (date.isBefore(known.unreconciled()) && !Withholding.mayBeLost(books, runs)) {
-            return new Clearance(known, List.of(), null, null);
-        }
+        // Also for a reconciled date: a bill or the list of merchants can have changed since.
         final Reconciler.Result result = reconciler.reconcile(known, date, !date.isAfter(runs.sentBeforeRestore()), publishes);
         final List<Part> behind = result.withholding().parts().stream().filter(part -> !part.next().isAfter(date))
             .filter(part -> !result.isWhole() || result.lacking().contains(part.account()) || part.hasUnreconciledMoney(books)).toList();

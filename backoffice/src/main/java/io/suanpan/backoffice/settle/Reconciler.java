@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.Set;
 
-/** Source of what the channels' bills say, for a settlement whose date the ledger does not know as reconciled. */
+/** Source of what the channels' bills say at the time of a settlement. */
 @FunctionalInterface
 public interface Reconciler {
     /** Has no bills to read. */
@@ -22,7 +22,7 @@ public interface Reconciler {
     record Result(Withholding withholding, boolean isWhole, Set<Long> lacking, Set<Long> unexplained, String obstacle) {}
 
     /**
-     * Compares the bills that no end-of-day run has compared yet.
+     * Compares the bills that no end-of-day run has compared in their present form, and judges all open items.
      *
      * @param known      what the ledger has
      * @param isAsOfThen whether to leave out the bills after the date

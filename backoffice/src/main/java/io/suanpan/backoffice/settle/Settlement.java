@@ -64,7 +64,7 @@ public final class Settlement {
         return this;
     }
 
-    /** Lets it compare the bills of a date that the night has not reconciled yet. Otherwise such a date waits. */
+    /** Lets it compare the bills as they are now. Otherwise a date that the night has not reconciled waits. */
     public Settlement reconcilingWith(final Reconciler value) {
         reconciler = value;
         return this;

@@ -109,6 +109,25 @@ class WithheldTest {
         assertEquals(List.of(NightReport.Outcome.DONE, 100L), List.of(shop.night().outcome(), shop.held()));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"R,X,R,-5001", "C,X,C,-5001"})
+    void shouldStopForMoneyOutOfAnotherChannelsOrder(final String row) throws IOException {
+        shop.account(11_001);
+        shop.send(OrderCommand.pay("X", 11_001, Shop.MERCHANT, 9_000));
+
+        assertEquals(List.of(NightReport.Outcome.STOPPED, 0L), List.of(night(row).outcome(), shop.held()));
+        assertEquals(List.of(-5_001L), shop.breaks().list().stream().map(Break::owed).toList());
+    }
+
+    @Test
+    void shouldWithholdAFailedSaleWhoseCodeIsNotCompared() throws IOException {
+        shop.plan(PLAN + "channels.pay.codes = [1]");
+        shop.send(OrderCommand.pay("B", Shop.CHANNEL, Shop.MERCHANT, 600).code(5));
+        night(sale("A", 100) + " P,B,,600,no");
+
+        assertEquals(List.of(100L, 1), List.of(paid(Shop.MERCHANT), shop.breaks().list().size()));
+    }
+
     /** The sale B of 1000 has the commission. The last columns are what the merchant, the marketplace and the suspense account get. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -246,6 +265,54 @@ class WithheldTest {
         assertEquals(100, paid(Shop.MERCHANT));
         decide(Choice.US);
         assertEquals(List.of(NightReport.Outcome.DONE, 700L), List.of(shop.night().outcome(), paid(Shop.MERCHANT)));
+    }
+
+    /** The second channel pays 600 on one day. Its bills show that sale as failed. It joins the plan after day 0 or day 2. */
+    @ParameterizedTest
+    @CsvSource({"0, 2, DONE", "1, 2, WAITING", "2, 2, DONE", "1, 0, WAITING", "2, 0, DONE"})
+    void shouldPayNoUnsettledDateThatANewChannelSkips(final int sold, final int joined, final NightReport.Outcome outcome)
+        throws IOException {
+        shop.account(11_001);
+        for (int date = 0; date <= 2; date++) {
+            if (date == sold) {
+                shop.send(OrderCommand.pay("X", 11_001, Shop.MERCHANT, 600));
+            }
+            shop.write("other-" + Shop.day(date) + ".csv", "kind,no,step,amount,state\n" + (date == sold ? "P,X,,600,no\n" : ""));
+            bill("");
+            if (date == 0) {
+                shop.night();
+            }
+            if (date == joined) {
+                shop.plan(PLAN + "channels.other { account = 11001, ledger = 156, format = csv, map = map.conf, stop-above = 5000, "
+                    + "bill = \"other-{date}.csv\", ignore = [no-totals], first-date = " + Shop.day(2) + " }");
+                shop.night();
+            }
+        }
+
+        assertEquals(List.of(outcome, sold == 0 ? 600L : 0L), List.of(shop.night().outcome(), paid(Shop.MERCHANT)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"merchant added, true", "bill replaced, true", "bill replaced, false"})
+    void shouldSettleByTheBillsAndMerchantsOfNow(final String change, final boolean hasNightRun) throws IOException {
+        if (hasNightRun) {
+            shop.night();
+        }
+        shop.account(22_001);
+        shop.send(OrderCommand.pay("B", Shop.CHANNEL, 22_001, 600));
+        sale("A", 100);
+        final boolean isReplaced = change.equals("bill replaced");
+        if (isReplaced) {
+            shop.merchants("22001,New,3,default,");
+        }
+        bill("P,A,,90 P,B,,600" + (isReplaced ? "" : ",no"));
+        assertThrows(BadInputException.class, () -> shop.breaks().decide("unknown", Choice.WAIT)); // it has compared the bill
+        shop.merchants("22001,New,3,default,");
+        if (isReplaced) {
+            shop.write("bill-" + Shop.FIRST + ".csv", "kind,no,step,amount,state\nP,A,,90,ok\nP,B,,600,no\n\n");
+        }
+
+        assertEquals(90, shop.settlement().run(Shop.FIRST).total());
     }
 
     @Test

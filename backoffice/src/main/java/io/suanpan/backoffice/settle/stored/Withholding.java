@@ -104,7 +104,7 @@ public record Withholding(List<Part> parts) {
     }
 
     /** Returns true if no night has written one, or none since the ledger was restored. */
-    public static boolean mayBeLost(final Books books, final Runs runs) {
+    private static boolean mayBeLost(final Books books, final Runs runs) {
         final Transfer mark = runs.withholding(Long.MAX_VALUE);
         return mark == null || mark.timestampNs() < books.epochNs();
     }
