@@ -34,7 +34,7 @@ class ChannelTotalTest {
         Matcher    ; ours.status() != theirs.status()                 ; false         ; A,600,no     ;       ; 0
         Matcher    ; ours.amount() == theirs.amount()                 ; true          ; A,500        ;       ; 500
         Matcher    ; ours.row().key().compareTo(theirs.row().key())   ; 0             ; B,600        ;       ; 0
-        Matcher    ; own.status() == Status.PENDING                   ; true          ;              ;       ; 0
+        Match      ; ours.status() == Status.PENDING                  ; true          ;              ;       ; 0
         CarryOver  ; !match.isDifference()                            ; match.ours() == null ; A,600 R,-50 ; ; 600
         PlainPairs ; isSame(own, other, AMOUNT)                       ; true          ; A,500        ;       ; 500
         PlainPairs ; other.bytes[otherCells[STATUS]] == Status.SUCCESS.digit() ; true ; A,600,no     ;       ; 0
