@@ -85,18 +85,19 @@ final class Adoptions {
         // The end of one item must not leave its transfer to another.
         ways.forEach((want, all) -> all.stream().flatMap(way -> way.transfers.stream()).filter(transfer -> {
             final List<Want> wants = takers.getOrDefault(transfer.id(), List.of());
-            return wants.contains(want) && !wants.stream().allMatch(want::isAlike);
+            return wants.contains(want)
+                && (!wants.stream().allMatch(want::isAlike) || all.stream().anyMatch(other -> other.amount != all.get(0).amount));
         }).forEach(corrections::onContested));
         return hasAdopted;
     }
 
-    /** Of losses that are alike, the corrected ones come first, and each must get a transfer. Only they are borne before fees. */
+    /** Losses that are alike take their net amounts in turn. Only corrected ones are borne before fees, when each has a transfer. */
     private boolean isEvident(final Want want, final Way way, final List<Way> open) {
         final List<Want> rivals = way.transfers.stream().flatMap(transfer -> takers.get(transfer.id()).stream()).distinct().toList();
         final long enough = Math.max(1, open.stream().filter(each -> each.transfers.size() == 1).count());
         return open.stream().allMatch(each -> each.account == way.account && each.amount == way.amount)
             && rivals.stream().allMatch(want::isAlike)
-            && rivals.stream().filter(each -> each.isCorrected() || !want.isCorrected()).count() <= enough
+            && (way.amount == want.net || rivals.stream().filter(Want::isCorrected).count() <= enough)
             && way.transfers.stream().noneMatch(
                 transfer -> corrections.isContested(transfer) || (way.amount != want.net && transfer.bookDate().isBefore(want.corrected)));
     }

@@ -182,7 +182,7 @@ class DecisionsTest {
         pay; pay-b; bill; bill; move merchant suspense 1000; lose; paid-b                           | 1 | 1000 |   0
         pay; bill; bill; correct; move merchant suspense 1000; move merchant suspense 700           | 2 |    0 |   0
         pay; bill; bill; correct; move merchant suspense 1000                                       | 0 | -300 | 300
-        pay-plain; pay-b; bill; bill; correct; move merchant suspense 1000                          | 1 |    0 |   0
+        pay-plain; pay-b; bill; bill; correct; move merchant suspense 1000                          | 0 |    0 |   0
         pay-plain; pay-b; bill; bill; correct; move merchant suspense 1000; bill; move merchant suspense 1000 | 0 | 0 | 0
         pay-plain; bill; bill; correct; pay-b; bill; bill; move merchant suspense 1000              | 0 |    0 |   0
         """)

@@ -2,6 +2,7 @@ package io.suanpan.backoffice.settle.stored;
 
 import io.suanpan.backoffice.input.FileStamp;
 import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -25,8 +26,8 @@ public final class AwaitedBill {
     /** Hash of the sizes and times of a bill's files. */
     private static String stamp(final Path path) throws IOException {
         final StringBuilder seen = new StringBuilder();
-        try (Stream<Path> files = Files.isDirectory(path) ? Files.list(path) : Stream.of(path)) {
-            for (final Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+        try (Stream<Path> files = FileLookup.isDirectory(path) ? Files.list(path) : Stream.of(path)) {
+            for (final Path file : files.filter(FileLookup::isRegularFile).sorted().toList()) {
                 seen.append(file.getFileName()).append('/').append(FileStamp.of(file));
             }
         }

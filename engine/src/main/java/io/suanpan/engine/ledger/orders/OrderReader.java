@@ -59,7 +59,7 @@ final class OrderReader implements NamedRecords.Visitor {
     private long[] text;
     private int textWords;
     private int metadataWords;
-    /** Whether a declined attempt after one that was made is only an event of the timeline. */
+    /** True if a declined attempt after one that was made is only an event of the timeline. */
     private boolean skipsLaterDeclines;
     private boolean isFollowed;
     private boolean isHoldFollowed;

@@ -36,7 +36,7 @@ final class Plan {
         boolean isPending;
         boolean isPayer;
         boolean isPayee;
-        /** Whether a capture debits it for a hold that has ended. */
+        /** True if a capture debits it for a hold that has ended. */
         boolean paysLate;
 
         long netDebit() {
