@@ -19,6 +19,7 @@ import io.suanpan.client.Command;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Statement;
+import io.suanpan.client.StatementRow;
 import io.suanpan.client.Transfer;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -105,7 +106,11 @@ final class Portion {
             && (slip.takings.previousStamp() == 0 || slip.hasSetLimit() || !plan.kinds().merchants().isEmpty())));
         open(slip -> slip.account != null && !slip.isBooked).forEach(this::checkCode);
         open(slip -> !slip.isBooked && slip.takings.hasPrevious() && !slip.takings.fromBank.isEmpty()).forEach(slip -> slip
-            .fail(Arrears.UNCLEAR_PAYOUT, ReturnsByHand.after(local, schedule.runs, slip.merchant.account(), slip.takings.fromBank)));
+            .fail(Arrears.UNCLEAR_PAYOUT,
+                ReturnsByHand.after(local, schedule.runs, schedule.date, slip.merchant.account(), slip.takings.fromBank)));
+        final FormerPlans former = new FormerPlans(books, plan.controlAccount());
+        open(slip -> !slip.isBooked)
+            .forEach(slip -> slip.fail(Arrears.UNCLEAR_PAYOUT, former.heldBack(slip.merchant.account(), slip.takings)));
         readReserves(open(slip -> slip.merchant.reserveAccount() != 0 && !slip.isBooked));
         findLostReserves(open(slip -> !slip.isBooked && slip.takings.formerReserve() != 0
             && slip.takings.formerReserve() != slip.merchant.reserveAccount()));
@@ -226,11 +231,30 @@ final class Portion {
             .newestFirst().toNs(schedule.reserveDueNs(slip.merchant.terms())).limit(1)).toList());
         for (int i = 0; i < ripe.size(); i++) {
             if (!pages.get(i).rows().isEmpty()) {
-                ripe.get(i).reserveDue = pages.get(i).rows().get(0).creditsPosted();
+                ripe.get(i).reserveDue = reserveDue(ripe.get(i).merchant, pages.get(i).rows().get(0));
             } else if (pages.get(i).truncatedAtNs() != 0) {
                 readForgottenReserve(ripe.get(i));
             }
         }
+    }
+
+    /** A new plan settles earlier dates late, so its runs do not show the age of what another plan has kept. The ids do. */
+    private long reserveDue(final Merchant merchant, final StatementRow newest) {
+        long due = newest.creditsPosted();
+        List<StatementRow> rows = List.of(newest);
+        while (!rows.isEmpty()) {
+            for (final StatementRow row : rows) {
+                if (Step.of(row.id(), merchant.account()) == Step.KEEP) {
+                    if (Step.date(row.id()).isBefore(schedule.firstKept(merchant.terms()))) {
+                        return due;
+                    }
+                    due = row.creditsPosted() - row.amount();
+                }
+            }
+            rows = local.read(Statement.of(merchant.reserveAccount()).creditsOnly().newestFirst()
+                .toNs(rows.get(rows.size() - 1).timestampNs() - 1).limit(Takings.FIRST_ROWS)).rows();
+        }
+        return due;
     }
 
     private void readForgottenReserve(final Slip slip) {

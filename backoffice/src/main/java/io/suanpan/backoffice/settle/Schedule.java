@@ -87,8 +87,13 @@ final class Schedule {
 
     /** Time up to which all that went into a reserve is due; 0 = nothing is. */
     long reserveDueNs(final Terms terms) {
-        final Run run = runs.before(date.minusDays(Math.max(0, terms.reserveDays() - 1)));
+        final Run run = runs.before(firstKept(terms));
         return run == null ? 0 : run.settledNs();
+    }
+
+    /** First book date whose reserve is not due yet. */
+    LocalDate firstKept(final Terms terms) {
+        return date.minusDays(Math.max(0, terms.reserveDays() - 1));
     }
 
     /** Beginning of the run that has made a record; that of the record itself, if the run is unknown. */

@@ -36,8 +36,10 @@ final class Takings {
 
     final long[] lines = new long[Line.ALL.size()];
 
-    /** Transfers from the bank account that can be returns of payouts. */
+    /** Transfers from the bank account that can be returns of payouts, and their reversals. */
     final List<StatementRow> fromBank = new ArrayList<>();
+    /** Book dates of the payouts whose money has come back. */
+    final List<LocalDate> cameBack = new ArrayList<>();
     /** True if the rows or the amounts do not add up. */
     boolean isUnexplained;
     private final Schedule schedule;
@@ -218,6 +220,11 @@ final class Takings {
         return previous != null;
     }
 
+    /** Control account of the plan that has made the last record, if that is another plan; otherwise 0. */
+    long formerPlan() {
+        return previous == null || previous.userData64() == schedule.plan.controlAccount() ? 0 : previous.userData64();
+    }
+
     /** Account of the newest movement of the reserve in the rows that were read; 0 = none. */
     long formerReserve() {
         return formerReserve;
@@ -353,6 +360,9 @@ final class Takings {
             returnFees += isFee ? back : 0;
             add(isFee ? Line.FEES : Line.PAYOUTS_RETURNED, back);
             hasPostings |= back != 0;
+            if (back > 0) {
+                cameBack.add(Step.date(Step.of(row.id(), account) != null ? row.id() : row.otherId()));
+            }
         }
     }
 
@@ -367,7 +377,7 @@ final class Takings {
             isDone = true;
         } else {
             add(schedule.plan.codes().line(row, change(row)), change(row));
-            if (ReturnsByHand.mayBeOne(row, schedule.plan.bankAccount(), account) && fromBank.size() < Books.ROWS - Bounds.MOST_FRAMES) {
+            if (ReturnsByHand.mayConcern(row, schedule.plan.bankAccount(), account) && fromBank.size() < Books.ROWS - Bounds.MOST_FRAMES) {
                 fromBank.add(row);
             }
             hasPostings = true;

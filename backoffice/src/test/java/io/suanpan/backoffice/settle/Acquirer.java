@@ -46,6 +46,7 @@ final class Acquirer {
 
     private final long base;
     private final List<String> rows = new ArrayList<>();
+    private String output = "out";
 
     Acquirer(final TestLedger ledger, final Path directory, final LocalDate firstDay, final String plan) throws IOException {
         this(ledger.client(), directory, firstDay, plan);
@@ -68,6 +69,13 @@ final class Acquirer {
         Files.writeString(home.resolve("plan.conf"),
             "ledger = 156, bank-account = " + bank + ", control-account = " + control + ", merchants = merchants.csv, output = out\n"
                 + settings);
+    }
+
+    /** Moves all merchants to a second plan. */
+    void move(final String settings) throws IOException {
+        client.execute(Command.openAccount(control + 1).ledger(156).code(2909));
+        output = "moved";
+        plan(settings + ", output = moved, control-account = " + (control + 1));
     }
 
     Plan plan() {
@@ -159,7 +167,7 @@ final class Acquirer {
     }
 
     Path file(final String kind, final LocalDate date) {
-        return home.resolve("out").resolve(kind + "-" + date + ".csv");
+        return home.resolve(output).resolve(kind + "-" + date + ".csv");
     }
 
     /** Amounts in the bank file, by merchant. */

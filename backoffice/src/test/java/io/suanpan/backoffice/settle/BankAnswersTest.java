@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.settle.bank.AnswerReport;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
+import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Run;
@@ -15,6 +16,7 @@ import io.suanpan.client.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -203,6 +205,135 @@ class BankAnswersTest extends OnLedger {
         assertEquals(0, books.answer(table + "CNY\n").problems());
         assertEquals(0, books.answer(report("RJCT", 2, "RJCT").replace(">3<", ">3.50<")).problems());
         assertEquals(300, books.held());
+    }
+
+    /** Each word is the answer, or a transfer from the bank account as amount/code. A person then keeps or reverses the transfers. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        99/11 returned             | true  |  99
+        99/11 returned             | false | 100
+        99/30 returned             | true  |  99
+        60/11 40/11 returned       | true  | 100
+        40/30 30/30 30/30 returned | true  | 100
+        10/11 returned             | false | 100
+        returned 99/11             | false | 100
+        returned 99/30             | false | 100
+        returned 60/11 40/11       | false | 100
+        """)
+    void shouldWaitWhileATransferMayBeTheReturn(final String words, final boolean keeps, final long again) throws IOException {
+        final List<UUID> transfers = play(words);
+        assertWaits();
+        if (keeps) {
+            decide(Decision.PAID);
+        } else {
+            transfers.forEach(id -> books.send(Acquirer.identified(Command.reverse(id))));
+            new BankAnswers(books.client, books.plan()).confirm(null); // as the end-of-day run does
+        }
+        assertEquals(Map.of(1, again), books.night());
+        assertEquals(Map.of(), books.night());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"49/30 returned, 149", "returned 49/30, 149", "101/30 returned, 201", "returned 101/30, 201", "100/11 returned, 100"})
+    void shouldNotWaitForATransferThatIsEvident(final String words, final long again) throws IOException {
+        play(words);
+        assertEquals(Map.of(1, again), books.night());
+    }
+
+    @Test
+    void shouldNotTakeADepositForTheReturn() throws IOException {
+        play("100/30 returned");
+        assertWaits();
+        fromBank(100, 11);
+        assertEquals(Map.of(1, 200L), books.night());
+    }
+
+    @Test
+    void shouldMissAReturnByHandThatIsReversed() throws IOException {
+        books.send(Acquirer.identified(Command.reverse(play("100/11 returned").get(0))));
+        assertWaits();
+        fromBank(100, 11);
+        assertEquals(Map.of(1, 100L), books.night());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void shouldKeepAskingAboutAReturnOfAnotherAmount(final boolean isPaidFirst) throws IOException {
+        if (isPaidFirst) {
+            books.answer(date, 1, "paid");
+        }
+        for (int i = 0; i < 2; i++) {
+            assertEquals(1, books.answer("payout_id,status,amount\n" + books.number(date, 1) + ",returned,0.99").problems());
+            books.answer(date, 1, "paid");
+            assertEquals(Map.of(), books.night());
+            assertEquals(List.of(books.account(1)), tasks());
+        }
+        decide(Decision.RETURNED);
+        assertEquals(Map.of(1, 100L), books.night());
+        assertEquals(List.of(), tasks());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void shouldHoldBackAnUnclearPayoutInAnotherPlan(final boolean movesFirst) throws IOException {
+        if (movesFirst) {
+            books.pay(1, 5);
+            final String first = Files.readString(books.home.resolve("plan.conf"));
+            books.move(Acquirer.DAILY);
+            assertEquals(Map.of(1, 5L), books.night());
+            Files.writeString(books.home.resolve("plan.conf"), first);
+        }
+        books.answer(date, 1, "rejected");
+        books.answer(date, 1, "accepted");
+        final BankAnswers former = new BankAnswers(books.client, books.plan());
+        books.move(Acquirer.DAILY);
+        assertWaits();
+        former.decide(PayoutNumber.parse(books.number(date, 1)), Decision.REJECTED);
+        assertEquals(Map.of(1, 100L), books.night());
+    }
+
+    @Test
+    void shouldFindASecondReturnInAnotherPlan() throws IOException {
+        play("returned 100/11");
+        books.move(Acquirer.DAILY);
+        assertWaits();
+    }
+
+    private List<UUID> play(final String words) throws IOException {
+        books.answer(date, 1, "paid");
+        final List<UUID> transfers = new ArrayList<>();
+        for (final String word : words.split(" ", -1)) {
+            final String[] parts = word.split("/", -1);
+            if (parts.length == 1) {
+                books.answer(date, 1, word);
+            } else {
+                transfers.add(fromBank(Long.parseLong(parts[0]), Integer.parseInt(parts[1])));
+            }
+        }
+        return transfers;
+    }
+
+    private UUID fromBank(final long amount, final int code) {
+        return books.send(Acquirer.identified(Command.transfer()).debitAccountId(books.bank).creditAccountId(books.account(1))
+            .amount(amount).ledger(156).code(code)).id();
+    }
+
+    private void decide(final Decision decision) throws IOException {
+        new BankAnswers(books.client, books.plan()).decide(PayoutNumber.parse(books.number(date, 1)), decision);
+    }
+
+    /** Each run pays nothing, and names merchant 1. */
+    private void assertWaits() throws IOException {
+        for (int i = 0; i < 2; i++) {
+            assertEquals(Map.of(), books.night());
+            assertEquals(List.of(books.account(1)), tasks());
+        }
+    }
+
+    private List<Long> tasks() throws IOException {
+        final List<Unpaid.Item> items = new ArrayList<>();
+        new Unpaid(new Books(books.client), books.plan(), items::add).list();
+        return items.stream().filter(Unpaid.Item::needsPerson).map(Unpaid.Item::account).distinct().toList();
     }
 
     private String report(final String group, final int count, final String first) {

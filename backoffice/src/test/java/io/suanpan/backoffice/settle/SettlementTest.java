@@ -360,6 +360,26 @@ class SettlementTest extends OnLedger {
         assertEquals(0, books.free(books.account(1)));
     }
 
+    /** The end-of-day run lets a new plan settle all earlier dates at once. */
+    @Test
+    void shouldKeepAReserveForItsDaysInAnotherPlan() throws IOException {
+        final String terms = "terms.default { cycle = \"T+0\", reserve { percent = 10, days = 3 } }";
+        final Acquirer books = acquirer(terms).merchant("default", true);
+        final LocalDate first = books.today;
+        for (final long amount : List.of(100L, 200L, 400L)) {
+            books.pay(1, amount);
+            books.night();
+        }
+        books.move(terms);
+        for (int i = 0; i < 3; i++) {
+            books.settlement().run(first.plusDays(i));
+        }
+        for (final long left : List.of(60L, 40L, 0L)) {
+            books.settlement().run(books.cut());
+            assertEquals(left, books.free(books.reserve(1)));
+        }
+    }
+
     @Test
     void shouldTryAFailedPaydayAgainEachNight() throws IOException {
         final Acquirer books = acquirer("terms.default.cycle = \"weekly tuesday\"").merchants(1);

@@ -394,6 +394,9 @@ final class Hearing implements Closeable {
             payout.hearCredit(verdict.amount(), firstPlace + verdict.count());
         } else if (!fits(verdict, payout.hold)) {
             payout.hear(Evidence.DOUBTFUL);
+            if (verdict.status() == Evidence.RETURNED) {
+                payout.hear(Evidence.ODD_RETURN);
+            }
         } else if (verdict.status() == Evidence.REJECTED && payout.hold.isOpen() && payout.hold.timestampNs() > run.settledNs()) {
             payout.decide(Decision.REJECTED); // no bank file has this hold
         } else if (verdict.status() == Evidence.REJECTED) {

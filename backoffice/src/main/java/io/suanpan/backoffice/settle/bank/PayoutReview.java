@@ -90,7 +90,7 @@ public final class PayoutReview {
     }
 
     private void judge(final Payout payout, final LocalDate agreed) {
-        if (payout.state() == PayoutState.RETURNING && agreed == null) {
+        if (payout.state() == PayoutState.RETURNING && agreed == null && !payout.isReturnInDoubt()) {
             payout.become(PayoutState.RETURNED);
         } else if (payout.state() == PayoutState.REJECTED) {
             if (isContested || (agreed == null && payout.reach() == Payout.Reach.WHOLE_FILE)) {

@@ -19,7 +19,9 @@ public enum Evidence {
     /** A statement has a second debit or credit, or one whose amount does not fit. */
     ODD_LINE,
     /** An answer says nothing yet. */
-    PENDING;
+    PENDING,
+    /** An answer says that the money has come back, but has another amount. */
+    ODD_RETURN;
 
     private static final Pattern DUPLICATE = Pattern.compile("\\b(AM05|DU0[1-5])\\b|dupl|doppel|重复", Pattern.CASE_INSENSITIVE);
 

@@ -186,13 +186,23 @@ public final class Payout {
 
     /** Whether the merchant's account may have money that the bank has paid or kept. */
     public boolean holdsBackMerchant() {
-        return state == PayoutState.MISMATCHED || (money == Money.WITH_MERCHANT && (state.needsPerson() || !isBooked()));
+        return state == PayoutState.MISMATCHED || (state == PayoutState.RETURNED && !isBooked())
+            || (money == Money.WITH_MERCHANT && (state.needsPerson() || !isBooked()));
+    }
+
+    /** Whether the only news of its return has another amount. */
+    public boolean isReturnInDoubt() {
+        return state == PayoutState.RETURNING && has(Evidence.ODD_RETURN) && !has(Evidence.RETURNED);
     }
 
     /** Matter for a person; null = there is none. */
     public String problem() {
         if (!isBooked()) {
             return "is " + state.text() + ", but the books cannot follow" + (obstacle == null ? "" : ": " + obstacle);
+        }
+        if (isReturnInDoubt()) {
+            return "the bank says that another amount has come back. Ask the bank, and run settle --decide " + number
+                + " --as returned or paid. A return gives back the whole payout, so book the bank's fee yourself";
         }
         return !state.needsPerson() ? null : state.meaning + " (" + Stream.of(Evidence.values()).filter(this::has)
             .map(kind -> kind.name().toLowerCase(Locale.ROOT).replace('_', ' ')).collect(Collectors.joining(", "))

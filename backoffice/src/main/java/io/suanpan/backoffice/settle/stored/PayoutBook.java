@@ -136,11 +136,18 @@ public final class PayoutBook {
             if (postings.isEmpty()) {
                 payout.obstacle = "another command than settle has captured it. Refund that capture yourself, and decide it as paid";
             } else {
-                final Transfer posting = postings.get(postings.size() - 1);
-                final long byHand = posting.refunded() > 0 ? 0 : ReturnsByHand.before(books, payout, posting);
-                final Command refund = Command.refund(posting.id());
-                send(payout, Step.RETURN, returns, byHand == 0 ? refund : refund.amount(posting.amount() - byHand).userData64(byHand));
+                giveBack(payout, postings.get(postings.size() - 1), returns);
             }
+        }
+    }
+
+    private void giveBack(final Payout payout, final Transfer posting, final List<Transfer> returns) {
+        final ReturnsByHand.Found byHand = ReturnsByHand.before(books, payout, posting);
+        payout.obstacle = byHand.doubt();
+        if (payout.obstacle == null) {
+            final Command refund = Command.refund(posting.id());
+            send(payout, Step.RETURN, returns,
+                byHand.amount() == 0 ? refund : refund.amount(posting.amount() - byHand.amount()).userData64(byHand.amount()));
         }
     }
 

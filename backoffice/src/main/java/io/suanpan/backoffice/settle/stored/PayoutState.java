@@ -32,7 +32,7 @@ public enum PayoutState {
             case PAID -> to(PAID, WRITTEN, ACCEPTED, REJECTED, GIVEN_BACK, UNCLEAR);
             case REJECTED -> this == WRITTEN ? REJECTED : to(UNCLEAR, ACCEPTED, PAID);
             case DOUBTFUL -> to(UNCLEAR, WRITTEN, ACCEPTED, REJECTED);
-            case RETURNED -> to(RETURNING, WRITTEN, ACCEPTED, PAID, DEBITED, UNCLEAR);
+            case RETURNED, ODD_RETURN -> to(RETURNING, WRITTEN, ACCEPTED, PAID, DEBITED, UNCLEAR);
             case DEBIT -> to(DEBITED, WRITTEN, ACCEPTED, REJECTED, GIVEN_BACK, PAID, UNCLEAR);
             case CREDIT -> RETURNED;
             case ODD_LINE, PENDING -> this;
