@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.settle;
 
+import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Payout;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
@@ -17,19 +18,25 @@ import java.util.stream.Stream;
 
 /** Payouts that other plans have made before a merchant moved. They hold it back as those of its present plan do. One thread. */
 final class FormerPlans {
+    /** Days before a plan's start whose payouts are read, if the rows do not show the former plan. */
+    private static final int DAYS = 45;
+
     private final Books books;
     private final long control;
+    private final LocalDate start;
     /** Dates whose payouts can hold back a merchant, by the control accounts of their plans. */
     private final Map<Long, List<LocalDate>> watched = new HashMap<>();
 
-    FormerPlans(final Books books, final long control) {
+    FormerPlans(final Books books, final Plan plan) {
         this.books = books;
-        this.control = control;
+        this.control = plan.controlAccount();
+        this.start = plan.start();
     }
 
     /** Reason why a merchant must not be paid; null = there is none. */
     String heldBack(final long merchant, final Takings takings) {
-        final List<LocalDate> ofPlan = takings.formerPlan() == 0 ? List.of() : watched.computeIfAbsent(takings.formerPlan(), this::read);
+        final List<LocalDate> ofPlan = takings.formerPlan() != 0 ? watched.computeIfAbsent(takings.formerPlan(), this::read)
+            : takings.endsAtStart && takings.balance() > 0 ? start.minusDays(DAYS).datesUntil(start).toList() : List.of();
         if (ofPlan.isEmpty() && takings.cameBack.isEmpty()) {
             return null;
         }

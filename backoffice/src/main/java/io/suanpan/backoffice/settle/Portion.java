@@ -108,7 +108,7 @@ final class Portion {
         open(slip -> !slip.isBooked && slip.takings.hasPrevious() && !slip.takings.fromBank.isEmpty()).forEach(slip -> slip
             .fail(Arrears.UNCLEAR_PAYOUT,
                 ReturnsByHand.after(local, schedule.runs, schedule.date, slip.merchant.account(), slip.takings.fromBank)));
-        final FormerPlans former = new FormerPlans(books, plan.controlAccount());
+        final FormerPlans former = new FormerPlans(books, plan);
         open(slip -> !slip.isBooked)
             .forEach(slip -> slip.fail(Arrears.UNCLEAR_PAYOUT, former.heldBack(slip.merchant.account(), slip.takings)));
         readReserves(open(slip -> slip.merchant.reserveAccount() != 0 && !slip.isBooked));

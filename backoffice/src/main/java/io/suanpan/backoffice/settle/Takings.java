@@ -42,6 +42,8 @@ final class Takings {
     final List<LocalDate> cameBack = new ArrayList<>();
     /** True if the rows or the amounts do not add up. */
     boolean isUnexplained;
+    /** True if the plan's start has ended the reading before any record. */
+    boolean endsAtStart;
     private final Schedule schedule;
     private final long account;
     /** Last book date that is due; null = {@link #cursorNs} is given. */
@@ -375,6 +377,7 @@ final class Takings {
             cursorNs = Math.min(cursorNs, row.timestampNs());
         } else if (previous == null && date.isBefore(schedule.plan.start())) {
             isDone = true;
+            endsAtStart = true;
         } else {
             add(schedule.plan.codes().line(row, change(row)), change(row));
             if (ReturnsByHand.mayConcern(row, schedule.plan.bankAccount(), account) && fromBank.size() < Books.ROWS - Bounds.MOST_FRAMES) {

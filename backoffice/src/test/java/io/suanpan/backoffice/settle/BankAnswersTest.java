@@ -293,6 +293,16 @@ class BankAnswersTest extends OnLedger {
     }
 
     @Test
+    void shouldHoldBackAnUnclearPayoutFromBeforeThePlansStart() throws IOException {
+        books.answer(date, 1, "rejected");
+        books.answer(date, 1, "accepted");
+        books.pay(1, 5);
+        assertEquals(Map.of(), books.night());
+        books.move(Acquirer.DAILY + ", start = " + books.today);
+        assertWaits();
+    }
+
+    @Test
     void shouldFindASecondReturnInAnotherPlan() throws IOException {
         play("returned 100/11");
         books.move(Acquirer.DAILY);
