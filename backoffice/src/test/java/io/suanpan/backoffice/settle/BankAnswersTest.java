@@ -234,18 +234,11 @@ class BankAnswersTest extends OnLedger {
     }
 
     @ParameterizedTest
-    @CsvSource({"49/30 returned, 149", "returned 49/30, 149", "101/30 returned, 201", "returned 101/30, 201", "100/11 returned, 100"})
+    @CsvSource({"49/30 returned, 149", "returned 49/30, 149", "101/30 returned, 201", "returned 101/30, 201", "100/11 returned, 100",
+        "100/30 returned, 100"})
     void shouldNotWaitForATransferThatIsEvident(final String words, final long again) throws IOException {
         play(words);
         assertEquals(Map.of(1, again), books.night());
-    }
-
-    @Test
-    void shouldNotTakeADepositForTheReturn() throws IOException {
-        play("100/30 returned");
-        assertWaits();
-        fromBank(100, 11);
-        assertEquals(Map.of(1, 200L), books.night());
     }
 
     @Test

@@ -36,7 +36,7 @@ public final class ReturnsByHand {
         return mayBeOne(row, bank, merchant) || (row.creditAccountId() == bank && isUndoing(row));
     }
 
-    /** Searches the transfers since a payout. Only one with the payout's code and amount is evidently its return. */
+    /** Searches the transfers since a payout. One with the payout's amount is its return, whatever code a script has given it. */
     static Found before(final Books books, final Payout payout, final Transfer posting) {
         final List<Transfer> unused = new ArrayList<>();
         if (!match(books, payout.hold, unused, new ArrayList<>())
@@ -45,8 +45,7 @@ public final class ReturnsByHand {
                 + payout.number + " was given back already. Run suanpan history rebuild, and then this command again");
         }
         for (final Transfer row : unused) {
-            if (posting.refunded() == 0 && row.code() == payout.hold.code()
-                && (net(row) == posting.amount() || net(row) == posting.amount() - payout.fee())) {
+            if (posting.refunded() == 0 && (net(row) == posting.amount() || net(row) == posting.amount() - payout.fee())) {
                 return new Found(net(row), null);
             }
         }
