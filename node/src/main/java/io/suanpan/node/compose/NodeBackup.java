@@ -135,6 +135,11 @@ public record NodeBackup(long snapshotSequence, JournalBackup journal, int share
                 }
                 return entry.sequence();
             }
+            if (entry.fault().getCause() instanceof IOException failed && !(failed instanceof NoSuchFileException)
+                && !(failed instanceof AccessDeniedException)) { // a backup's user may never have had that right
+                throw new IOException("cannot read " + entry.file() + ": " + failed.getMessage()
+                    + ". Try again, or move that file away to use an older snapshot or the journal", failed);
+            }
         }
         return 0;
     }

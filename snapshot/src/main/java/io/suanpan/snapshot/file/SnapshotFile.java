@@ -78,7 +78,7 @@ public final class SnapshotFile implements AutoCloseable {
     private static SnapshotException unreadable(final Path path, final IOException reason) {
         final String text = reason instanceof AccessDeniedException ? "access is denied"
             : reason instanceof NoSuchFileException ? "it does not exist" : String.valueOf(reason.getMessage());
-        return SnapshotException.unfit(path.toString(), "it cannot be read: " + text);
+        return SnapshotException.unfit(path.toString(), "it cannot be read: " + text, reason);
     }
 
     private ByteBuffer readHeader() throws IOException {

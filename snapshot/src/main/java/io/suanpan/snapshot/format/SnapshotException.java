@@ -1,5 +1,7 @@
 package io.suanpan.snapshot.format;
 
+import io.suanpan.engine.api.Internal;
+
 /** Thrown when a snapshot cannot be used. The message names the snapshot, the place in it and the reason. */
 public final class SnapshotException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -41,7 +43,13 @@ public final class SnapshotException extends RuntimeException {
      * @param reason description of the difference
      */
     public static SnapshotException unfit(final String source, final String reason) {
-        return new SnapshotException("snapshot not usable: " + reason + " (" + source + ')', false, null);
+        return unfit(source, reason, null);
+    }
+
+    /** The same with a cause, such as a failed read. */
+    @Internal
+    public static SnapshotException unfit(final String source, final String reason, final Throwable cause) {
+        return new SnapshotException("snapshot not usable: " + reason + " (" + source + ')', false, cause);
     }
 
     /** Whether no build and no configuration can use the snapshot. */
