@@ -25,9 +25,7 @@ import io.suanpan.engine.stream.OrderStream;
 import io.suanpan.engine.stream.Seeds;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.function.LongConsumer;
-import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -44,6 +42,7 @@ class OrderOracleTest {
     private static final int WORLDS = Campaign.size(8, 20);
     private static final int MOST_WORLDS = 60;
     private static final int BATCHES = 300;
+    private static final int STORY = 30;
     private static final List<RulesVersion> FIRST_RULES = List.of(RulesVersion.V2, RulesVersion.V4, RulesVersion.NEWEST);
 
     private final Coverage coverage = new Coverage();
@@ -196,25 +195,24 @@ class OrderOracleTest {
         oracle.requireSameState();
     }
 
+    /** Each second world begins under version 6, and is switched in the middle of an order. */
     @Test
-    void shouldAgreeWithModelOnCapturesThatAreUndoneAmongOtherCalls() {
-        forSeeds(Campaign.size(2, 10), seed -> {
-            final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.V6, seed);
+    void shouldAgreeWithModelOnLongStoriesOfOneOrder() {
+        forSeeds(Campaign.size(20, 200), seed -> {
+            final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.of(6 + Math.floorMod(seed, 2)), seed);
             final OrderStream stream = new OrderStream(seed).withCalls();
-            final RandomGenerator random = new SplittableRandom(seed);
             final List<Id128> captures = new ArrayList<>();
-            for (int i = 0; i < 2 * BATCHES; i++) {
-                if (i == BATCHES / 3) {
+            oracle.apply(OrderCall.pay("FUNDS", 1, 2, 20_000));
+            for (int i = 0; i < 10 * STORY; i++) {
+                if (i % STORY == 0) {
+                    oracle.apply(stream.authorization());
+                    captures.clear();
+                } else if (i == STORY / 2) {
                     upgrade(oracle);
                 }
-                final List<Command> batch = stream.batch(oracle.rig().ledger().rules());
-                final List<Result> results = oracle.apply(batch);
-                results.stream().filter(result -> result.operation() == Operation.CAPTURE_ORDER && result.code() == ResultCode.OK)
-                    .forEach(result -> captures.add(result.id()));
-                if (!captures.isEmpty() && random.nextInt(4) == 0) {
-                    final CommandBuilder undo = random.nextBoolean() ? Command.of(Operation.REVERSE)
-                        : Command.of(Operation.REFUND).amount(CommandFrame.ALL).flags(TransferFlags.PROPORTIONAL);
-                    oracle.apply(List.of(undo.id(new Id128(1, i)).reference(captures.get(random.nextInt(captures.size()))).build()));
+                final Result result = oracle.apply(List.of(stream.step(oracle.rig().ledger().rules(), captures))).get(0);
+                if (result.operation() == Operation.CAPTURE_ORDER && result.code() == ResultCode.OK) {
+                    captures.add(result.id());
                 }
             }
             oracle.requireSameState();

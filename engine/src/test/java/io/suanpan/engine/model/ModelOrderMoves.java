@@ -189,7 +189,7 @@ final class ModelOrderMoves {
         if (shares.isEmpty()) {
             take(order, refund, amount, leg -> leg.isNamedBy(call), weight);
         }
-        facts.sales(call)
+        (isById ? shares : facts.sales(call))
             .forEach(share -> take(order, refund, share.amount(), leg -> leg.isNamedBy(call) && leg.credit() == share.account(), weight));
         final boolean withFees = (call.flags() & OrderFrames.KEEP_FEES) == 0 && amount > 0;
         final Map<Id128, Long> set = new HashMap<>();

@@ -40,9 +40,7 @@ final class CallMaker {
 
     /** Draws a few commands on one order, or a repeat. */
     List<Command> run(final RulesVersion rules) {
-        hasFacts = rules.has(RuleChange.CHANNEL_FACTS);
-        hasAllFacts = rules.has(RuleChange.ALL_FACTS);
-        takesMoney = rules.has(RuleChange.CHANNEL_TAKES_MONEY);
+        heed(rules);
         if (!sent.isEmpty() && stream.chance(25)) {
             return List.of(stream.recent(sent), stream.recent(sent));
         }
@@ -68,6 +66,26 @@ final class CallMaker {
         }
         sent.addAll(run);
         return run;
+    }
+
+    OrderCall authorization(final String number) {
+        return (stream.chance(70) ? split(number) : OrderCall.pay(number, 1, 3, stream.amount(10_000))).authorize(0);
+    }
+
+    /** Draws a call on an order, most often a small capture or refund. */
+    Command stepOf(final String number, final RulesVersion rules) {
+        heed(rules);
+        final String step = "P" + random.nextInt(8);
+        final int kind = random.nextInt(100);
+        return (kind < 35 ? withParties(OrderCall.capture(number, step).amount(stream.amount(700)).notFinal())
+            : kind < 50 ? withParties(OrderCall.refund(number, step).amount(1 + stream.amount(300)))
+            : kind < 55 ? OrderCall.failRefund(number, stream.chance(50) ? step : number) : step(number)).build();
+    }
+
+    private void heed(final RulesVersion rules) {
+        hasFacts = rules.has(RuleChange.CHANNEL_FACTS);
+        hasAllFacts = rules.has(RuleChange.ALL_FACTS);
+        takesMoney = rules.has(RuleChange.CHANNEL_TAKES_MONEY);
     }
 
     /** Mixes small captures with refunds and their failures. */

@@ -153,6 +153,27 @@ public final class OrderStream {
         return Stream.generate(this::sale).limit(count).toList();
     }
 
+    /** Draws a new rule, and a new authorization that has it. */
+    public synchronized List<Command> authorization() {
+        hasCalls = true;
+        return List.of(Command.of(Operation.SET_RULE).rule(RULES.get(0)).fees(fees()).build(),
+            calls.authorization("ORDER-" + ++orders).rule(RULES.get(0)).build());
+    }
+
+    /** Draws a call on that order, or a command on one of its captures. So one order gets into states that a batch seldom reaches. */
+    public synchronized Command step(final RulesVersion rules, final List<Id128> captures) {
+        if (captures.isEmpty() || chance(75)) {
+            return chance(5) ? other() : calls.stepOf("ORDER-" + orders, rules);
+        }
+        final Id128 capture = recent(captures);
+        if (chance(25)) {
+            return Command.of(Operation.REVERSE).id(++ownIds).reference(capture).build();
+        }
+        final CommandBuilder refund = Command.of(Operation.REFUND).reference(chance(85) ? capture : LegIds.leg(capture, 2));
+        return (chance(25) ? refund.merchantReference("ORDER-" + orders + "/1") : refund.id(++ownIds))
+            .amount(chance(70) ? CommandFrame.ALL : amount(500)).flags(chance(75) ? TransferFlags.PROPORTIONAL : 0).build();
+    }
+
     private Command sale() {
         final String number = "ORDER-" + ++orders;
         final long payee = 2L + random.nextInt(4);
