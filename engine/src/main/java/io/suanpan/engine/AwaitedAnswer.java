@@ -2,6 +2,7 @@ package io.suanpan.engine;
 
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
+import io.suanpan.engine.host.AnswerTime;
 import io.suanpan.engine.ring.ResultHandler;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -32,14 +33,11 @@ final class AwaitedAnswer implements ResultHandler {
 
     /** As {@link #await()}, but spins first if answers are usually quick. */
     List<Result> await(final AnswerTime usual) {
-        final long startNs = System.nanoTime();
-        final long spinNs = usual.beginSpin();
-        if (spinNs > 0) {
-            while (latch.getCount() != 0 && System.nanoTime() - startNs < spinNs) {
-                Thread.yield(); // the ring's thread may have been woken on this core
-            }
-            usual.endSpin();
+        if (latch.getCount() == 0) {
+            return answer();
         }
+        final long startNs = System.nanoTime();
+        usual.spin(() -> latch.getCount() == 0);
         final List<Result> answer = await();
         usual.onAnswer(System.nanoTime() - startNs);
         return answer;
@@ -59,6 +57,10 @@ final class AwaitedAnswer implements ResultHandler {
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
+        return answer();
+    }
+
+    private List<Result> answer() {
         if (results == null) {
             throw new UnknownOutcomeException(cause);
         }

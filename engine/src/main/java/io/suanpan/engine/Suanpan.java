@@ -15,10 +15,13 @@ import io.suanpan.engine.command.PaymentResult;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
+import io.suanpan.engine.host.AnswerTime;
 import io.suanpan.engine.host.BooksMark;
 import io.suanpan.engine.host.BooksVerdict;
 import io.suanpan.engine.host.LedgerHost;
 import io.suanpan.engine.host.Resend;
+import io.suanpan.engine.host.StackRoom;
+import io.suanpan.engine.host.StageGuest;
 import io.suanpan.engine.host.SteadyClock;
 import io.suanpan.engine.ledger.IdMemory;
 import io.suanpan.engine.ledger.Ledger;
@@ -63,6 +66,7 @@ public final class Suanpan implements AutoCloseable {
     private final Ring ring;
     private final CommandLog log;
     private final LedgerHost host;
+    private final StageGuest guest;
     private final AnswerTime answerTime = new AnswerTime(Runtime.getRuntime().availableProcessors());
     /** Kept so that a program with one handler allocates nothing. It is immutable, so any thread may replace it. */
     private WithoutScopes lastReader;
@@ -73,6 +77,7 @@ public final class Suanpan implements AutoCloseable {
         this.ring = ring;
         this.log = log;
         this.host = ring.host();
+        this.guest = ring.guest();
         this.status = new HostStatus(host);
         this.sizes = sizes;
     }
@@ -90,6 +95,7 @@ public final class Suanpan implements AutoCloseable {
         LedgerRecovery recovery = null;
         try {
             JvmFlags.requireWithoutJournal();
+            StackRoom.requireToSubmit(); // a class that first loads on a full stack would never load
             final SuanpanContext concluded = context.conclude();
             recovery = new LedgerRecovery(concluded.ledger(), log, concluded.state(), concluded.replayProgress, concluded.history());
             return open(concluded, log, recovery);
@@ -137,6 +143,7 @@ public final class Suanpan implements AutoCloseable {
      * @return whether the batch was accepted
      */
     public Submission submit(final CommandBatch batch, final ResultHandler handler) {
+        StackRoom.requireToSubmit();
         return host.submit(batch, (batch.operations() & WithoutScopes.READS) == 0 ? handler : withoutScopes(handler));
     }
 
@@ -163,6 +170,7 @@ public final class Suanpan implements AutoCloseable {
         if (commands.isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
         }
+        StackRoom.requireToSubmit();
         final FutureAnswer answer = new FutureAnswer();
         final Submission submission = host.submit(encode(commands), answer);
         if (submission != Submission.ACCEPTED) {
@@ -172,7 +180,8 @@ public final class Suanpan implements AutoCloseable {
     }
 
     /**
-     * Executes one command and waits for its answer.
+     * Executes one command and waits for its answer. While the engine is idle and its journal needs no fsync, the calling thread
+     * usually journals and applies the command itself. An interrupt changes nothing, and stays set.
      *
      * @param command the only command of its batch
      * @return result of the command
@@ -193,15 +202,25 @@ public final class Suanpan implements AutoCloseable {
      * @return one result for each command
      */
     public List<Result> execute(final List<Command> commands) {
-        return execute(host, commands);
+        return execute(host, guest, commands);
     }
 
-    private List<Result> execute(final Submitter target, final List<Command> commands) {
+    private List<Result> execute(final Submitter target, final StageGuest stage, final List<Command> commands) {
         if (commands.isEmpty()) {
             return List.of();
         }
+        StackRoom.requireToSubmit();
+        final CommandBatch batch = encode(commands);
         final AwaitedAnswer answer = new AwaitedAnswer();
-        final Submission submission = target.submit(encode(commands), answer);
+        final boolean isAnnounced = stage.announceCaller(batch);
+        final Submission submission;
+        try {
+            submission = target.submit(batch, answer);
+        } finally {
+            if (isAnnounced) {
+                stage.runOwn(answer);
+            }
+        }
         if (submission != Submission.ACCEPTED) {
             throw refusal(submission);
         }
@@ -274,7 +293,7 @@ public final class Suanpan implements AutoCloseable {
         if (commands.stream().mapToInt(Command::frames).sum() >= CommandBatch.MAX_COMMANDS) {
             throw new IllegalArgumentException(Resend.SIZE_RULE);
         }
-        return execute(Resend.through(host, 0), commands);
+        return execute(Resend.through(host, 0), StageGuest.NEVER, commands);
     }
 
     /** Lets restored books take changes again. Throws the same exceptions as {@link #execute(Command)}. */
@@ -333,7 +352,11 @@ public final class Suanpan implements AutoCloseable {
     }
 
     private CommandBatch encode(final List<Command> commands) {
-        final CommandBatch batch = new CommandBatch(commands.stream().mapToInt(Command::frames).sum());
+        int frames = 0;
+        for (final Command command : commands) {
+            frames += command.frames();
+        }
+        final CommandBatch batch = frames > CommandBatch.MAX_COMMANDS ? new CommandBatch(frames) : CommandBatch.onHeap(frames);
         for (int i = 0; i < commands.size(); i++) {
             commands.get(i).encode(batch);
             final String fault = fault(commands.get(i), batch.buffer(), i << CommandFrame.SHIFT);
@@ -350,12 +373,7 @@ public final class Suanpan implements AutoCloseable {
 
     private static String fault(final Command command, final UnsafeBuffer buffer, final int offset) {
         final FrameFault fault = FrameCheck.fault(buffer, offset, CommandFrame.BYTES);
-        if (fault != null) {
-            return fault.text();
-        }
-        final Command carried = Command.decode(buffer, offset);
-        return LostField.text(command, carried.toBuilder().merchantReference(command.merchantReference()).previousId(command.previousId())
-            .fees(command.fees()).order(command.order()).rule(carried.rule().isEmpty() ? "" : command.rule()).build());
+        return fault != null ? fault.text() : LostField.text(command, buffer, offset);
     }
 
     private RuntimeException refusal(final Submission submission) {

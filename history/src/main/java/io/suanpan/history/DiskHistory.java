@@ -166,6 +166,12 @@ public final class DiskHistory implements RecordHistory {
         }
     }
 
+    @Override
+    @Internal
+    public boolean hasRoom() {
+        return fault == null && free.size() >= Math.min(2, portions - 1) && references.hasRoom();
+    }
+
     /** Gives the portion to the writer, and takes a free one. Waits if there is none. */
     private void handOver() {
         final boolean isAwaited = filling.isAwaited;

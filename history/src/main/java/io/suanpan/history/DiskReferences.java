@@ -172,6 +172,11 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
         ring.open(timestamp, legs, idLo, idHi, buffer, offset);
     }
 
+    /** Returns true if the references of a small entry fit into the ring. */
+    boolean hasRoom() {
+        return ring.added() - ring.removed() < ReferenceRing.CAPACITY - ReferenceRing.CAPACITY / 16;
+    }
+
     @Override
     public void outlastRow() {
         ring.outlastRow();

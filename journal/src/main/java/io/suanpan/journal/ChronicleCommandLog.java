@@ -238,6 +238,12 @@ public final class ChronicleCommandLog implements CommandLog, RecoveryGuide {
     }
 
     @Override
+    @Internal
+    public boolean appendsAtOnce() {
+        return failure == null && store instanceof ProcessStore process && process.caughtUp().appendsAtOnce();
+    }
+
+    @Override
     public Durability durability() {
         return context.durability();
     }

@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 final class HistoryFeed {
     /** Half of the rows that the ring has beyond the newest records. */
     private static final int MOST_LATE_UNWRITTEN = 1 << 15;
+    private static final int SMALL_ENTRY_RECORDS = 1 << 11;
     private static final String CURE = ". With it, retries would be paid again. Put this ledger's own directory history back. If it is"
         + " lost, move this one away, and run suanpan history rebuild";
 
@@ -111,6 +112,14 @@ final class HistoryFeed {
         }
         history.references().endEntry(records.inserted());
         history.references().memoryAfter(records.inserted() - records.size());
+    }
+
+    /** Returns true if a small entry will not wait for the history. */
+    @SuppressWarnings("ReferenceEquality") // every change makes a new lineage
+    boolean hasRoom() {
+        final int mostUnwritten = retention.near() / 2;
+        return !wasLate && lineage == timeline.lineage() && fed > 0 && history.hasRoom()
+            && fed - history.written() + Math.min(SMALL_ENTRY_RECORDS, mostUnwritten / 2) <= mostUnwritten;
     }
 
     /** Passes on the records since the last call. No chain may be open. */

@@ -128,6 +128,11 @@ public final class Ledger {
         }
     }
 
+    /** Returns true if {@link #apply} will not wait for the history, given a few payments or lookups. */
+    public boolean appliesAtOnce() {
+        return history == null || history.hasRoom();
+    }
+
     /**
      * Answers reads outside the order of commands, without changing the state or its digest. Results show the state
      * after the last applied command, with its sequence and timestamp: a hold that is due since then is still live.

@@ -73,6 +73,15 @@ public interface CommandLog extends AutoCloseable {
         return false;
     }
 
+    /**
+     * Returns true if an application's thread may append and commit the next small entry: that only writes to memory, and leaves no
+     * deferred work.
+     */
+    @Internal
+    default boolean appendsAtOnce() {
+        return false;
+    }
+
     /** Guarantee of {@link #commit}. */
     Durability durability();
 

@@ -33,6 +33,12 @@ public class NoLog implements CommandLog {
     }
 
     @Override
+    @Internal
+    public boolean appendsAtOnce() {
+        return getClass() == NoLog.class; // a subclass may wait
+    }
+
+    @Override
     public Durability durability() {
         return Durability.MEMORY;
     }

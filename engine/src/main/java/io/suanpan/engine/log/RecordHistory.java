@@ -48,6 +48,12 @@ public interface RecordHistory extends AutoCloseable {
      */
     default void ledgerBusy(final boolean value) {}
 
+    /** Returns true if the rows and references of a small entry can be appended without waiting. The ledger's thread only. */
+    @Internal
+    default boolean hasRoom() {
+        return false;
+    }
+
     /** Notes the rules that the ledger follows from now on: they decide the format of the files. The ledger's thread only. */
     default void rules(final RulesVersion value) {}
 

@@ -6,8 +6,10 @@ import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.host.LedgerHost;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.log.CommandLog;
+import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.ring.LedgerProgress;
+import io.suanpan.engine.ring.ResultHandler;
 
 /** Stage that does all steps on one thread, entry by entry: number, journal, apply, answer. */
 final class SharedStage extends Stage {
@@ -24,6 +26,7 @@ final class SharedStage extends Stage {
     /** Null = the ledger has no history. */
     private final RecordHistory history;
     private final FrameWindow results = new FrameWindow(ResultFrame.BYTES);
+    private final boolean admitsCallers;
     private long entryNs;
 
     SharedStage(
@@ -38,6 +41,7 @@ final class SharedStage extends Stage {
         this.host = host;
         this.egress = egress;
         this.history = host.history();
+        this.admitsCallers = log.durability() != Durability.DISK;
     }
 
     @Override
@@ -55,6 +59,21 @@ final class SharedStage extends Stage {
     void answerEntry() {
         final long first = done.get() + 1;
         answerEntry(first, available(first));
+    }
+
+    /** Returns false if no caller could ever run an entry, because each one waits for the disk. Any thread. */
+    boolean admitsCallers() {
+        return admitsCallers;
+    }
+
+    /** Answers the next batch alone, if it has a certain handler, and if journal and history can take it at once. */
+    @SuppressWarnings("ReferenceEquality") // equal handlers can belong to different callers
+    void answerOwn(final ResultHandler handler) {
+        final long first = done.get() + 1;
+        final CommandSlot slot = memory.slot(first);
+        if (slot.handler == handler && log.appendsAtOnce() && ledger.appliesAtOnce()) {
+            answerEntry(first, first + slot.count - 1);
+        }
     }
 
     /** The rest of the work, without the host's tasks, which can be long. */

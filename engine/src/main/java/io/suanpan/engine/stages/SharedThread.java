@@ -1,6 +1,8 @@
 package io.suanpan.engine.stages;
 
+import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.host.StageGuest;
+import io.suanpan.engine.ring.ResultHandler;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.IdleStrategy;
@@ -31,6 +33,7 @@ final class SharedThread extends StageThread implements StageGuest {
         this.memory = memory;
         this.polls = !(idle instanceof Doorbell);
         this.turn = new StageTurn(() -> waiting() > 0, super::wake);
+        Callers.load();
     }
 
     @Override
@@ -50,6 +53,27 @@ final class SharedThread extends StageThread implements StageGuest {
         } finally {
             step(false);
             guest = null;
+            turn.endGuest();
+        }
+    }
+
+    @Override
+    public boolean announceCaller(final CommandBatch batch) {
+        return stage.admitsCallers() && Callers.mayApply(batch) && announce();
+    }
+
+    @Override
+    public void runOwn(final ResultHandler handler) {
+        if (!turn.takeForGuest()) {
+            return;
+        }
+        try {
+            if (ring.fault() == null) {
+                stage.answerOwn(handler);
+            }
+        } catch (final Throwable cause) { // also an Error, because every batch needs an answer
+            hasGuestFailed = ring.stop(cause);
+        } finally {
             turn.endGuest();
         }
     }

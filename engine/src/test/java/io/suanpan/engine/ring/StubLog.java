@@ -24,6 +24,7 @@ public final class StubLog implements CommandLog {
     private Runnable onClose = () -> {};
     private Thread thread;
     private boolean allowsGuests;
+    private volatile boolean appendsAtOnce;
     private int appends;
     private int commits;
     private int settles;
@@ -134,6 +135,17 @@ public final class StubLog implements CommandLog {
     @Override
     public boolean allowsGuests() {
         return allowsGuests;
+    }
+
+    /** Sets whether an application's thread may append the next entry. */
+    public StubLog appendingAtOnce(final boolean value) {
+        appendsAtOnce = value;
+        return this;
+    }
+
+    @Override
+    public boolean appendsAtOnce() {
+        return appendsAtOnce;
     }
 
     public int closes() {

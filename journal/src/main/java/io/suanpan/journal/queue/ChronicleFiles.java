@@ -20,6 +20,8 @@ public final class ChronicleFiles {
      * older file to look for its mark, wait ten seconds for a file without a header, and then rename it.
      */
     private static final String MARKED_TO = "normalisedEOFsTo";
+    /** Entries between two in Chronicle's own index, which only its tools use. Only the ring's thread appends such an entry. */
+    private static final int INDEX_SPACING = 4_096;
 
     static {
         // Chronicle reads these once, when its classes load. Settings of the operator stay.
@@ -47,6 +49,7 @@ public final class ChronicleFiles {
         }
         final SingleChronicleQueue queue = new WriterBuilder().path(settings.directory())
             .rollCycle(CycleClock.CYCLES)
+            .indexSpacing(INDEX_SPACING)
             .timeProvider(clock)
             .blockSize(settings.blockBytes())
             .build();

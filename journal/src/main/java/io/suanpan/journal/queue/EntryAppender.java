@@ -16,6 +16,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * on one thread, then owned by the thread that appends; allocates only when it rolls.
  */
 public final class EntryAppender implements AutoCloseable {
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
     private final QueueAppender appender;
     private final byte[] parameters;
     private final RollListener rollListener;
@@ -27,6 +29,7 @@ public final class EntryAppender implements AutoCloseable {
     private long closeAfterNs;
     private boolean hasEntry;
     private long firstEntryNs;
+    private long askedNs = System.nanoTime() - PAUSE_NS;
 
     /**
      * Takes over a queue.
@@ -63,10 +66,25 @@ public final class EntryAppender implements AutoCloseable {
 
     /** Begins the next file if this one is old, so that it can be archived. The order must end with the last appended entry. */
     public void closeIfOld(final EntryOrder order) {
-        if (closeAfterNs > 0 && hasEntry && System.nanoTime() - firstEntryNs >= closeAfterNs) {
+        if (closeAfterNs > 0 && isOld(System.nanoTime())) {
             appender.roll();
             begin(order.nextSequence(), order.chain());
         }
+    }
+
+    private boolean isOld(final long nowNs) {
+        return closeAfterNs > 0 && hasEntry && nowNs - firstEntryNs >= closeAfterNs;
+    }
+
+    /**
+     * Returns true if the next small entry only needs stores to pages that are in use. After a pause the kernel may have written them
+     * to disk; a store then waits for the file system, which may hang.
+     */
+    public boolean appendsAtOnce() {
+        final long nowNs = System.nanoTime();
+        final boolean isInUse = nowNs - askedNs < PAUSE_NS;
+        askedNs = nowNs;
+        return isInUse && !isOld(nowNs) && appender.appendsAtOnce();
     }
 
     private void begin(final long nextSequence, final long chain) {

@@ -112,6 +112,7 @@ final class PageToucher implements Runnable {
             }
         }
         final int pages = touch(current.room());
+        current.room().touched(touched);
         unmapFilled(current.room());
         prepareSpare(current.room());
         return pages;
@@ -123,6 +124,11 @@ final class PageToucher implements Runnable {
         filled = store.bytes();
         touched = pageUp(current.room().appended());
         advised = 0;
+        int spacing = 1;
+        while (!store.indexable(spacing)) {
+            spacing *= 2;
+        }
+        current.room().indexSpacing(spacing);
         touching = current;
     }
 

@@ -19,6 +19,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * appends. Allocates only when it rolls to the next file.
  */
 public final class QueueAppender implements AutoCloseable {
+    private static final int SMALL_ENTRY_BYTES = 16 << 10;
+
     private final QueueSettings settings;
     private final CycleClock clock;
     private final SingleChronicleQueue queue;
@@ -29,6 +31,8 @@ public final class QueueAppender implements AutoCloseable {
     private final UnforcedFiles unforced;
     private ReservedRoom room;
     private boolean fresh;
+    /** Chronicle's index of the last entry; -1 = this appender has written none. */
+    private long lastIndex = -1;
 
     private QueueAppender(final QueueSettings settings, final int cycle, final long position, final boolean fresh) {
         this.settings = settings;
@@ -123,6 +127,18 @@ public final class QueueAppender implements AutoCloseable {
         return room.appended() >= settings.rollBytes();
     }
 
+    /**
+     * Returns true if the next small entry lies in touched pages of the current block, and gets no place in Chronicle's index. Chronicle
+     * maps a block through a channel, and keeps memory for each thread that has written to its index.
+     */
+    boolean appendsAtOnce() {
+        final long at = room.appended();
+        final long end = at + SMALL_ENTRY_BYTES;
+        return !fresh && !full() && end <= room.touched() && end + QueueSettings.SLACK_BYTES <= room.reserved()
+            && Math.max(0, at - SMALL_ENTRY_BYTES) / settings.blockBytes() == (at + SMALL_ENTRY_BYTES) / settings.blockBytes()
+            && lastIndex >= 0 && ((lastIndex + 1) & (room.indexSpacing() - 1)) != 0;
+    }
+
     /** Leaves the file; the next append begins another one. */
     public void roll() {
         clock.cycle(CycleClock.after(clock.cycle()));
@@ -151,6 +167,7 @@ public final class QueueAppender implements AutoCloseable {
         room.await(room.appended() + length + QueueSettings.SLACK_BYTES, toucher.thread());
         final long end = write(source, offset, length);
         room.appended(end);
+        lastIndex = appender.lastIndexAppended();
         if (fresh) {
             fresh = false;
             unforced.completeBefore(room.file());

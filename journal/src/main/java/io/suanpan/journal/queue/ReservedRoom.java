@@ -24,6 +24,8 @@ final class ReservedRoom {
     private volatile IOException failure;
     private volatile long appended;
     private volatile long unmapped;
+    private volatile long touched;
+    private volatile int indexSpacing = 1;
 
     /**
      * Room in a file.
@@ -74,6 +76,24 @@ final class ReservedRoom {
 
     long unmapped() {
         return unmapped;
+    }
+
+    /** Background thread: tells up to where the pages are mapped and writable. */
+    void touched(final long position) {
+        touched = position;
+    }
+
+    long touched() {
+        return touched;
+    }
+
+    /** Background thread: tells how many entries lie between two in Chronicle's index of this file, a power of two. */
+    void indexSpacing(final int entries) {
+        indexSpacing = entries;
+    }
+
+    int indexSpacing() {
+        return indexSpacing;
     }
 
     long reserved() {

@@ -1,4 +1,4 @@
-package io.suanpan.engine;
+package io.suanpan.engine.host;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
