@@ -24,6 +24,14 @@
         </dependency>
         <dependency>
             <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-access</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-client</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.suanpan</groupId>
             <artifactId>suanpan-settings</artifactId>
         </dependency>
         <dependency>

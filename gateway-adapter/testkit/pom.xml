@@ -20,6 +20,10 @@
         </dependency>
         <dependency>
             <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-access</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.suanpan</groupId>
             <artifactId>suanpan-client</artifactId>
         </dependency>
         <dependency>

@@ -1,4 +1,4 @@
-package io.suanpan.tcp;
+package io.suanpan.access;
 
 import io.suanpan.engine.Node;
 import io.suanpan.engine.check.FrameCheck;

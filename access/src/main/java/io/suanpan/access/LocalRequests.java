@@ -1,10 +1,5 @@
-package io.suanpan.tcp;
+package io.suanpan.access;
 
-import io.suanpan.access.OrderList;
-import io.suanpan.access.AccessKey;
-import io.suanpan.access.Admission;
-import io.suanpan.access.Entrance;
-import io.suanpan.access.SequenceWait;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
@@ -23,17 +18,15 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Reads and searches by reference that a node answers from its own state, in any role. Thread-safe; never waits. */
 final class LocalRequests {
     private final Node node;
-    private final Admission admission;
     private final SequenceWait sequences;
     private final Entrance reads;
     private final PostingPages postings;
 
-    LocalRequests(final Node node, final Admission admission, final SequenceWait sequences) {
+    LocalRequests(final Node node, final SequenceWait sequences) {
         this.node = node;
-        this.admission = admission;
         this.sequences = sequences;
         this.reads = Entrance.forReads(node);
-        this.postings = new PostingPages(node, admission);
+        this.postings = new PostingPages(node);
     }
 
     /** Says what is wrong with a request; null = nothing. */
@@ -69,7 +62,7 @@ final class LocalRequests {
     }
 
     /** Answers a request without a fault, as soon as the node has applied a sequence. */
-    void answer(final CommandBatch frames, final int options, final AccessKey key, final long minSequence, final Reply reply) {
+    void answer(final CommandBatch frames, final int options, final AccessKey key, final long minSequence, final Response reply) {
         if (sequences.hasReached(minSequence)) {
             answer(frames, options, key, reply);
             return;
@@ -84,13 +77,13 @@ final class LocalRequests {
         });
     }
 
-    private void answer(final CommandBatch frames, final int options, final AccessKey searcher, final Reply reply) {
+    private void answer(final CommandBatch frames, final int options, final AccessKey searcher, final Response reply) {
         if ((options & Wire.POSTINGS) != 0) {
             postings.answer(frames, searcher, reply);
             return;
         }
         if ((options & Wire.ORDERS) != 0) {
-            OrderPages.answer(OrderPages.list(frames).read(node, searcher), searcher, admission, reply);
+            OrderPages.answer(OrderPages.list(frames).read(node, searcher), searcher, reply);
             return;
         }
         if ((options & Wire.SEARCH) == 0) {
@@ -103,7 +96,7 @@ final class LocalRequests {
         }
     }
 
-    private void search(final String reference, final AccessKey key, final Reply reply) {
+    private void search(final String reference, final AccessKey key, final Response reply) {
         final List<Id128> ids;
         try {
             ids = node.search(reference, key.mostCommands());
@@ -117,7 +110,7 @@ final class LocalRequests {
             final ResultBatch none = new ResultBatch();
             none.frames().wrap(new UnsafeBuffer(new byte[0]), 0);
             reply.onResults(none);
-        } else if (!reply.takeMore(admission, (long) ids.size() * (CommandFrame.BYTES + ResultFrame.BYTES + Wire.REFERENCE_BYTES))) {
+        } else if (!reply.takeMore((long) ids.size() * (CommandFrame.BYTES + ResultFrame.BYTES + Wire.REFERENCE_BYTES))) {
             reply.refuse(Wire.OVERLOADED, "the node has no memory for so many results");
         } else {
             final CommandBatch lookups = CommandBatch.onHeap(ids.size() + key.bounds().frames());

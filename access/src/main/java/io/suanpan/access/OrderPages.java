@@ -1,9 +1,5 @@
-package io.suanpan.tcp;
+package io.suanpan.access;
 
-import io.suanpan.access.AccessKey;
-import io.suanpan.access.Admission;
-import io.suanpan.access.OrderList;
-import io.suanpan.access.Refusal;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.OrderState;
 import io.suanpan.engine.command.OrderTerms;
@@ -50,10 +46,10 @@ final class OrderPages {
             && (list.fromDate() | list.toDate() | list.toNs() | list.startNs()) >= 0 ? list : null;
     }
 
-    static void answer(final CompletableFuture<OrderList.Page> search, final AccessKey key, final Admission admission, final Reply reply) {
+    static void answer(final CompletableFuture<OrderList.Page> search, final AccessKey key, final Response reply) {
         search.thenAccept(page -> {
             final byte[] body = body(page);
-            if (reply.takeMore(admission, body.length)) {
+            if (reply.takeMore(body.length)) {
                 reply.answer(page.orders().size(), body);
             } else {
                 reply.refuse(Wire.OVERLOADED, "the node has no memory for so many results");
@@ -64,7 +60,7 @@ final class OrderPages {
         });
     }
 
-    private static void refuse(final Throwable cause, final AccessKey key, final Reply reply) {
+    private static void refuse(final Throwable cause, final AccessKey key, final Response reply) {
         if (!(cause instanceof OrderList.Refused refused)) {
             reply.onUnknown(cause);
             return;

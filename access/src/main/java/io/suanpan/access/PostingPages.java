@@ -1,8 +1,5 @@
-package io.suanpan.tcp;
+package io.suanpan.access;
 
-import io.suanpan.access.AccessKey;
-import io.suanpan.access.Admission;
-import io.suanpan.access.Refusal;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Operation;
@@ -33,15 +30,13 @@ final class PostingPages {
     private static final int MOST_WAITING = 256;
 
     private final Node node;
-    private final Admission admission;
     private final ThreadPoolExecutor threads;
     /** Each ends with its thread, soon after the last request. */
     @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<PostingScan> scans = ThreadLocal.withInitial(PostingScan::new);
 
-    PostingPages(final Node node, final Admission admission) {
+    PostingPages(final Node node) {
         this.node = node;
-        this.admission = admission;
         final int count = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
         threads = new ThreadPoolExecutor(count, count, 1, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MOST_WAITING), task -> {
             final Thread thread = new Thread(task, "suanpan-postings");
@@ -69,7 +64,7 @@ final class PostingPages {
                 + PostingScan.PAGE;
     }
 
-    void answer(final CommandBatch frames, final AccessKey key, final Reply reply) {
+    void answer(final CommandBatch frames, final AccessKey key, final Response reply) {
         if (!allows(key)) {
             reply.refuse(Wire.NOT_ALLOWED, key.explain(Refusal.OUT_OF_BOUNDS, 0));
             return;
@@ -82,11 +77,11 @@ final class PostingPages {
         }
     }
 
-    private void answer(final UnsafeBuffer frame, final Bounds bounds, final Reply reply) {
+    private void answer(final UnsafeBuffer frame, final Bounds bounds, final Response reply) {
         try {
             node.lists(lists -> {
                 final byte[] body = read(lists.postings(scans.get()), frame, bounds);
-                if (reply.takeMore(admission, body.length)) {
+                if (reply.takeMore(body.length)) {
                     reply.answer(0, body);
                 } else {
                     reply.refuse(Wire.OVERLOADED, "the node has no memory for so many rows");

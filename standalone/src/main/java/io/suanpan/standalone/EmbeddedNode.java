@@ -1,5 +1,7 @@
 package io.suanpan.standalone;
 
+import io.suanpan.access.DirectPort;
+import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.JvmFlags;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.command.Id128;
@@ -124,6 +126,14 @@ public final class EmbeddedNode implements AutoCloseable {
             engine.close();
             throw e;
         }
+    }
+
+    /**
+     * Returns a new client of this node, which needs no socket and no key. It is the client of a remote node or a cluster, so a program
+     * can move there by changing this one call. Create one, and share it between all threads. Closing it does not close the node.
+     */
+    public SuanpanClient client() {
+        return SuanpanClient.inProcess(new DirectPort(node)::send);
     }
 
     /** Engine that takes the commands. Close this node, not the engine. */

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class HouseTest extends HouseRules {
     HouseTest() {
         super("standalone", "io.suanpan.engine..", "io.suanpan.settings..", "io.suanpan.history..", "io.suanpan.journal..",
-            "io.suanpan.snapshot..");
+            "io.suanpan.snapshot..", "io.suanpan.access..", "io.suanpan.client..");
     }
 
     @Test

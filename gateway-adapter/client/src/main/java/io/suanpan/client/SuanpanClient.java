@@ -2,7 +2,8 @@ package io.suanpan.client;
 
 import io.suanpan.client.api.Internal;
 import io.suanpan.client.link.Call;
-import io.suanpan.client.link.Dispatcher;
+import io.suanpan.client.link.DirectLink;
+import io.suanpan.client.link.Link;
 import io.suanpan.client.link.Seen;
 import io.suanpan.client.wire.Layout;
 import io.suanpan.client.wire.Message;
@@ -14,7 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 
 /**
- * Client of a Suanpan node or cluster. Create one, and share it between all threads.
+ * Client of a Suanpan node or cluster, or of an embedded node. Create one, and share it between all threads.
  *
  * <pre>{@code
  * SuanpanClient client = SuanpanClient.connect("127.0.0.1:8721");
@@ -40,18 +41,18 @@ import java.util.concurrent.ForkJoinPool;
 public final class SuanpanClient implements AutoCloseable {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
 
-    private final Dispatcher dispatcher;
+    private final Link link;
     private final long patienceNs;
     /** Least sequence of local reads; -1 = reads are not local. */
     private final long minSequence;
     private final Executor callbacks;
 
-    SuanpanClient(final Dispatcher dispatcher) {
-        this(dispatcher, DEADLINE.toNanos(), -1, ForkJoinPool.commonPool());
+    SuanpanClient(final Link link) {
+        this(link, DEADLINE.toNanos(), -1, ForkJoinPool.commonPool());
     }
 
-    private SuanpanClient(final Dispatcher dispatcher, final long patienceNs, final long minSequence, final Executor callbacks) {
-        this.dispatcher = dispatcher;
+    private SuanpanClient(final Link link, final long patienceNs, final long minSequence, final Executor callbacks) {
+        this.link = link;
         this.patienceNs = patienceNs;
         this.minSequence = minSequence;
         this.callbacks = callbacks;
@@ -75,12 +76,18 @@ public final class SuanpanClient implements AutoCloseable {
         return new ClientBuilder(addresses);
     }
 
+    /** Creates a client of a node in this process. Programs get one from that node. */
+    @Internal
+    public static SuanpanClient inProcess(final DirectLink.Port port) {
+        return new SuanpanClient(new DirectLink(port));
+    }
+
     /**
      * Returns the same client with another deadline for its calls. The default is 10 seconds. Choose a long one: it makes
      * outcomes that are unknown rarer, and costs nothing while the node answers.
      */
     public SuanpanClient within(final Duration deadline) {
-        return new SuanpanClient(dispatcher, deadline.toNanos(), minSequence, callbacks);
+        return new SuanpanClient(link, deadline.toNanos(), minSequence, callbacks);
     }
 
     /**
@@ -90,7 +97,7 @@ public final class SuanpanClient implements AutoCloseable {
      * @param minSequence {@link Outcome#sequence()} of another client's payment that the answers must include; 0 = none
      */
     public SuanpanClient local(final long minSequence) {
-        return new SuanpanClient(dispatcher, patienceNs, Layout.inRange("min_sequence", minSequence, 0, Long.MAX_VALUE), callbacks);
+        return new SuanpanClient(link, patienceNs, Layout.inRange("min_sequence", minSequence, 0, Long.MAX_VALUE), callbacks);
     }
 
     /**
@@ -98,7 +105,7 @@ public final class SuanpanClient implements AutoCloseable {
      * pool. A callback must then be short, and must never wait, also not in {@link #execute}: no other answer is read meanwhile.
      */
     public SuanpanClient directCallbacks() {
-        return new SuanpanClient(dispatcher, patienceNs, minSequence, Runnable::run);
+        return new SuanpanClient(link, patienceNs, minSequence, Runnable::run);
     }
 
     /**
@@ -138,9 +145,9 @@ public final class SuanpanClient implements AutoCloseable {
 
     private <T> CompletableFuture<T> send(final Request<T> request, final Executor executor) {
         final boolean isLocal = minSequence >= 0 || (request.options() & Message.SEARCH) != 0;
-        final long least = isLocal ? Math.max(minSequence, dispatcher.sequence()) : -1;
+        final long least = isLocal ? Math.max(minSequence, link.sequence()) : -1;
         final Call<T> call = new RequestCall<>(request, least, System.nanoTime() + patienceNs, executor);
-        dispatcher.submit(call);
+        link.submit(call);
         return call.future;
     }
 
@@ -159,7 +166,7 @@ public final class SuanpanClient implements AutoCloseable {
 
     /** Identity of the ledger and the newest answer, as a short text. Store it, and pass it to {@link #expect} after your next start. */
     public String seen() {
-        return dispatcher.seen().toString();
+        return link.seen().toString();
     }
 
     /**
@@ -169,7 +176,7 @@ public final class SuanpanClient implements AutoCloseable {
      * @throws IllegalArgumentException if it is malformed
      */
     public void expect(final String seen) {
-        dispatcher.expect(Seen.parse(seen));
+        link.expect(Seen.parse(seen));
     }
 
     /**
@@ -179,7 +186,7 @@ public final class SuanpanClient implements AutoCloseable {
      * @return null = it has not stopped
      */
     public String stopReason() {
-        return dispatcher.stopReason();
+        return link.stopReason();
     }
 
     /**
@@ -189,12 +196,12 @@ public final class SuanpanClient implements AutoCloseable {
      * @return 0 = there was none
      */
     public long epochNs() {
-        return dispatcher.epochNs();
+        return link.epochNs();
     }
 
     /** Closes the client. Open calls end as unknown, so wait for them first. */
     @Override
     public void close() {
-        dispatcher.close();
+        link.close();
     }
 }

@@ -8,6 +8,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.suanpan.access.AccessKey;
 import io.suanpan.access.Admission;
+import io.suanpan.access.Wire;
 import io.suanpan.engine.command.CommandBatch;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -136,7 +137,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
         boolean goesOn = true;
         while (goesOn) {
             goesOn = switch (state) {
-                case GREETING -> received.readableBytes() >= Wire.GREETING_BYTES && greet();
+                case GREETING -> received.readableBytes() >= Greetings.GREETING_BYTES && greet();
                 case OPEN -> readRequest();
                 case ENDING -> {
                     received.skipBytes(received.readableBytes());
@@ -156,10 +157,10 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
             return true;
         }
         final int refusal = refusal();
-        final ByteBuf greeting = context.alloc().directBuffer(Wire.GREETING_BYTES);
-        Wire.writeGreeting(greeting, refusal, service.node.durability());
+        final ByteBuf greeting = context.alloc().directBuffer(Greetings.GREETING_BYTES);
+        Greetings.writeGreeting(greeting, refusal, service.node.durability());
         owesInputSinceNs = 0;
-        if (refusal == Wire.WELCOME) {
+        if (refusal == Greetings.WELCOME) {
             state = State.OPEN;
             context.write(greeting);
         } else {
@@ -169,10 +170,10 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     }
 
     private int refusal() {
-        final boolean isKnown = Wire.readProtocol(received);
-        final byte[] sent = Wire.readKey(received);
+        final boolean isKnown = Greetings.readProtocol(received);
+        final byte[] sent = Greetings.readKey(received);
         key = sent != null ? service.keys.find(sent) : service.keys.find(Encryption.certificate(context));
-        return isKnown ? Wire.refusal(service.keys.check(key, 0)) : Wire.OTHER_PROTOCOL;
+        return isKnown ? Greetings.refusal(service.keys.check(key, 0)) : Greetings.OTHER_PROTOCOL;
     }
 
     /** Returns whether the next step can follow at once. */
@@ -235,7 +236,8 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
 
     private ByteBuf refusal(final int status, final long number, final String text) {
         final ByteBuf refusal = context.alloc().directBuffer(Wire.HEADER_BYTES + text.length());
-        Wire.writeRefusal(refusal, status, number, text);
+        refusal.writeIntLE(Wire.HEADER_BYTES + ByteBufUtil.utf8Bytes(text)).writeShortLE(status).writeShortLE(0).writeLongLE(number);
+        refusal.writeCharSequence(text, StandardCharsets.UTF_8);
         return refusal;
     }
 

@@ -1,6 +1,7 @@
 package io.suanpan.tcp;
 
 import io.suanpan.access.Admission;
+import io.suanpan.access.Wire;
 import io.suanpan.engine.Node;
 import java.util.ArrayDeque;
 
@@ -43,7 +44,7 @@ final class OpenRequests {
         bytes += taken;
         count++;
         polling.onRequest();
-        final Reply reply = spare.isEmpty() ? new Reply(connection, node) : spare.remove();
+        final Reply reply = spare.isEmpty() ? new Reply(connection, node, admission) : spare.remove();
         reply.receivedNs = receivedNs;
         return reply.begin(number, frames, taken);
     }

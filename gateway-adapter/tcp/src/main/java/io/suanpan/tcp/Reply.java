@@ -4,44 +4,26 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.suanpan.access.Admission;
-import io.suanpan.access.Entrance;
+import io.suanpan.access.Refusal;
+import io.suanpan.access.Response;
 import io.suanpan.engine.Node;
-import io.suanpan.engine.command.CommandBatch;
-import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.ResultBatch;
-import io.suanpan.engine.command.ResultFrame;
-import io.suanpan.engine.command.RowMemory;
-import io.suanpan.engine.command.TransferFlags;
-import io.suanpan.engine.host.Resend;
-import io.suanpan.engine.ring.Submission;
-import io.suanpan.engine.sbe.TransferResultDecoder;
-import io.suanpan.engine.wire.OrderFrames;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Answer to one request, from its submission until it is written. The connection's event loop owns it, except while the
  * engine has the request: then the engine's thread copies the results. Connections use their replies again.
  */
-final class Reply implements Entrance.Caller, ChannelFutureListener {
-    private static final Logger LOG = LoggerFactory.getLogger(Reply.class);
-    private static final byte[] NO_TEXTS = {};
-
+final class Reply extends Response implements ChannelFutureListener {
     private final ClientHandler connection;
-    private final Node node;
-    private long number;
+    private final Admission admission;
+    private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
     /** Place for results without rows; null = there is none. */
     private AnswerSlab slab;
     private int offset;
     private int length;
     /** Refusal, or results with rows; null = the answer is in the slab. */
     private ByteBuf own;
-    /** Node whose references the answer shows; null = it shows none. */
-    private Node references;
     /** Next reply that is ready, or that leaves in the same buffer. */
     Reply next;
     int commands;
@@ -50,9 +32,10 @@ final class Reply implements Entrance.Caller, ChannelFutureListener {
     long moreBytes;
     long receivedNs;
 
-    Reply(final ClientHandler connection, final Node node) {
+    Reply(final ClientHandler connection, final Node node, final Admission admission) {
+        super(node);
         this.connection = connection;
-        this.node = node;
+        this.admission = admission;
     }
 
     /**
@@ -64,24 +47,12 @@ final class Reply implements Entrance.Caller, ChannelFutureListener {
      */
     Reply begin(final long requestNumber, final int count, final long taken) {
         next = null;
-        number = requestNumber;
+        expect(requestNumber, 0);
         commands = count;
         bytes = taken;
         moreBytes = 0;
         length = 0;
         return this;
-    }
-
-    /** Lets the answer show the references that a node has; null = none. */
-    Reply references(final Node value) {
-        references = value;
-        return this;
-    }
-
-    /** Reserves more memory for the answer. False = there is none. */
-    boolean takeMore(final Admission admission, final long more) {
-        moreBytes = admission.take(more) ? more : 0;
-        return moreBytes > 0;
     }
 
     /** Reserves the place for the results. */
@@ -124,153 +95,24 @@ final class Reply implements Entrance.Caller, ChannelFutureListener {
     }
 
     @Override
-    public void onResults(final ResultBatch results) {
-        if (references == null) {
-            answer(results);
-            return;
-        }
-        final ResultBatch copy = results.copy();
-        if (!references.host().reader().runLong(() -> answer(copy))) {
-            onUnknown(null);
-        }
-    }
-
-    private void answer(final ResultBatch results) {
-        try {
-            write(results);
-        } catch (final RuntimeException | OutOfMemoryError e) { // an exception would stop the engine
-            LOG.warn("An answer cannot be written; the client must ask again", e);
-            refuse(Wire.UNKNOWN, "the node could not write the answer");
-            return;
-        }
-        connection.answer(this);
+    protected boolean takeMore(final long more) {
+        moreBytes = admission.take(more) ? more : 0;
+        return moreBytes > 0;
     }
 
     @Override
-    public void onUnknown(final Throwable cause) {
-        refuse(Wire.UNKNOWN, "the node stopped before it answered");
+    protected UnsafeBuffer memory(final int size, final boolean isPlain) {
+        if (isPlain && size == length) {
+            view.wrap(slab.memory, offset, size);
+            return view;
+        }
+        own = own == null ? connection.allocator().directBuffer(size) : own.clear().ensureWritable(size);
+        final ByteBuffer memory = own.writerIndex(size).internalNioBuffer(0, size);
+        return new UnsafeBuffer(memory, memory.position(), size);
     }
 
     @Override
-    public void onRefused(final Submission reason, final CommandBatch batch) {
-        switch (reason) {
-            case OVERLOADED -> refuse(Wire.OVERLOADED, "the node has too many open commands or reads");
-            case STOPPED -> refuse(Wire.STOPPED, "the node shuts down or has failed");
-            case READ_ONLY -> refuse(Wire.READ_ONLY,
-                node.host().lineage().isClosed() ? Resend.CLOSED : "the node is read-only, because a disk is almost full");
-            case ACCEPTED, MALFORMED -> {
-                if (node.mayHaveOldRules() && node.host().refusal(batch) != null) {
-                    refuse(Wire.NOT_LEADER, Node.REPLAYING);
-                } else {
-                    refuse(Wire.BAD_INPUT, Faults.text(batch, node));
-                }
-            }
-        }
-    }
-
-    private void write(final ResultBatch results) {
-        final byte[] texts = references == null ? NO_TEXTS : texts(results);
-        final int needed = Wire.answerBytes(results.count(), results.rowCount()) + texts.length;
-        if (needed == length && references == null) {
-            write(results, slab.memory, offset, needed);
-            return;
-        }
-        final ByteBuffer memory = allocate(needed).writerIndex(needed).internalNioBuffer(0, needed);
-        write(results, new UnsafeBuffer(memory, memory.position(), needed), 0, needed);
-        own.setBytes(needed - texts.length, texts);
-    }
-
-    /** References of all results, and then of all rows, each behind its length. Reads the disk. */
-    private byte[] texts(final ResultBatch results) {
-        final ByteArrayOutputStream texts = new ByteArrayOutputStream();
-        for (int i = 0; i < results.count(); i++) {
-            add(results.templateId(i) == TransferResultDecoder.TEMPLATE_ID ? results.transfer(i) : null, texts);
-        }
-        for (int i = 0; i < results.count(); i++) {
-            for (int row = 0; results.isPage(i) && row < results.page(i).rowCount(); row++) {
-                add(results.page(i).operation() == Operation.TRIAL_BALANCE.number() ? null : results.rows(i).transfer(row), texts);
-            }
-        }
-        addScopes(results, texts);
-        return texts.toByteArray();
-    }
-
-    /**
-     * If a result has a scope: an empty reference for each row that is in no page, the scopes of all results, and those of the pages' rows.
-     */
-    private static void addScopes(final ResultBatch results, final ByteArrayOutputStream texts) {
-        final ByteArrayOutputStream scopes = new ByteArrayOutputStream();
-        int otherRows = results.rowCount();
-        boolean hasScopes = false;
-        for (int i = 0; i < results.count(); i++) {
-            hasScopes |= addScope(results.templateId(i) == TransferResultDecoder.TEMPLATE_ID ? results.transfer(i) : null, scopes);
-            otherRows -= results.isPage(i) ? results.page(i).rowCount() : 0;
-        }
-        for (int i = 0; i < results.count(); i++) {
-            final boolean isStatement = results.isPage(i) && results.page(i).operation() == Operation.ACCOUNT_TRANSFERS.number();
-            for (int row = 0; results.isPage(i) && row < results.page(i).rowCount(); row++) {
-                hasScopes |= addScope(isStatement ? results.rows(i).transfer(row) : null, scopes);
-            }
-        }
-        if (hasScopes) {
-            texts.writeBytes(new byte[otherRows]);
-            texts.writeBytes(scopes.toByteArray());
-        }
-    }
-
-    /** Returns true if the record has a scope. */
-    private static boolean addScope(final TransferResultDecoder record, final ByteArrayOutputStream scopes) {
-        final boolean mayHaveOne = record != null && OrderFrames.hasScope(OrderFrames.step(record));
-        final byte[] scope = mayHaveOne ? OrderFrames.scope(record).getBytes(StandardCharsets.UTF_8) : NO_TEXTS;
-        scopes.write(scope.length);
-        scopes.writeBytes(scope);
-        return scope.length > 0;
-    }
-
-    private void add(final TransferResultDecoder transfer, final ByteArrayOutputStream texts) {
-        final String reference = transfer == null || (transfer.flags() & TransferFlags.HAS_REFERENCE) == 0 ? null
-            : references.reference(transfer.recordTimestamp());
-        final byte[] text = reference == null ? NO_TEXTS : reference.getBytes(StandardCharsets.UTF_8);
-        texts.write(text.length);
-        texts.writeBytes(text);
-    }
-
-    private void write(final ResultBatch results, final UnsafeBuffer target, final int start, final int needed) {
-        Wire.putHeader(target, start, needed, results.count(), number);
-        results.frames().copyTo(target, start + Wire.HEADER_BYTES);
-        if (results.rowCount() > 0) {
-            writeRows(results, target, start + Wire.HEADER_BYTES);
-        }
-        for (int i = 0; i < results.count(); i++) {
-            OrderFrames.clearScope(target, start + Wire.answerBytes(i, 0));
-        }
-    }
-
-    private static void writeRows(final ResultBatch results, final UnsafeBuffer target, final int first) {
-        final int count = results.count();
-        int row = 0;
-        for (int i = 0; i < count; i++) {
-            if (results.hasRows(i)) {
-                ResultFrame.rowPosition(target, first + i * ResultFrame.BYTES, row);
-                results.copyRows(i, target, first + count * ResultFrame.BYTES + row * RowMemory.ROW_BYTES);
-                row += results.rows(i).count();
-            }
-        }
-        for (int i = 0; i < row; i++) {
-            OrderFrames.clearScope(target, first + count * ResultFrame.BYTES + i * RowMemory.ROW_BYTES);
-        }
-    }
-
-    /** Answers without results. */
-    void refuse(final int status, final String text) {
-        Wire.writeRefusal(allocate(Wire.HEADER_BYTES + text.length()), status, number, text);
-        connection.answer(this);
-    }
-
-    /** Answers with a number of results, given as all bytes behind the header. */
-    void answer(final int count, final byte[] body) {
-        allocate(Wire.HEADER_BYTES + body.length).writeIntLE(Wire.HEADER_BYTES + body.length).writeShortLE(Wire.RESULTS).writeShortLE(count)
-            .writeLongLE(number).writeBytes(body);
+    protected void send() {
         connection.answer(this);
     }
 
@@ -278,11 +120,6 @@ final class Reply implements Entrance.Caller, ChannelFutureListener {
     Reply with(final ByteBuf refusal) {
         own = refusal;
         return this;
-    }
-
-    private ByteBuf allocate(final int size) {
-        own = own == null ? connection.allocator().directBuffer(size) : own.clear();
-        return own;
     }
 
     /** Called when the answer has left, or when its connection has ended. */

@@ -3,6 +3,7 @@ package io.suanpan.tcp;
 import io.netty.util.concurrent.FastThreadLocal;
 import io.suanpan.access.Admission;
 import io.suanpan.access.Keys;
+import io.suanpan.access.Protocol;
 import io.suanpan.access.SequenceWait;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.command.CommandBatch;
@@ -20,7 +21,7 @@ final class Service {
     final Node node;
     final Keys keys;
     final Admission admission;
-    final LocalRequests local;
+    final Protocol protocol;
     final Set<ClientHandler> connections = ConcurrentHashMap.newKeySet();
     final Durations durations = new Durations();
     volatile boolean isStopping;
@@ -46,7 +47,7 @@ final class Service {
         this.node = node;
         this.keys = context.keys();
         this.admission = new Admission(context.commands(), context.queuedBytes(), context.queuedBytes() / 4);
-        this.local = new LocalRequests(node, admission, new SequenceWait(node.status()::sequence, context.sequenceTimeoutMs(), timer));
+        this.protocol = new Protocol(node, keys, new SequenceWait(node.status()::sequence, context.sequenceTimeoutMs(), timer));
     }
 
     /** Empty batch of the calling event loop. */

@@ -10,6 +10,7 @@ import io.suanpan.access.KeyFile;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Refusal;
 import io.suanpan.access.Role;
+import io.suanpan.access.Wire;
 import io.suanpan.client.Account;
 import io.suanpan.client.Batch;
 import io.suanpan.client.Command;
@@ -189,7 +190,7 @@ class KeysTest {
                 final DataInputStream in = new DataInputStream(socket.getInputStream());
                 in.readFully(new byte[40]);
                 socket.getOutputStream().write(ByteBuffer.allocate(40).order(ByteOrder.LITTLE_ENDIAN)
-                    .putInt(Wire.MAGIC).putInt(Wire.VERSION).putInt(128).putInt(176).putInt(208).putInt(8190).array());
+                    .putInt(Greetings.MAGIC).putInt(Greetings.VERSION).putInt(128).putInt(176).putInt(208).putInt(8190).array());
                 final byte[] request = new byte[144];
                 in.readFully(request); // the question about the books
                 socket.getOutputStream().write(ByteBuffer.allocate(17).order(ByteOrder.LITTLE_ENDIAN)

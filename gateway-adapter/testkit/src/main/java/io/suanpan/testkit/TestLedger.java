@@ -2,6 +2,7 @@ package io.suanpan.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.suanpan.access.DirectPort;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Outcome;
@@ -53,20 +54,16 @@ public final class TestLedger implements AutoCloseable {
 
     private final AtomicLong nowNs = new AtomicLong(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
     private final Suanpan engine;
-    private final TcpDoor server;
+    private final Node node;
     private final SuanpanClient client;
+    /** Null = nobody has asked for its address. */
+    private TcpDoor server;
 
     private TestLedger(final RecordHistory history) {
         engine = Suanpan.open(new SuanpanContext().history(history).clock(nowNs::get).maxDaysAhead(DayCuts.MOST_DAYS_AHEAD)
             .ledger(new LedgerContext().accounts(ACCOUNTS).transfers(TRANSFERS).holds(ACCOUNTS)));
-        server = new TcpDoor(new TcpContext().port(0), new Node(engine, Durability.MEMORY));
-        try {
-            server.open();
-        } catch (final IOException e) {
-            engine.close();
-            throw new UncheckedIOException(e);
-        }
-        client = SuanpanClient.connect(address());
+        node = new Node(engine, Durability.MEMORY);
+        client = SuanpanClient.inProcess(new DirectPort(node)::send);
         require(client.execute(Command.openAccount(BANK).ledger(CURRENCY).code(CODE)));
     }
 
@@ -81,12 +78,21 @@ public final class TestLedger implements AutoCloseable {
         return new TestLedger(history);
     }
 
-    /** Address for clients: {@code 127.0.0.1:port}. */
-    public String address() {
+    /** Address for clients: {@code 127.0.0.1:port}. The first call opens that port. */
+    public synchronized String address() {
+        if (server == null) {
+            final TcpDoor opened = new TcpDoor(new TcpContext().port(0), node);
+            try {
+                opened.open();
+            } catch (final IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            server = opened;
+        }
         return "127.0.0.1:" + server.port();
     }
 
-    /** Client of this ledger. */
+    /** Client of this ledger, without a socket. */
     public SuanpanClient client() {
         return client;
     }
@@ -142,9 +148,11 @@ public final class TestLedger implements AutoCloseable {
 
     /** Closes the client, the server and the ledger. */
     @Override
-    public void close() {
+    public synchronized void close() {
         client.close();
-        server.close();
+        if (server != null) {
+            server.close();
+        }
         engine.close();
     }
 }

@@ -5,7 +5,7 @@ import io.suanpan.client.wire.Message;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** One request, from the caller to its answer. The {@link Dispatcher} guards the mutable fields with its lock. */
+/** One request, from the caller to its answer. Its {@link Link} guards the mutable fields. */
 public abstract class Call<T> {
     public final Message message;
     final long deadlineNs;
@@ -43,6 +43,13 @@ public abstract class Call<T> {
     /** Whether the caller's thread waits for the answer. */
     boolean isAwaited() {
         return executor == null;
+    }
+
+    /** Notes an answer after which the request can be sent again. */
+    void onRefusal(final Answer answer) {
+        isSent = false;
+        // A read-only node does not look at the id, and the caller may be repeating a payment that was made.
+        wasLost |= answer.status() == Answer.UNKNOWN || answer.status() == Answer.READ_ONLY;
     }
 
     /** Reads the answer. The returned task tells the caller. */

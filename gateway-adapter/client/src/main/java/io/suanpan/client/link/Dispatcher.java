@@ -18,13 +18,12 @@ import javax.net.ssl.SSLContext;
  * answered or their deadline passes. Callers add their calls and write to the connection themselves. A lone caller also
  * reads: see {@link ReadingTurn}.
  */
-public final class Dispatcher implements Runnable {
+public final class Dispatcher implements Link, Runnable {
     /** Precision of deadlines and pauses. */
     private static final long TICK_MS = 10;
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(TICK_MS);
     /** Time for a node to send anything while calls wait, if the {@link LeaderSearch} finds no better one. */
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(6);
-    private static final long MAX_OPEN_BYTES = 64L << 20;
 
     private final NodeChoice node;
     private final LeaderSearch search;
@@ -72,6 +71,7 @@ public final class Dispatcher implements Runnable {
     }
 
     /** Sends a call, or keeps it until there is a connection. Any thread. Waits up to a tick if the caller awaits the answer. */
+    @Override
     public void submit(final Call<?> call) {
         if (!turn.takeForCaller()) {
             add(call);
@@ -136,18 +136,19 @@ public final class Dispatcher implements Runnable {
         return to.add(call.message.bytes(call.number, !node.isOlder()));
     }
 
-    /** Sequence of the newest command that was answered. */
+    @Override
     public long sequence() {
         return sequence;
     }
 
+    @Override
     public Seen seen() {
         synchronized (open) {
             return books.seen();
         }
     }
 
-    /** Sends no further call until a node has confirmed a state. */
+    @Override
     public void expect(final Seen state) {
         synchronized (open) {
             books.expect(state);
@@ -156,14 +157,17 @@ public final class Dispatcher implements Runnable {
         }
     }
 
+    @Override
     public String stopReason() {
         return stopReason;
     }
 
+    @Override
     public long epochNs() {
         return epochNs;
     }
 
+    @Override
     public void close() {
         isClosed = true;
         turn.requireReader();
@@ -262,9 +266,8 @@ public final class Dispatcher implements Runnable {
         final boolean isOlder = answer.status() == Answer.BAD_INPUT;
         synchronized (open) {
             if (answer.status() == Answer.SAME_BOOKS) {
-                final String[] words = text.split(" ", -1);
-                books.onSame(Seen.identity(words[0]));
-                epochNs = Math.max(epochNs, words.length > 1 ? Long.parseLong(words[1]) : 0);
+                books.onSame(Seen.identityIn(text));
+                epochNs = Math.max(epochNs, Seen.epochIn(text));
                 return;
             }
             if (answer.status() == Answer.OTHER_BOOKS) {
@@ -283,7 +286,6 @@ public final class Dispatcher implements Runnable {
             onBooks(answer);
             return;
         }
-        final int status = answer.status();
         final Call<?> call;
         final boolean wasLost;
         synchronized (open) {
@@ -296,7 +298,7 @@ public final class Dispatcher implements Runnable {
             }
             wasLost = call.wasLost;
             writes.onAnswer(connection.heardNs() - call.sentNs);
-            if (status > Answer.BAD_INPUT && status != Answer.NOT_ALLOWED) {
+            if (answer.isTemporary()) {
                 refused(call, answer);
                 return;
             }
@@ -311,9 +313,7 @@ public final class Dispatcher implements Runnable {
     }
 
     private void refused(final Call<?> call, final Answer answer) {
-        call.isSent = false;
-        // A read-only node does not look at the id, and the caller may be repeating a payment that was made.
-        call.wasLost |= answer.status() == Answer.UNKNOWN || answer.status() == Answer.READ_ONLY;
+        call.onRefusal(answer);
         final boolean isBusy = answer.status() == Answer.OVERLOADED || answer.status() == Answer.READ_ONLY;
         call.retryNs = System.nanoTime() + (isBusy ? NodeChoice.pauseNs(call.refusals) : node.shortPauseNs(call.refusals));
         call.refusals++;

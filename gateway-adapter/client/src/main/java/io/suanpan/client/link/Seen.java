@@ -34,7 +34,18 @@ public final class Seen {
         return new Seen(identity(parts[0]), Long.parseLong(parts[1]), Long.parseLong(parts[2]));
     }
 
-    static long identity(final String text) {
+    /** Identity of the ledger, in the text with which a node confirms a state. */
+    static long identityIn(final String confirmation) {
+        return identity(confirmation.split(" ", -1)[0]);
+    }
+
+    /** Time of the last restore, in the same text; 0 = there was none. */
+    static long epochIn(final String confirmation) {
+        final String[] words = confirmation.split(" ", -1);
+        return words.length > 1 ? Long.parseLong(words[1]) : 0;
+    }
+
+    private static long identity(final String text) {
         return Long.parseUnsignedLong(text, RADIX);
     }
 

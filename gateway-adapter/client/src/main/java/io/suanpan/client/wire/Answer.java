@@ -13,6 +13,7 @@ public final class Answer {
     public static final int BAD_INPUT = 1;
     public static final int OVERLOADED = 2;
     public static final int NOT_READY = 3;
+    public static final int STOPPED = 4;
     public static final int UNKNOWN = 5;
     public static final int NOT_ALLOWED = 6;
     public static final int READ_ONLY = 7;
@@ -34,6 +35,11 @@ public final class Answer {
 
     public int status() {
         return bytes.getShort(start + 4);
+    }
+
+    /** Returns true if the node has refused the request for now, or cannot tell its outcome. */
+    public boolean isTemporary() {
+        return status() > BAD_INPUT && status() != NOT_ALLOWED;
     }
 
     public long number() {
