@@ -24,6 +24,12 @@
             <groupId>io.suanpan</groupId>
             <artifactId>suanpan-client</artifactId>
         </dependency>
+        <!-- For suanpan.embedded.directory, which needs Java 17. -->
+        <dependency>
+            <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-standalone</artifactId>
+            <scope>provided</scope>
+        </dependency>
         <dependency>
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-api</artifactId>

@@ -32,7 +32,7 @@ import org.springframework.context.annotation.Lazy;
 /** Beans of the starter: the client and the wallets; the outbox, health and metrics if the application has their libraries. */
 @AutoConfiguration
 @EnableConfigurationProperties(SuanpanProperties.class)
-@Import(ClustersConfiguration.class)
+@Import({ClustersConfiguration.class, EmbeddedConfiguration.class})
 public class SuanpanAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
