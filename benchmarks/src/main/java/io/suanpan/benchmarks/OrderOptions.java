@@ -51,7 +51,7 @@ final class OrderOptions {
     @Option(names = "--tail", paramLabel = "LANE", split = ",", hidden = true,
         description = "Measures only the latency of single orders at the --rates (default 20000). The lanes are interleaved, for --seconds "
             + "each: echo, socket, client, direct (the client with directCallbacks), http, redis, postgresql, and other: a socket to a "
-            + "node of --program. With --embedded: execute, spin. Also reports the causes of the first node's slowest calls.")
+            + "node of --program. With --embedded: execute, client, spin. Also reports the causes of the first node's slowest calls.")
     List<String> lanes = new ArrayList<>();
 
     @Option(names = "--embedded", hidden = true, description = "Measures a node in this process, without ports.")
@@ -140,7 +140,8 @@ final class OrderOptions {
         require(!feed || members == 0, "--feed", "measures a standalone node; remove --members");
         require(!turns || !(echo || feed), "--turns", "is not possible with --echo or --feed");
         require(kafka == null || (feed && kafka.matches("[\\w.-]+:\\d{1,5}")), "--kafka", "must be HOST:PORT, and needs --feed");
-        final String known = embedded ? "execute|spin" : "echo|socket|client|direct|http|other" + (members == 0 ? "|redis|postgresql" : "");
+        final String known = embedded ? "execute|spin|client"
+            : "echo|socket|client|direct|http|other" + (members == 0 ? "|redis|postgresql" : "");
         require(lanes.stream().allMatch(lane -> lane.matches(known)), "--tail", "must be some of " + known.replace("|", ", ") + " here");
         require(lanes.isEmpty() || (isOrderCall && !echo && !turns && !feed && lanes.contains("other") == (program != null)), "--tail",
             "sends pay_order; remove --call, --ids, --fees, --echo, --turns and --feed. The lane other and --program need each other");

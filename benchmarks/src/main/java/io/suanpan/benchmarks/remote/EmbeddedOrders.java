@@ -6,6 +6,7 @@ import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.run.Answers;
 import io.suanpan.benchmarks.run.OrderTarget;
 import io.suanpan.benchmarks.run.RunSettings;
+import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.command.Command;
@@ -46,6 +47,10 @@ public final class EmbeddedOrders implements OrderTarget {
         if (result.code() != ResultCode.OK) {
             throw new IOException("the node did not take the fee rule: " + result.code().text());
         }
+    }
+
+    SuanpanClient client() {
+        return node.client();
     }
 
     Suanpan engine() {

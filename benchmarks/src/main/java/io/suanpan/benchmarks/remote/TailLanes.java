@@ -3,6 +3,7 @@ package io.suanpan.benchmarks.remote;
 import io.suanpan.benchmarks.run.OrderTarget;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.TailRun;
+import io.suanpan.benchmarks.tail.EmbeddedClientLane;
 import io.suanpan.benchmarks.tail.EmbeddedLane;
 import io.suanpan.benchmarks.tail.Lane;
 import io.suanpan.benchmarks.tail.Sales;
@@ -49,7 +50,8 @@ public final class TailLanes implements TailRun.Track, AutoCloseable {
                 case "echo" -> settings.members() == 0 ? keep(new SocketLane(keep(new TcpEcho(settings)).connect(), true, sales))
                     : new TargetLane(keep(echoCluster.open(settings, null)), 1, sales);
                 case "socket" -> keep(SocketLane.toNode(leader().tcp(), sales));
-                case "client" -> clientLane(keep(leader().connect()));
+                case "client" -> isEmbedded ? new EmbeddedClientLane(keep(((EmbeddedOrders) own).client()), sales)
+                    : clientLane(keep(leader().connect()));
                 case "direct" -> clientLane(keep(leader().connect()).directCallbacks());
                 case "http" -> new TargetLane(keep(new HttpConnections(leader().http())), 1, sales);
                 default -> otherServer(name, run);
@@ -64,7 +66,7 @@ public final class TailLanes implements TailRun.Track, AutoCloseable {
 
     @Override
     public List<String> ownLanes() {
-        return lanes.keySet().stream().filter(name -> name.matches("socket|client|direct|http")).toList();
+        return lanes.keySet().stream().filter(name -> own instanceof OrderNodes && name.matches("socket|client|direct|http")).toList();
     }
 
     @Override

@@ -32,8 +32,8 @@ public record EmbeddedLane(Suanpan engine, boolean spins, Sales sales) implement
     }
 
     @Override
-    public boolean isPaced() {
-        return false;
+    public boolean spinsUntilDue() {
+        return true;
     }
 
     private Result spinFor(final Command order) {

@@ -13,8 +13,8 @@ public interface Lane {
         return 1;
     }
 
-    /** False = each call follows the answer of the last, and is timed from its start. */
-    default boolean isPaced() {
-        return true;
+    /** True = the sender spins until a call is due, because waking it would take longer than the call. */
+    default boolean spinsUntilDue() {
+        return false;
     }
 }

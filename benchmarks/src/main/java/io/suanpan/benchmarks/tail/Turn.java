@@ -77,9 +77,13 @@ public final class Turn {
     private void send(final Lane lane, final long startNs) {
         try {
             for (int call = next.getAndIncrement(); call < dueNs.length && failure == null; call = next.getAndIncrement()) {
-                dueNs[call] = lane.isPaced() ? startNs + TimeUnit.SECONDS.toNanos(call) / rate : System.nanoTime();
+                dueNs[call] = startNs + TimeUnit.SECONDS.toNanos(call) / rate;
                 while (dueNs[call] - System.nanoTime() > 0) {
-                    LockSupport.parkNanos(dueNs[call] - System.nanoTime());
+                    if (lane.spinsUntilDue()) {
+                        Thread.onSpinWait();
+                    } else {
+                        LockSupport.parkNanos(dueNs[call] - System.nanoTime());
+                    }
                 }
                 sentNs[call] = System.nanoTime();
                 lane.send(this, call);
