@@ -1,6 +1,5 @@
 package io.suanpan.http;
 
-import io.prometheus.metrics.config.EscapingScheme;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Info;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
@@ -111,7 +110,7 @@ final class HttpMetrics {
 
     static byte[] scrape(final PrometheusRegistry registry) throws IOException {
         final ByteArrayOutputStream out = new ByteArrayOutputStream(FIRST_BYTES);
-        PrometheusTextFormatWriter.create().write(out, registry.scrape(), EscapingScheme.UNDERSCORE_ESCAPING);
+        PrometheusTextFormatWriter.create().write(out, registry.scrape());
         return out.toByteArray();
     }
 

@@ -9,9 +9,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.DateFormatter;
@@ -36,7 +35,8 @@ import java.util.function.BooleanSupplier;
  * Port of an HTTP server, with its threads and connections. Event loops do all short work, because waking another thread
  * costs as much as a payment. Workers do what may wait. One thread must open and close it.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // periodic tasks end with the timer
+// Periodic tasks end with the timer. An application that embeds a node may have Netty 4.1, which has only the deprecated names.
+@SuppressWarnings({"FutureReturnValueIgnored", "deprecation"})
 final class Listener {
     private static final long LOOK_MS = 100;
 
@@ -65,7 +65,7 @@ final class Listener {
 
     /** Both drop tasks that come after the server has stopped. */
     final ExecutorService workers;
-    final ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(1, new DefaultThreadFactory("suanpan-http-timer"),
+    final ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(1, new DefaultThreadFactory("suanpan-http-timer", true),
         new ThreadPoolExecutor.DiscardPolicy());
 
     private final EventLoopGroup loops;
@@ -82,17 +82,17 @@ final class Listener {
         // Half of the cores are for the engine, and half of the threads for work that takes long.
         final int loopCount = Math.max(1, Math.min(Runtime.getRuntime().availableProcessors(), context.threads()) / 2);
         final int workerCount = context.threads() - loopCount;
-        loops = new MultiThreadIoEventLoopGroup(loopCount, new DefaultThreadFactory("suanpan-http"), NioIoHandler.newFactory());
+        loops = new NioEventLoopGroup(loopCount, new DefaultThreadFactory("suanpan-http", true));
         workers = new ThreadPoolExecutor(workerCount, workerCount, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
-            new DefaultThreadFactory("suanpan-http-worker"), new ThreadPoolExecutor.DiscardPolicy());
+            new DefaultThreadFactory("suanpan-http-worker", true), new ThreadPoolExecutor.DiscardPolicy());
     }
 
     /** Starts to accept requests. */
     void open(final Handler receiver) throws IOException {
         handler = receiver;
         final ChannelFuture bound = new ServerBootstrap().group(loops).channel(NioServerSocketChannel.class).handler(new ConnectionLimit())
-            .option(ChannelOption.RECVBUF_ALLOCATOR, new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(1))
-            .childOption(ChannelOption.RECVBUF_ALLOCATOR, new AdaptiveRecvByteBufAllocator(SHORT_READ, SHORT_READ, LONG_READ))
+            .option(ChannelOption.RCVBUF_ALLOCATOR, new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(1))
+            .childOption(ChannelOption.RCVBUF_ALLOCATOR, new AdaptiveRecvByteBufAllocator(SHORT_READ, SHORT_READ, LONG_READ))
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
             .childHandler(new ChannelInitializer<SocketChannel>() {

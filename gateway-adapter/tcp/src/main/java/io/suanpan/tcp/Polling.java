@@ -1,5 +1,6 @@
 package io.suanpan.tcp;
 
+import io.netty.channel.DefaultSelectStrategyFactory;
 import io.netty.channel.SelectStrategy;
 import io.netty.util.IntSupplier;
 import io.netty.util.concurrent.FastThreadLocal;
@@ -13,11 +14,6 @@ import org.agrona.concurrent.NanoClock;
  */
 final class Polling {
     static final long SHORT_WAIT_NS = TimeUnit.MICROSECONDS.toNanos(300);
-    /** Lets each event loop ask its own instance. */
-    static final SelectStrategy STRATEGY = (selectNow, hasTasks) -> ofLoop().select(selectNow, hasTasks);
-
-    /** For loops with cores of their own. */
-    static final SelectStrategy SPINNING = (selectNow, hasTasks) -> ofLoop().spin(selectNow, hasTasks);
     static final long SPIN_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private static final FastThreadLocal<Polling> OF_LOOP = new FastThreadLocal<>() {
@@ -36,6 +32,20 @@ final class Polling {
 
     Polling(final NanoClock clock) {
         this.clock = clock;
+    }
+
+    /**
+     * Strategy that lets each event loop ask its own instance. An application that embeds a node may have Netty 4.1. Its loops do not
+     * poll, because they take that for a broken selector.
+     *
+     * @param spins whether the loops have cores of their own
+     */
+    static SelectStrategy strategy(final boolean spins) {
+        if (SelectStrategy.class.getResource("IoHandler.class") == null) {
+            return DefaultSelectStrategyFactory.INSTANCE.newSelectStrategy();
+        }
+        return spins ? (selectNow, hasTasks) -> ofLoop().spin(selectNow, hasTasks)
+            : (selectNow, hasTasks) -> ofLoop().select(selectNow, hasTasks);
     }
 
     /** Instance of the calling event loop. */

@@ -6,9 +6,8 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
@@ -47,10 +46,11 @@ public final class TcpDoor implements AutoCloseable {
     private Future<?> looks;
 
     /** Creates the server of a node. {@link #open()} starts it. */
+    @SuppressWarnings("deprecation") // an application that embeds a node may have Netty 4.1, which has only this group
     public TcpDoor(final TcpContext context, final Node node) {
         this.context = context.conclude();
-        this.loops = new MultiThreadIoEventLoopGroup(this.context.threads(), new DefaultThreadFactory("suanpan-tcp", true),
-            NioIoHandler.newFactory(SelectorProvider.provider(), () -> this.context.spins() ? Polling.SPINNING : Polling.STRATEGY));
+        this.loops = new NioEventLoopGroup(this.context.threads(), new DefaultThreadFactory("suanpan-tcp", true),
+            SelectorProvider.provider(), () -> Polling.strategy(this.context.spins()));
         this.service = new Service(this.context, node, loops);
     }
 
