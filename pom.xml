@@ -42,6 +42,7 @@
         <module>backoffice</module>
         <module>migration</module>
         <module>node</module>
+        <module>ports</module>
         <module>feed</module>
         <module>analytics</module>
         <module>benchmarks</module>

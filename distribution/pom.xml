@@ -127,6 +127,18 @@
     </build>
 
     <profiles>
+        <!-- For trying an embedded node in a clone. The package lacks it, so released programs that run with its jars open no port. -->
+        <profile>
+            <id>launcher</id>
+            <dependencies>
+                <dependency>
+                    <groupId>io.suanpan</groupId>
+                    <artifactId>suanpan-ports</artifactId>
+                    <version>${project.version}</version>
+                </dependency>
+            </dependencies>
+        </profile>
+
         <!-- The package contains the Java runtime of the machine that builds it. The launcher needs only the jars. -->
         <profile>
             <id>linux-x64</id>

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.suanpan.backoffice.FlatJson;
 import io.suanpan.engine.ReadOnlyException;
 import io.suanpan.engine.ring.Await;
@@ -11,12 +14,17 @@ import io.suanpan.engine.stream.Campaign;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.node.golden.ReleasedData;
 import io.suanpan.snapshot.SnapshotOutcome;
+import io.suanpan.standalone.compose.NodePorts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** A whole node in the process of its user. */
 class EmbeddedNodeTest {
@@ -85,6 +93,25 @@ class EmbeddedNodeTest {
         try (EmbeddedNode node = EmbeddedNode.open(data(), SETTINGS + "node.checkpoint-commands = 2")) {
             Orders.openAccounts(node.engine());
             Await.until("a checkpoint follows", () -> node.engine().status().ledger().sequence() > 2);
+        }
+    }
+
+    /** Released programs can have this module's jar and the settings of a server. */
+    @Test
+    void shouldOpenNoPortAndNameTheArtifactThatHasThem() throws IOException {
+        final ListAppender<ILoggingEvent> log = new ListAppender<>();
+        final Logger logger = (Logger) LoggerFactory.getLogger(NodePorts.class);
+        log.start();
+        logger.addAppender(log);
+        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            EmbeddedNode.open(data(), SETTINGS).close();
+            assertEquals(List.of(), log.list);
+            try (EmbeddedNode node = EmbeddedNode.open(data(), SETTINGS + "keys.file = lost, http.port = " + other.getLocalPort())) {
+                Orders.openAccounts(node.engine());
+            }
+            assertTrue(log.list.get(0).getFormattedMessage().contains("io.suanpan:suanpan-ports"));
+        } finally {
+            logger.detachAppender(log);
         }
     }
 

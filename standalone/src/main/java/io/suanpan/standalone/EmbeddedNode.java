@@ -13,10 +13,12 @@ import io.suanpan.settings.SettingsException;
 import io.suanpan.snapshot.SnapshotOutcome;
 import io.suanpan.standalone.compose.EngineOpening;
 import io.suanpan.standalone.compose.NodeEngine;
+import io.suanpan.standalone.compose.NodePorts;
 import io.suanpan.standalone.compose.OpeningException;
 import io.suanpan.standalone.compose.StandaloneNode;
 import io.suanpan.standalone.config.StandaloneSettings;
 import io.suanpan.standalone.watch.StandstillWatch;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,11 +29,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whole standalone node in this process, without ports. It is the node of {@code suanpan serve}: journal, history, snapshots,
+ * Whole standalone node in this process. It is the node of {@code suanpan serve}: journal, history, snapshots,
  * checkpoints with their balance checks, archives, scheduled day-cuts, and the read-only gate for a full disk. Each can open the
  * other's directory.
  *
@@ -42,7 +45,10 @@ import org.slf4j.LoggerFactory;
  * }
  * }</pre>
  *
- * <p>A fault stops the engine and is logged; it does not end the process. A node that stands still for
+ * <p>With the artifact {@code suanpan-ports} and the setting {@code http.port}, it also opens the ports of a server, with console,
+ * metrics, keys and TLS. Calls in this process need no key.
+ *
+ * <p>A fault stops the engine and its ports, and is logged; it does not end the process. A node that stands still for
  * {@code node.standstill-timeout}, for example in a write to its journal, stops in the same way. Thread-safe.
  */
 public final class EmbeddedNode implements AutoCloseable {
@@ -52,6 +58,8 @@ public final class EmbeddedNode implements AutoCloseable {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final StandaloneNode node;
+    /** Null = the node has none. */
+    private final NodePorts ports;
     private final Thread watch = new Thread(this::watch, "suanpan-watch");
     private final AtomicLong looks = new AtomicLong();
     /** Opens when {@link #close} need not wait for the watch any more. */
@@ -59,8 +67,9 @@ public final class EmbeddedNode implements AutoCloseable {
 
     private volatile boolean closing;
 
-    private EmbeddedNode(final StandaloneNode node) {
+    private EmbeddedNode(final StandaloneNode node, final NodePorts ports) {
         this.node = node;
+        this.ports = ports;
         watch.setDaemon(true);
     }
 
@@ -75,10 +84,11 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     /**
-     * Opens a node with a settings file of {@code suanpan serve}. Settings of ports have no effect.
+     * Opens a node with a settings file of {@code suanpan serve}. Without {@code suanpan-ports}, settings of ports have no effect, and
+     * the log says so.
      *
      * @throws IllegalArgumentException if a setting is invalid; names it
-     * @throws IllegalStateException    as {@link #open(Path)}
+     * @throws IllegalStateException    as {@link #open(Path)}; also if a port is not free, or not safe
      */
     public static EmbeddedNode open(final Path data, final Path settingsFile) {
         return open(data, () -> StandaloneSettings.read(settingsFile));
@@ -98,17 +108,17 @@ public final class EmbeddedNode implements AutoCloseable {
         JvmFlags.require();
         try {
             final StandaloneSettings settings = reading.get();
-            final EmbeddedNode opened = new EmbeddedNode(start(data, settings));
+            final EmbeddedNode opened = start(data.toAbsolutePath(), settings);
             opened.startWatches(limitMs.apply(settings.standstillTimeoutMs()));
             return opened;
         } catch (final SettingsException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
-        } catch (final OpeningException e) {
+        } catch (final OpeningException | IOException e) {
             throw new IllegalStateException(e.getMessage(), e);
         }
     }
 
-    private static StandaloneNode start(final Path data, final StandaloneSettings settings) {
+    private static EmbeddedNode start(final Path data, final StandaloneSettings settings) throws IOException {
         if (settings.namesMembers() || settings.durability() == Durability.MEMORY) {
             throw new IllegalArgumentException("an embedded node is standalone and has a journal; remove "
                 + (settings.durability() == Durability.MEMORY ? "node.durability" : "cluster.members") + " from its settings");
@@ -116,14 +126,19 @@ public final class EmbeddedNode implements AutoCloseable {
         if (FileLookup.isRegularFile(data.resolve(CLUSTER_TERMS))) {
             throw new IllegalStateException(data + " belongs to a cluster. Use a ClusterClient, or name another directory");
         }
-        final NodeEngine engine = new EngineOpening(settings).keptIn(data, settings.durability()).takingSnapshots().usingAllCores()
-            .faultHandler(fault -> LOG.error("The node in {} has stopped, and takes no more commands", data, fault)).open();
+        final NodePorts ports = NodePorts.find(settings);
+        final EngineOpening opening = new EngineOpening(settings).keptIn(data, settings.durability()).takingSnapshots().usingAllCores()
+            .faultHandler(fault -> LOG.error("The node in {} has stopped, and takes no more commands", data, fault));
+        final NodeEngine engine = ports == null ? opening.open() : ports.recover(settings, data, opening);
         try {
             final StandaloneNode node = new StandaloneNode(engine, settings, data);
             node.cutDays(settings.dayCut());
-            return node;
-        } catch (final RuntimeException | Error e) {
-            engine.close();
+            if (ports != null) {
+                ports.open(node);
+            }
+            return new EmbeddedNode(node, ports);
+        } catch (final IOException | RuntimeException | Error e) {
+            CloseHelper.closeAll(e::addSuppressed, ports, engine);
             throw e;
         }
     }
@@ -165,7 +180,7 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     /**
-     * Answers the accepted commands, takes a last snapshot if the settings say so, and closes the files.
+     * Closes the ports, answers the accepted commands, takes a last snapshot if the settings say so, and closes the files.
      *
      * @throws IllegalStateException if the node stands still, and its thread has not come back. The directory stays locked until a later
      *                               call succeeds, or the process ends
@@ -174,7 +189,7 @@ public final class EmbeddedNode implements AutoCloseable {
     public synchronized void close() {
         closing = true;
         LockSupport.unpark(watch);
-        ThreadEnd.await(watching, node::close);
+        ThreadEnd.await(watching, () -> CloseHelper.closeAll(ports, node));
     }
 
     /** The standstill watch goes on during a close until the ring has ended, so the last snapshot may take any time. */
@@ -202,6 +217,9 @@ public final class EmbeddedNode implements AutoCloseable {
                 look();
                 LockSupport.parkNanos(LOOK_NS);
             }
+            if (!closing) {
+                CloseHelper.close(ports);
+            }
         } finally {
             watching.countDown();
         }
@@ -209,7 +227,11 @@ public final class EmbeddedNode implements AutoCloseable {
 
     private void look() {
         try {
-            node.look(0);
+            if (ports == null) {
+                node.look(0);
+            } else {
+                ports.look();
+            }
         } catch (final RuntimeException e) { // the next look must still watch the disk
             LOG.error("Cannot watch the node in {}", node.data(), e);
         }

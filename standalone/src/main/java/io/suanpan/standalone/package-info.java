@@ -1,2 +1,2 @@
-/** Whole standalone node in the process of an application, without ports. */
+/** Whole standalone node in the process of an application. */
 package io.suanpan.standalone;

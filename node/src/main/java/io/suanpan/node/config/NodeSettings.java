@@ -61,6 +61,11 @@ public final class NodeSettings extends StandaloneSettings {
         return new NodeSettings(StandaloneSettings.parse(text));
     }
 
+    /** Also checks the settings of the ports and the cluster. */
+    public static NodeSettings withPorts(final StandaloneSettings read) {
+        return new NodeSettings(read);
+    }
+
     /** Reads the file that an option names, as {@link #read} does; null = the defaults. */
     public static NodeSettings of(final Path file) {
         return file == null ? defaults() : read(file);

@@ -127,7 +127,7 @@ public final class Protection {
 
     private void refuse(final String danger) {
         if (!isInsistent) {
-            throw new OpeningException(danger + ". To start nevertheless, add --insecure", null);
+            throw new OpeningException(danger + ". To start nevertheless, add --insecure, or set security.insecure = true", null);
         }
         isInsecure = true;
         LOG.warn("INSECURE: {}", danger);

@@ -1,19 +1,12 @@
 package io.suanpan.node.serve;
 
-import io.suanpan.access.ActJournal;
 import io.suanpan.http.HttpContext;
-import io.suanpan.http.HttpDoor;
 import io.suanpan.node.compose.StandbyNode;
 import io.suanpan.node.config.NodeSettings;
-import io.suanpan.node.events.EventLog;
-import io.suanpan.node.events.EventWatch;
-import io.suanpan.node.nights.NightsResource;
-import io.suanpan.node.restore.BooksResource;
 import io.suanpan.node.warm.WarmUp;
 import io.suanpan.replication.service.FaultHandler;
 import io.suanpan.standalone.watch.StandstillWatch;
 import io.suanpan.standalone.watch.WatchedNode;
-import io.suanpan.tcp.TcpDoor;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -40,7 +33,7 @@ public final class Server {
     private final AtomicLong looks = new AtomicLong();
     private TcpPort tcp;
     /** HTTP port of the first run; 0 before it. */
-    private volatile int port;
+    private int port;
     private volatile long recoveryNs;
 
     /**
@@ -101,8 +94,6 @@ public final class Server {
             }
             role.open(run, opened -> node[0] = opened);
             node[0].cutDays(settings.dayCut());
-            NightsResource.offer(node[0], tcp::number, http);
-            http.resource(BooksResource.PATH, new BooksResource(node[0], settings.archiveTo()));
             new NodeMeters(http).common(node[0], () -> recoveryNs, role.snapshotMs());
             standstill.add("the server's thread does not run", () -> true, looks::get);
             role.watch(node[0], standstill);
@@ -124,34 +115,23 @@ public final class Server {
 
     private void serve(final WatchedNode node, final NodeRole role, final HttpContext http, final StartReport report, final long startNs)
         throws IOException, InterruptedException {
-        final ListeningAddress address = new ListeningAddress(http);
-        final StopNotice notice = new StopNotice(http, shutdown::fault, role::awayMs);
-        final EventLog events = new EventLog(node.data());
-        http.resource(EventLog.PATH, events);
         try (WarmUp warmUp = new WarmUp(settings, node, http, warmUpMs(node, http, report), startNs, report::warmUp);
-            EventWatch watch = new EventWatch(events, node.host(), http.keys(), http.version());
-            TcpDoor binary = tcp.open(node, http, () -> port); HttpDoor door = new HttpDoor(http, node); notice) {
-            address.open(door);
+            OpenPorts ports = new OpenPorts(node, http, tcp, settings.archiveTo())) {
+            ports.open(shutdown::fault, role::awayMs);
             shutdown.install();
-            port = door.port();
-            tcp.report(binary, report);
-            tell(role.listening(address.url(port)));
-            final ActJournal acts = node instanceof StandbyNode ? null : new ActJournal(node);
+            port = ports.port();
+            tcp.report(report);
+            tell(role.listening(ports.url()));
             do {
-                warmUp.look(() -> !door.durations().isEmpty() || (binary != null && !binary.durations().isEmpty()));
+                warmUp.look(ports::hasClients);
                 if (recoveryNs == 0 && node.obstacle() == null) {
                     recoveryNs = System.nanoTime() - startNs;
-                    tell("ready at " + address.url(port));
+                    tell("ready at " + ports.url());
                     role.onReady();
                 }
-                Protection.look(http);
-                if (acts != null) {
-                    acts.addChangesOf(http.keys());
-                }
-                node.look(door.overloaded() + (binary == null ? 0 : binary.refused()));
-                watch.look();
+                ports.look();
                 role.look();
-                role.tell(events);
+                role.tell(ports.events());
                 looks.incrementAndGet();
             } while (!shutdown.await(LOOK_MS) && role.awayMs() < 0);
             final long awayMs = role.awayMs();

@@ -6,6 +6,7 @@ import io.suanpan.engine.log.Durability;
 import io.suanpan.http.HttpContext;
 import io.suanpan.http.Meter;
 import io.suanpan.http.StartingDoor;
+import io.suanpan.journal.JournalProgress;
 import io.suanpan.node.compose.ProgressReport;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.roster.RosterFile;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -32,7 +34,6 @@ public final class StandaloneRole extends NodeRole {
     private final List<Path> archives;
     private final ProgressReport progress;
     private LongSupplier snapshotMs;
-    private volatile double readPart;
 
     /**
      * Creates the role.
@@ -66,43 +67,56 @@ public final class StandaloneRole extends NodeRole {
         if (engine.recovery() != null) {
             report.recovery(engine, System.currentTimeMillis(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs));
         }
-        offer(run, node);
+        snapshotMs = offer(node, settings, run.http());
     }
 
     private NodeEngine recover(final Run run) throws IOException {
-        final EngineOpening opening = new EngineOpening(run.settings()).progress((documents, sequence, bytes, totalBytes) -> {
-            readPart = (double) bytes / Math.max(1, totalBytes);
-            progress.onProgress(documents, sequence, bytes, totalBytes);
-        }).faultHandler(run.onFault()).usingAllCores();
+        final EngineOpening opening = new EngineOpening(run.settings()).faultHandler(run.onFault()).usingAllCores();
         if (run.settings().durability() != Durability.MEMORY) {
             new RosterFile(run.data()).refuseStandalone("Set cluster.members");
             opening.keptIn(run.data(), run.settings().durability()).archives(archives).fromGenesis(fromGenesis).takingSnapshots();
         }
-        final StartingDoor door = new ListeningAddress(run.http()).hold(() -> readPart);
-        try (progress; door) {
-            return opening.open();
+        try (progress) {
+            return recover(opening, run.http(), progress);
         }
     }
 
-    private void offer(final Run run, final StandaloneNode node) {
+    /** Opens an engine, while the HTTP port tells the progress. */
+    static NodeEngine recover(final EngineOpening opening, final HttpContext http, final JournalProgress progress) throws IOException {
+        final AtomicReference<Double> readPart = new AtomicReference<>(0.0);
+        final StartingDoor door = new ListeningAddress(http).hold(readPart::get);
+        try (door) {
+            return opening.progress((documents, sequence, bytes, totalBytes) -> {
+                readPart.set((double) bytes / Math.max(1, totalBytes));
+                progress.onProgress(documents, sequence, bytes, totalBytes);
+            }).open();
+        }
+    }
+
+    /**
+     * Adds the resources and metrics that only a standalone node has.
+     *
+     * @return as {@link #snapshotMs}
+     */
+    static LongSupplier offer(final StandaloneNode node, final NodeSettings settings, final HttpContext http) {
         final NodeEngine engine = node.engine();
-        final HttpContext http = run.http();
         http.resource(SizesResource.PATH, new SizesResource(node.status(), node.ledger(), request -> engine.engine().grow(request.sizes())))
             .resource(RulesResource.PATH, new RulesResource(node.status(), List::of, request -> engine.engine().upgrade()))
             .meter(StartingDoor.meter(() -> 1))
             .meter(Meter.gauge("suanpan_checkpoint_sequence", "Sequence of the last digest checkpoint since the start; 0 = none.",
                 node::lastCheckpoint));
-        final NodeMeters meters = new NodeMeters(http).ring(run.settings().engine().ringCommands());
+        final NodeMeters meters = new NodeMeters(http).ring(settings.engine().ringCommands());
         if (engine.commits() != null) {
-            meters.commits(engine.commits(), run.settings().journal().ringBytes());
+            meters.commits(engine.commits(), settings.journal().ringBytes());
         }
-        if (engine.snapshotter() != null) {
-            final SnapshotCatalog catalog = new SnapshotCatalog(run.data());
-            http.resource(SnapshotResource.PATH, new SnapshotResource(engine.snapshotter(), catalog));
-            snapshotMs = SnapshotMeters.newestMs(engine.snapshotter(), catalog);
-            SnapshotMeters.of(engine.snapshotter()).forEach(http::meter);
-            SnapshotMeters.of(engine.trim()).forEach(http::meter);
+        if (engine.snapshotter() == null) {
+            return null;
         }
+        final SnapshotCatalog catalog = new SnapshotCatalog(node.data());
+        http.resource(SnapshotResource.PATH, new SnapshotResource(engine.snapshotter(), catalog));
+        SnapshotMeters.of(engine.snapshotter()).forEach(http::meter);
+        SnapshotMeters.of(engine.trim()).forEach(http::meter);
+        return SnapshotMeters.newestMs(engine.snapshotter(), catalog);
     }
 
     @Override

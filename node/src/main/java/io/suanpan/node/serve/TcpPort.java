@@ -96,10 +96,10 @@ public final class TcpPort {
         return door;
     }
 
-    /** Prints the address of an open port; null = there is none. */
-    void report(final TcpDoor door, final StartReport report) {
-        if (door != null) {
-            report.tcp(settings.host(), door.port());
+    /** Prints the address of the open port, if the node has one. */
+    void report(final StartReport report) {
+        if (settings != null) {
+            report.tcp(settings.host(), settings.port());
         }
     }
 

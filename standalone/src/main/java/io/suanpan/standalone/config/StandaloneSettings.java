@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -316,6 +317,16 @@ public class StandaloneSettings {
     /** Whether the settings name the members of a cluster. */
     public boolean namesMembers() {
         return !reader().convertedTexts("cluster.members", List::isEmpty);
+    }
+
+    /** Whether the file has a setting that only ports use. */
+    public boolean concernsPorts() {
+        return Stream.of("http", "tcp", "tls", "keys", "security").anyMatch(given::hasPath);
+    }
+
+    /** Whether the file names the HTTP port. */
+    public boolean namesHttpPort() {
+        return given.hasPath("http.port");
     }
 
     private void validate() {
