@@ -25,9 +25,8 @@ public interface NodePorts extends AutoCloseable {
         if (ports != null && settings.namesHttpPort()) {
             return ports;
         }
-        LoggerFactory.getLogger(NodePorts.class).error(
-            "The node opens NO PORT, so its settings of ports have no effect. Remove them, or {}",
-            (ports == null ? "add the Maven artifact io.suanpan:suanpan-ports and " : "") + "set http.port");
+        LoggerFactory.getLogger(NodePorts.class).error("The node opens NO PORT, so its settings of ports have no effect. Ports need {}",
+            ports == null ? "the Maven artifact io.suanpan:suanpan-ports, and the setting http.port" : "the setting http.port");
         return null;
     }
 
