@@ -217,6 +217,7 @@ final class OrderLawsTest {
             done.add(call);
         }
         if (done.contains(call) || (code.isTransient() && WITH_ATTEMPTS.contains(operation))
+            || (code == ResultCode.EXISTS && (call.flags() & OrderFrames.BY_CHANNEL) == 0)
             || ((code == ResultCode.EXISTS || copy.replayed()) && rig.ledger().rules() == last)) {
             answered.add(call);
         }
@@ -348,7 +349,7 @@ final class OrderLawsTest {
         }
     }
 
-    /** A refund of an order comes again as a command with its number, for each posting that it has taken from. */
+    /** A refund of an order comes again as a command with its number, for each posting of the sale, also of a later capture. */
     private void refundInBothWays() {
         upgrade();
         open(fees());
@@ -356,13 +357,17 @@ final class OrderLawsTest {
         final Id128 payment = done(isCaptured ? cart().authorize(0) : cart()).id();
         final List<Id128> sales = new ArrayList<>();
         for (int seller = 1; seller <= SELLERS; seller++) {
-            sales.add(isCaptured ? done(OrderCall.capture("A", "C" + seller).payee(first + seller)).id() : LegIds.leg(payment, seller));
+            final OrderCall capture = OrderCall.capture("A", "C" + seller).payee(first + seller).amount(SHARE / 2).notFinal();
+            sales.add(isCaptured ? done(capture).id() : LegIds.leg(payment, seller));
         }
         final int only = random.nextInt(SELLERS + 1);
         final OrderCall refund = OrderCall.refund("A", "R").amount(900);
         done(only == 0 ? refund : refund.payee(first + only));
+        if (isCaptured) {
+            sales.add(done(OrderCall.capture("A", "later")).id());
+        }
         final List<Balances> before = balances();
-        for (final Id128 sale : only == 0 ? sales : sales.subList(only - 1, only)) {
+        for (final Id128 sale : sales) {
             apply(Command.of(Operation.REFUND).id(ReferenceIds.id("refund", "R", 1)).merchantReference("R").reference(sale).amount(300)
                 .build());
         }
@@ -378,12 +383,16 @@ final class OrderLawsTest {
         }
         final long feesSeed = random.nextLong();
         final long stepsSeed = random.nextLong();
+        final long fixedOnTop = rig.ledger().rules() == last ? random.nextInt(2) * 100L : 0;
         final List<List<Balances>> ends = new ArrayList<>();
         for (final String number : List.of("A", "B")) {
-            open(fees(new SplittableRandom(feesSeed), 0));
+            open(fees(new SplittableRandom(feesSeed), fixedOnTop));
             final RandomGenerator draw = new SplittableRandom(stepsSeed);
             final List<List<OrderCall>> steps = new ArrayList<>();
             IntStream.rangeClosed(1, SELLERS).forEach(seller -> steps.add(stepsOf(number, first + seller, draw)));
+            if (fixedOnTop != 0) { // a failure moves the amount of its refund, whatever was captured since
+                steps.forEach(own -> own.removeIf(step -> step.build().operation() == Operation.FAIL_REFUND));
+            }
             if (!rig.ledger().rules().has(RuleChange.CHANNEL_FACTS)) {
                 upgrade();
             }

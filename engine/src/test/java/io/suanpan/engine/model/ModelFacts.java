@@ -13,6 +13,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Postings that a fact of the channel needs. Changes nothing. */
 final class ModelFacts {
@@ -136,6 +137,18 @@ final class ModelFacts {
         final long earlier = named(call).stream().takeWhile(leg -> !leg.target().id().equals(sale.target().id()))
             .filter(leg -> leg.debit() == sale.debit()).mapToLong(leg -> leg.target().refundable()).sum();
         return Math.max(0, Math.min(sale.target().refundable(), charged - earlier));
+    }
+
+    boolean chargesFirstPayer(final Command capture) {
+        return order.holds().stream().anyMatch(hold -> hold.isNamedBy(capture) && hold.debit() == order.holds().get(0).debit());
+    }
+
+    /** Returns true if the amount of a capture sets what the first payer pays on top, or a later one still can. */
+    boolean setsFeesOnTop(final Command capture) {
+        return isOfChannel(capture) && (order.openHolds().stream().allMatch(ModelMove::isSale)
+            || order.postings().stream().noneMatch(leg -> leg.isSale() && leg.debit() == order.holds().get(0).debit())
+            || Stream.concat(Stream.of(capture), order.events().stream().filter(note -> note.isDone(Kind.CAPTURE)).map(ModelNote::call))
+                .anyMatch(call -> isOfChannel(call) && chargesFirstPayer(call)));
     }
 
     boolean refundsFirstPayer(final Command call) {

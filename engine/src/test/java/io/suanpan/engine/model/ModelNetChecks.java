@@ -48,6 +48,25 @@ final class ModelNetChecks {
             .orElse(null);
     }
 
+    /** Decline of what a capture takes beyond its holds; null = there is none. */
+    Result judgeUnreserved(final Stamped call) {
+        final List<ModelMove> beyond = all.stream()
+            .filter(move -> move.kind() == Operation.CAPTURE && move.amount() > state.reserved(move.target())).toList();
+        if (beyond.isEmpty()) {
+            return null;
+        }
+        final ModelAccount payer = state.account(beyond.get(0).debit());
+        final long amount = beyond.stream().mapToLong(move -> move.amount() - state.reserved(move.target())).sum();
+        if (payer.has(AccountFlags.DEBIT_FROZEN)) {
+            return call.decline(ResultCode.DEBIT_ACCOUNT_FROZEN);
+        }
+        if (payer.has(AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS) && amount > payer.available()) {
+            return call.decline(ResultCode.EXCEEDS_CREDITS, amount, new Figures(payer.available(), payer.creditLimit()));
+        }
+        final ResultCode code = state.velocities().exceeded(payer.id(), amount, 0, state.bookDate());
+        return code == null ? null : call.decline(code, amount, state.velocities().figures(payer.id(), code, state.bookDate()));
+    }
+
     /** Counts a payment for the velocity limits. */
     void count() {
         accounts().filter(this::isPayer).forEach(payer -> state.velocities().use(payer.id(), spent(payer), times(payer), state.bookDate()));

@@ -2,6 +2,7 @@ package io.suanpan.engine.model;
 
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.HoldStatus;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.LegIds;
@@ -18,10 +19,12 @@ import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.wire.OrderFrames;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
@@ -47,6 +50,10 @@ final class ModelOrder {
     private final Map<Long, Integer> repeats = new HashMap<>();
     /** Restores the last authorization after declined attempts; null = there is none to restore. */
     private Runnable resumption;
+    /** Timestamps of the notes from before version 7. */
+    private final Set<Long> oldNotes = new HashSet<>();
+    /** For each authorization from before version 7: whether a call is like it. */
+    private final List<Predicate<Command>> oldAuthorizations = new ArrayList<>();
     private boolean isRetried;
     private long raisedDueNs;
     private Map<String, String> metadata = Map.of();
@@ -85,6 +92,7 @@ final class ModelOrder {
         if (isKnown) {
             readNotes();
         }
+        noteOldAuthorization();
         hasOtherMoney |= !isMade() && isLastDeclineFollowed && cancellation() == null;
         hasOtherMoney |= state.rules() >= 6 && !isMade()
             && events.stream().anyMatch(note -> note.isDone(Kind.REFUND) || note.isDone(Kind.DISPUTE));
@@ -567,6 +575,9 @@ final class ModelOrder {
         while (record != null && record.isNote() && record.timestamp() >= lastNs) {
             final ModelNote note = state.note(record);
             if (note != null) {
+                if (!record.has(ModelRecord.NOTES_REPEATS)) {
+                    oldNotes.add(record.timestamp());
+                }
                 read(note);
             } else if (record.content().code() == ModelNote.REPEAT) {
                 repeats.put(record.content().amount(), record.content().ledger());
@@ -585,6 +596,7 @@ final class ModelOrder {
             resume();
         }
         if (note.isAttemptToPay()) {
+            noteOldAuthorization();
             resumption = note.isDone() ? null : isMade() ? resumption() : resumption;
             final List<OrderEvent> before = List.copyOf(expiries());
             expiries.clear();
@@ -599,7 +611,7 @@ final class ModelOrder {
             raisedDueNs = 0;
         }
         final boolean isRefund = state.rules() >= 6 && note.isDone(Kind.CANCELLATION) && !postings.isEmpty()
-            && (note.event().amount() > 0 || note.event().fee() > 0) && !note.event().id().equals(Id128.ZERO);
+            && (note.event().amount() > 0 || note.event().fee() > 0 || mayHaveReturnedOnTop(note)) && !note.event().id().equals(Id128.ZERO);
         final ModelNote earlier = isRefund ? last(number.text(), Kind.REFUND, Kind.CANCELLATION) : null;
         events.add(isRefund
             ? note.asAttempt(number.text(), Math.max(note.event().attempt(), earlier == null ? 1 : earlier.event().attempt() + 1)) : note);
@@ -609,6 +621,37 @@ final class ModelOrder {
         legs.stream().filter(leg -> note.isDone(Kind.CAPTURE) && leg.kind() == Operation.REFUND).forEach(back -> postings.replaceAll(
             fee -> fee.target().id().equals(back.content().reference()) ? fee.again(fee.kind(), fee.amount() - back.content().amount())
                 : fee));
+    }
+
+    /** The note that is read does not tell that if it is old. It counts only if no old event follows. */
+    private boolean mayHaveReturnedOnTop(final ModelNote note) {
+        return state.rules() >= 7 && isOld(note) && rule() != null && rule().fees().stream().anyMatch(Fee::onTop)
+            && Stream.iterate(2, further -> further + 1).map(further -> number.known(nextNote(further)))
+                .takeWhile(record -> record != null && record.isNote())
+                .noneMatch(record -> state.note(record) != null && !record.has(ModelRecord.NOTES_REPEATS));
+    }
+
+    private void noteOldAuthorization() {
+        if (isMade() && !holds.isEmpty() && !holds.get(0).target().has(ModelRecord.NOTES_REPEATS)) {
+            final long amount = sales(holds, ModelMove::amount);
+            final long payer = holds.get(0).debit();
+            final Map<String, String> itsMetadata = metadata;
+            oldAuthorizations.add(call -> call.amount() == amount && call.order().metadata().equals(itsMetadata)
+                && (call.order().payers().isEmpty() ? call.debitAccountId() == payer
+                    : call.order().payers().stream().anyMatch(party -> party.account() == payer)));
+        }
+    }
+
+    boolean isLikeOldAuthorization(final Command call) {
+        return oldAuthorizations.stream().anyMatch(isLike -> isLike.test(call));
+    }
+
+    boolean isOld(final ModelNote note) {
+        return oldNotes.contains(note.event().timestamp());
+    }
+
+    boolean hasOldCancellation() {
+        return events.stream().anyMatch(note -> note.isDone(Kind.CANCELLATION) && isOld(note));
     }
 
     private Runnable resumption() {

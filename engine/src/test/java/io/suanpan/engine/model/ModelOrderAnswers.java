@@ -27,6 +27,11 @@ final class ModelOrderAnswers {
 
     /** Answer about an event, which is null for the read of an order that never arrived. */
     static Result of(final Stamped call, final ModelOrder order, final ResultCode code, final ModelNote about, final boolean replayed) {
+        return of(call, order, code, about, replayed, true);
+    }
+
+    static Result of(final Stamped call, final ModelOrder order, final ResultCode code, final ModelNote about, final boolean replayed,
+        final boolean namesAttempt) {
         if (order.state() == null || (order.isGuessed() && !call.isRead())) {
             return call.decline(code);
         }
@@ -38,7 +43,7 @@ final class ModelOrderAnswers {
             null, null,
             about == null || about.figures() == null ? null : new Figures(about.figures().available(), 0), null,
             new ResultDetails(0, List.of(), false, "", 0, List.of(), false,
-                record(order, call.isRead(), nextAttempt(call.command(), order, code))));
+                record(order, call.isRead(), namesAttempt ? nextAttempt(call.command(), order, code) : 0)));
     }
 
     private static int nextAttempt(final Command call, final ModelOrder order, final ResultCode code) {
@@ -63,7 +68,7 @@ final class ModelOrderAnswers {
         }
         if (order.number().state().rules() >= 7 && call.operation() == Operation.CANCEL_ORDER
             && (code == ResultCode.REFUND_FAILED || code == ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED)) {
-            return order.nextCancellation() > ModelNumber.MOST_ATTEMPTS ? 0 : order.nextCancellation();
+            return order.nextCancellation() > ModelNumber.MOST_ATTEMPTS || order.hasOldCancellation() ? 0 : order.nextCancellation();
         }
         if (last == null) {
             return code == ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED ? 1 : 0;

@@ -104,6 +104,10 @@ final class ModelOrderCall {
         if (isCounted && attempt > next) {
             return refuse(ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED);
         }
+        if (state.rules() >= 7 && !isFact() && mayBeOldCopy()) {
+            final ResultCode code = ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED;
+            return ModelOrderAnswers.of(stamped, order, code, note(code, Id128.ZERO), false, false);
+        }
         if (kind() == Kind.CAPTURE && isFact()) {
             order.resume();
             rule = order.rule();
@@ -118,6 +122,16 @@ final class ModelOrderCall {
     }
 
     // Repeats
+
+    private boolean mayBeOldCopy() {
+        return switch (kind()) {
+            case AUTHORIZATION -> order.isLikeOldAuthorization(command);
+            case CANCELLATION -> order.hasOldCancellation();
+            case RAISE, REFUND -> order.made(terms.stepNumber(), kind()).stream()
+                .anyMatch(made -> made.isDone(kind()) && order.isOld(made) && differenceOfStep(made) == null);
+            default -> false;
+        };
+    }
 
     private Result repeat(final ModelNote last, final boolean endsChain) {
         final ResultCode difference = isPayment ? differenceOfPayment() : differenceOfStep(last);
@@ -196,8 +210,8 @@ final class ModelOrderCall {
         final boolean isReported = kind() == Kind.REFUND || kind() == Kind.CAPTURE;
         final boolean isSameAmount = (isReported && stamped.has(OrderFrames.INCLUDES_FEES))
             ? command.amount() == first.event().amount() + new ModelFacts(order).movedOnTop(first)
-                || (kind() == Kind.REFUND && command.amount() == first.event().amount()
-                    && !new ModelFacts(order).refundsFirstPayer(command))
+                || (command.amount() == first.event().amount() && !(kind() == Kind.REFUND ? new ModelFacts(order).refundsFirstPayer(command)
+                    : new ModelFacts(order).chargesFirstPayer(command)))
             : (command.amount() == first.call().amount() || command.amount() == first.event().amount());
         final int ignored = isReported ? OrderFrames.BY_CHANNEL | OrderFrames.INCLUDES_FEES : 0;
         return ModelChecks.first(
@@ -271,7 +285,7 @@ final class ModelOrderCall {
         if (amount > reserved && !isFact) {
             return exceeds(ResultCode.EXCEEDS_HOLD_AMOUNT, reserved);
         }
-        if (stamped.has(OrderFrames.INCLUDES_FEES) && named.stream().anyMatch(hold -> hold.debit() == order.holds().get(0).debit())) {
+        if (stamped.has(OrderFrames.INCLUDES_FEES) && new ModelFacts(order).chargesFirstPayer(command)) {
             amount = planner.saleIn(order, amount);
         }
         moves = planner.capture(order, command, amount, !stamped.has(TransferFlags.NOT_FINAL) || amount >= reserved);
@@ -316,7 +330,8 @@ final class ModelOrderCall {
             final List<ModelMove> all = isCountedOn ? new ModelOrderMoves(state, rule, isFact()).failRefund(order, moves, amount) : moves;
             moves = order.holds().size() + order.postings().size() + all.size() > MOST_LEGS ? moves : all;
             moves = order.isMade() ? moves : List.of(); // before version 6, of a forgotten payment
-            return when(amount == 0 && failed.event().fee() == 0, ResultCode.REFUND_NOT_FOUND);
+            return when(amount == 0 && (state.rules() < 7 || moves.stream().noneMatch(new ModelFacts(order)::isOnTop)),
+                ResultCode.REFUND_NOT_FOUND);
         } else if (isLast) {
             amount = order.reserved();
             moves = order.openHolds().stream().map(hold -> hold.again(Operation.RELEASE, order.left(hold))).toList();
@@ -398,6 +413,9 @@ final class ModelOrderCall {
     /** Null = no account refuses the moves. */
     private ResultCode judgeAccounts() {
         declined = new ModelNetChecks(state, moves).judge(stamped, isForced, state.rules() >= 7 && isFact());
+        if (declined == null && !isFact()) {
+            declined = new ModelNetChecks(state, moves).judgeUnreserved(stamped);
+        }
         if (declined != null) {
             figures = declined.figures();
             return declined.code();

@@ -92,7 +92,7 @@ final class ModelOrderMoves {
             }
         }
         isByChannel = (call.flags() & OrderFrames.BY_CHANNEL) != 0;
-        takenOnTop = (call.flags() & OrderFrames.INCLUDES_FEES) == 0 ? null : call.amount() - amount;
+        takenOnTop = new ModelFacts(order).setsFeesOnTop(call) ? call.amount() - amount : null;
         final boolean isLast = endsNamed && order.openHolds().stream().filter(ModelMove::isSale).count() == holds.size();
         if (state.rules() >= 5) {
             payWholeFees(order, amount, isLast);
@@ -376,9 +376,13 @@ final class ModelOrderMoves {
             final long reserved = order.openHolds().stream().filter(leg -> leg.role() == role && moreRefunded == 0).mapToLong(order::left)
                 .sum();
             final boolean isOfBase = !fee.onTop() && (refunded == 0 || !fee.kept() || (fee.of() != 0 && rule.keeps(fee.of())));
-            final long most = isOfBase ? leftOfBases.get(fee.of()) : fee.onTop() && !isToPayer(order, fee) && !isByChannel ? paid + reserved
-                : Long.MAX_VALUE;
             final Long change = moreRefunded == 0 ? changeOnTop(order, number, moreCaptured, changes) : null;
+            final boolean takesAgain = state.rules() >= 7 && change == null && refunded > 0 && order.hasMoreThanRates() && moreRefunded == 0
+                && order.openHolds().stream().anyMatch(leg -> leg.role() == role)
+                && keeps(number, captured, refunded) - paid - reserved > 1;
+            final long again = takesAgain ? Math.max(0, postingsOf(order, number).stream().mapToLong(ModelMove::given).sum()) : 0;
+            final long most = isOfBase ? leftOfBases.get(fee.of())
+                : fee.onTop() && !isToPayer(order, fee) && !isByChannel ? paid + reserved + again : Long.MAX_VALUE;
             final long total = Math.min(most, change == null ? keeps(number, captured, refunded) : Math.max(0, paid + change));
             leftOfBases.set(fee.of(), leftOfBases.get(fee.of()) - (isOfBase ? total : 0));
             leftOfBases.add(total);
@@ -388,7 +392,9 @@ final class ModelOrderMoves {
     }
 
     private boolean staysReturned(final ModelOrder order, final int number) {
-        return state.rules() >= 7 && rule.keeps(number) && !order.hasMoreThanRates();
+        return state.rules() >= 7 && rule.keeps(number)
+            && (!order.hasMoreThanRates()
+                || order.events().stream().anyMatch(note -> note.isDone(Kind.CANCELLATION) && !order.hasEnded(note)));
     }
 
     private long refunded(final ModelOrder order) {

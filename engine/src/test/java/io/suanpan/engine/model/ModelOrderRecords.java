@@ -29,6 +29,7 @@ final class ModelOrderRecords {
     private final Stamped call;
     private final int ruleRow;
     private int notes;
+    private int marksOfCapture;
 
     ModelOrderRecords(final ModelOrder order, final Stamped call, final ModelFeeRules.Version rule) {
         this.state = order.number().state();
@@ -81,6 +82,10 @@ final class ModelOrderRecords {
             order.postings().stream().filter(ModelMove::isSale)
                 .forEach(leg -> change(leg.target().id(), sale -> sale.marked(ModelRecord.ORDER_FEES, true)));
         }
+        final OrderTerms terms = call.command().order();
+        final boolean guards = state.rules() >= 7 && note.isDone(Kind.REFUND) && terms.scope().isEmpty()
+            && order.made(terms.stepNumber(), Kind.REFUND).stream().noneMatch(made -> made.isDone(Kind.REFUND));
+        markSales(guards, moves);
         new ModelNetChecks(state, moves).count();
         if (kind == Kind.CANCELLATION) {
             follow(order.declinedPayments());
@@ -95,9 +100,7 @@ final class ModelOrderRecords {
         }
         text(text(note.call().order().metadata()), 257, first);
         newlyMarked.forEach(capture -> noteKey(capture, first));
-        final OrderTerms terms = call.command().order();
-        if (state.rules() >= 7 && note.isDone(Kind.REFUND) && terms.scope().isEmpty()
-            && order.made(terms.stepNumber(), Kind.REFUND).stream().noneMatch(made -> made.isDone(Kind.REFUND))) {
+        if (guards) {
             final ModelNumber number = new ModelNumber(state, "", terms.stepNumber(), call.timestamp());
             final Id128 plain = number.id("refund", number.afterDeclines("refund"));
             moves.stream().filter(ModelMove::isSale).map(move -> move.target().id())
@@ -109,6 +112,19 @@ final class ModelOrderRecords {
             countUnreserved(moves);
         }
         post(note.event().id(), moves, kind, timeoutS);
+    }
+
+    private void markSales(final boolean guards, final List<ModelMove> moves) {
+        final List<Id128> sales = order.postings().stream().filter(ModelMove::isSale).map(sale -> sale.target().id()).toList();
+        final boolean hasExcess = state.rules() >= 7
+            && sales.stream().map(order.number()::known).anyMatch(sale -> sale.settled() > sale.content().amount());
+        final boolean wasRefunded = state.rules() >= 7 && order.number().scope().isEmpty()
+            && order.events().stream().anyMatch(event -> event.isDone(Kind.REFUND));
+        sales.forEach(id -> change(id, sale -> sale.marked(ModelRecord.EXCESS, hasExcess)));
+        sales.stream().filter(id -> guards && !id.equals(order.postings().get(0).target().id()))
+            .filter(id -> moves.stream().noneMatch(move -> move.isSale() && move.target().id().equals(id)))
+            .forEach(id -> change(id, sale -> sale.marked(ModelRecord.UNGUARDED, true)));
+        marksOfCapture = (hasExcess ? ModelRecord.EXCESS : 0) | (wasRefunded ? ModelRecord.UNGUARDED : 0);
     }
 
     /** Counts each payer whose hold has ended, and the fees on top that have no hold. */
@@ -166,6 +182,8 @@ final class ModelOrderRecords {
             final int marks = move.role() << ModelRecord.ROLE_SHIFT
                 | (move.role() == ModelMove.DISPUTE_FEE && call.command().operation() == Operation.CLOSE_DISPUTE ? Kind.DISPUTE_FEE : step)
                     .number() << ModelRecord.STEP_SHIFT
+                | (step == Kind.CAPTURE && move.isSale() ? marksOfCapture : 0)
+                | (state.rules() >= 7 && move.kind() == Operation.HOLD ? ModelRecord.NOTES_REPEATS : 0)
                 | (step == Kind.CAPTURE && move.isSale() && sharesFees() ? ModelRecord.ORDER_FEES : 0)
                 | (state.rules() >= 6 && step == Kind.CAPTURE && move.isSale() && order.takenByDisputes() > 0 ? ModelRecord.DISPUTED : 0);
             move(move, timeoutS);

@@ -59,6 +59,12 @@ record ModelRecord(
     static final int PARTLY_CAPTURED = 4;
     /** Place among the marks of the role in an order. */
     static final int ROLE_SHIFT = 8;
+    /** Its order has a refund that has not taken from it. */
+    static final int UNGUARDED = 1 << 13;
+    /** Of a posting: more than its amount has gone back of a part of its order. */
+    static final int EXCESS = 1 << 14;
+    /** Of a hold or an event of an order: it is from version 7 or later. */
+    static final int NOTES_REPEATS = EXCESS;
     /** Its order has withheld fees, or has several captures that share them. */
     static final int ORDER_FEES = 1 << 15;
     /** A dispute of its order is open or lost. */
@@ -99,7 +105,7 @@ record ModelRecord(
 
     /** Role in an order; 0 = no call on an order has made it. */
     int role() {
-        return marks >> ROLE_SHIFT & 0x7F;
+        return marks >> ROLE_SHIFT & 0x1F;
     }
 
     boolean sharesFees() {

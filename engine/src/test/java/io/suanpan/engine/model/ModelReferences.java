@@ -37,6 +37,10 @@ final class ModelReferences {
             }
             default -> isPaymentOfNumber && isCaptured(number, command);
         };
+        final ModelRecord original = command.operation() == Operation.REFUND ? number.known(command.reference()) : null;
+        if (!isTwice && original != null && original.isPosting() && original.has(ModelRecord.UNGUARDED)) {
+            return stamped.decline(ResultCode.BELONGS_TO_ORDER);
+        }
         return isTwice ? stamped.decline(ResultCode.EXISTS_WITH_DIFFERENT_FLAGS) : others.get();
     }
 

@@ -62,6 +62,9 @@ final class ModelReturns {
             return stamped.decline(ResultCode.EXCEEDS_ORIGINAL_AMOUNT);
         }
         final long amount = asked == CommandFrame.ALL ? original.refundable() : asked;
+        if (amount > 0 && original.has(ModelRecord.EXCESS)) {
+            return stamped.decline(ResultCode.ORDER_DISPUTED);
+        }
         final ResultCode wrong = wrong(original, amount);
         if (wrong != null) {
             return stamped.decline(wrong);

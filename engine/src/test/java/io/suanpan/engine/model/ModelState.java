@@ -158,7 +158,8 @@ final class ModelState {
 
     void insertNote(final Stamped stamped, final Command content, final ModelNote note) {
         undo.put(notes, records.remembered().nextSerial(), note);
-        records.insert(new ModelRecord(records.remembered().nextSerial(), content, null, null, ModelRecord.TOMBSTONE,
+        records.insert(new ModelRecord(records.remembered().nextSerial(), content, null, null,
+            ModelRecord.TOMBSTONE | (rules() >= 7 ? ModelRecord.NOTES_REPEATS : 0),
             note.event().result().number(), bookDate(), stamped.timestamp(), stamped.sequence(), null, null, null));
     }
 

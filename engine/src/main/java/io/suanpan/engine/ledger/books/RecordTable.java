@@ -100,6 +100,13 @@ public final class RecordTable {
     /** Bit of {@link #KIND} of a posting: its legs alone do not tell its fees. See {@link #hasWithheldFees} and {@link #sharesFees}. */
     public static final long ORDER_FEES_BIT = 1L << 55;
 
+    /** Bit of {@link #KIND} of a posting: disputes have taken more than was left of a part of its order. */
+    public static final long EXCESS_BIT = 1L << 54;
+    /** The same bit on a hold or an event of an order: its higher attempts are noted. Older rules have not done that. */
+    public static final long NOTES_REPEATS_BIT = EXCESS_BIT;
+    /** Bit of {@link #KIND} of a posting: its order has a refund that has left no {@linkplain OrderNotes#GUARD guard} for it. */
+    public static final long UNGUARDED_BIT = 1L << 53;
+
     /** Bit of {@link #KIND}: the record has changed since it was inserted. No part of the digest. */
     static final long CHANGED_BIT = 1L << 46;
     /** Bit of {@link #KIND}: the record was inserted again, and {@link #LINKS} has the time of that. No part of the digest. */
@@ -328,7 +335,7 @@ public final class RecordTable {
 
     /** Role of a posting that a call on an order has made, see {@link Roles}. It has the place of a plain hold's over-capture. */
     public int role(final int at) {
-        return kind(at) == HOLD && !isHoldOfOrder(at) ? Roles.NONE : (int) (words[at + KIND] >>> OVERCAPTURE_SHIFT) & 0x7F;
+        return kind(at) == HOLD && !isHoldOfOrder(at) ? Roles.NONE : (int) (words[at + KIND] >>> OVERCAPTURE_SHIFT) & 0x1F;
     }
 
     public boolean isHoldOfOrder(final int at) {
@@ -336,7 +343,12 @@ public final class RecordTable {
     }
 
     public boolean isDisputed(final int at) {
-        return isPosting(at) && (words[at + KIND] & DISPUTED_BIT) != 0;
+        return isPostingWith(at, DISPUTED_BIT);
+    }
+
+    /** Returns true for a posting that has a bit of {@link #KIND}. */
+    public boolean isPostingWith(final int at, final long bit) {
+        return isPosting(at) && (words[at + KIND] & bit) != 0;
     }
 
     /** Whether a command with an id has made a posting, and a call has given back some of its order without the fees. */

@@ -141,7 +141,15 @@ final class FactRules {
                 undo();
             }
         }
-        return step.amount == 0 && refund.fee == 0 ? ResultCode.REFUND_NOT_FOUND : ResultCode.OK;
+        return step.amount == 0 && !chargesFeeOnTop() ? ResultCode.REFUND_NOT_FOUND : ResultCode.OK;
+    }
+
+    private boolean chargesFeeOnTop() {
+        boolean charges = false;
+        for (int i = 0; i < plan.count(); i++) {
+            charges |= plan.get(i).kind == Move.Kind.RESTITUTION && plan.get(i).leg.isOnTop;
+        }
+        return charges && books.rules().has(RuleChange.REFUND_HAS_CHANNELS_AMOUNT);
     }
 
     /** Fees on top that a refund by the channel can return: all that are left, if it concerns the payer who has paid them. */

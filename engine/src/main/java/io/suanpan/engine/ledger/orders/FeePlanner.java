@@ -115,6 +115,7 @@ final class FeePlanner {
             final long due = Math.max(0, dues[fee]);
             if (hold != null && hold.slot >= 0 && (due > 0 || kind == Move.Kind.LAST_CAPTURE)) {
                 plan.add(kind, hold, due);
+                plan.checkDebit(hold.debit, isByChannel ? 0 : Math.max(0, due - hold.left));
             } else if (isByChannel && fees.isOnTop(fee)) {
                 add(Move.Kind.TRANSFER, order.holds.get(0).debit, fee, due);
             }
@@ -243,7 +244,7 @@ final class FeePlanner {
                 continue;
             }
             final Leg hold = moreRefunded == 0 ? order.holds.first(Roles.SALE + fee) : null;
-            final long reserved = hold == null ? 0 : hold.left;
+            long reserved = hold == null ? 0 : hold.left;
             long wanted = toKeep(fee, captured, refunded);
             if (isPaidOnTop(fee) && onTop != BY_RULE) {
                 final long part = isLastOnTop(fee) ? rest : Math.min(rest, Math.max(0, unpaid(fee)));
@@ -251,9 +252,19 @@ final class FeePlanner {
                 rest -= part;
             } else if (isPaidOnTop(fee) && ignoresRefunds) { // the channel does not take again what it has paid back
                 wanted = Math.max(0, paid[fee] + unpaid(fee));
+            } else if (hold != null && hold.slot >= 0 && refunded > 0) {
+                reserved += toTakeAgain(fee, wanted - paid[fee] - reserved);
             }
             dues[fee] = total(fee, wanted, isByChannel ? Long.MAX_VALUE - paid[fee] : reserved, refunded > 0) - paid[fee];
         }
+    }
+
+    /** Part of what a fee on top lacks beyond its hold that refunds have returned. Rounding alone is no reason for a new debit. */
+    private long toTakeAgain(final int fee, final long lack) {
+        if (lack <= 1 || FeeAmounts.hasOnlyRates(books.feeRules, order.rule) || !books.rules().has(RuleChange.FEE_ON_TOP_FOLLOWS_SUMS)) {
+            return 0;
+        }
+        return Math.max(0, Math.min(lack, order.legs.amount(Roles.SALE + fee) - order.legs.left(Roles.SALE + fee)));
     }
 
     private boolean isPaidOnTop(final int fee) {

@@ -32,8 +32,12 @@ final class NamedParts {
     }
 
     boolean has(final Leg leg) {
-        return leg.role == Roles.SALE && (step.payer == 0 || accounts.rows[leg.debit] == step.payer)
-            && (step.payee == 0 || accounts.rows[leg.credit] == step.payee);
+        return isOf(step, leg);
+    }
+
+    private boolean isOf(final Step event, final Leg leg) {
+        return leg.role == Roles.SALE && (event.payer == 0 || accounts.rows[leg.debit] == event.payer)
+            && (event.payee == 0 || accounts.rows[leg.credit] == event.payee);
     }
 
     /** Gives each part the weight of what is left of it, and all other legs none. Nothing is due yet. Returns the sum. */
@@ -85,11 +89,21 @@ final class NamedParts {
         return sum;
     }
 
-    /** Returns true if the first payer, who pays the fees on top, has a part among some legs: with one payee, or with 0 any. */
-    boolean concernFirstPayer(final Legs legs, final long payee) {
-        for (int i = 0; i < legs.count(); i++) {
-            final Leg leg = legs.get(i);
+    /** Returns true if the first payer, who pays the fees on top, has a posting among them: with one payee, or with 0 any. */
+    boolean concernFirstPayer(final long payee) {
+        for (int i = 0; i < order.legs.count(); i++) {
+            final Leg leg = order.legs.get(i);
             if (has(leg) && accounts.rows[leg.debit] == order.payers.accounts[0] && (payee == 0 || accounts.rows[leg.credit] == payee)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns true if a capture concerns a hold of the first payer. */
+    boolean chargeFirstPayer(final Step capture) {
+        for (int i = 0; i < order.holds.count(); i++) {
+            if (isOf(capture, order.holds.get(i)) && order.holds.get(i).debit == order.holds.get(0).debit) {
                 return true;
             }
         }

@@ -61,9 +61,7 @@ public final class NumberRules {
             return ResultCode.OK;
         }
         if (use == NumberUse.REFUND) {
-            final int made = idempotency.known(NumberUse.refundLo(buffer, offset), NumberUse.refundHi(buffer, offset),
-                CommandFrame.timestamp(buffer, offset));
-            return refuseIf(isDone(made) || isGuard(made));
+            return judgeRefund(buffer, offset);
         }
         call.read(batch.entry(), batch.reference(offset));
         reader.read(attempts.isPaymentOfNumber() ? NumberUse.PAYMENT : use, null);
@@ -98,6 +96,17 @@ public final class NumberRules {
             plan.clear();
             writer.step();
         }
+    }
+
+    private ResultCode judgeRefund(final UnsafeBuffer buffer, final int offset) {
+        final long now = CommandFrame.timestamp(buffer, offset);
+        final int made = idempotency.known(NumberUse.refundLo(buffer, offset), NumberUse.refundHi(buffer, offset), now);
+        if (isDone(made) || isGuard(made)) {
+            return ResultCode.EXISTS_WITH_DIFFERENT_FLAGS;
+        }
+        final int original = idempotency.known(CommandFrame.referenceLo(buffer, offset), CommandFrame.referenceHi(buffer, offset), now);
+        final boolean mayRepeat = original != IdIndex.NONE && records.isPostingWith(records.at(original), RecordTable.UNGUARDED_BIT);
+        return mayRepeat ? ResultCode.BELONGS_TO_ORDER : ResultCode.OK;
     }
 
     /** A reversal that undoes something else than the payment of its number has that text only as a label. */

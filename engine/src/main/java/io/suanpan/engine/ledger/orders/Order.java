@@ -66,6 +66,8 @@ final class Order {
     boolean hasNamedParty;
     /** Whether an attempt has followed one that was made. Such attempts have notes. */
     boolean isRetried;
+    /** True if the call is like an {@linkplain Step#isOld old} authorization, in its amount, its metadata and its first payer. */
+    boolean hasOldAuthorization;
     long disputed;
     long chargedBack;
     long refundedWithoutFees;
@@ -132,6 +134,7 @@ final class Order {
         changes = 0;
         hasNamedParty = false;
         isRetried = false;
+        hasOldAuthorization = false;
         disputed = 0;
         chargedBack = 0;
         refundedWithoutFees = 0;
@@ -173,11 +176,16 @@ final class Order {
         hasTombstone = false;
     }
 
-    /** At the channel, the cancellation of a paid order is a refund. It becomes the next attempt of that with the order's number. */
-    void numberCancellations(final Call call) {
+    /**
+     * At the channel, the cancellation of a paid order is a refund. It becomes the next attempt of that with the order's number.
+     *
+     * @param ofFees cancellation that may have returned fees on top, although its note does not say so; null = there is none
+     */
+    void numberCancellations(final Call call, final Step ofFees) {
         for (int i = Math.max(0, firstDone(OrderEvent.Kind.CAPTURE)); i < stepCount && legs.count() > 0; i++) {
             final Step step = steps[i];
-            if (step.kind == OrderEvent.Kind.CANCELLATION && (step.amount > 0 || step.fee > 0) && (step.idLo | step.idHi) != 0) {
+            final boolean hasAmount = step.amount > 0 || step.fee > 0 || step.equals(ofFees);
+            if (step.kind == OrderEvent.Kind.CANCELLATION && hasAmount && (step.idLo | step.idHi) != 0) {
                 call.readOrderNumber(step.number);
                 final Step before = findBefore(i, OrderEvent.Kind.REFUND, step.number);
                 step.attempt = Math.max(step.attempt, before == null ? 1 : before.attempt + 1);
@@ -272,6 +280,22 @@ final class Order {
             }
         }
         return null;
+    }
+
+    /** Last {@linkplain Step#isOld old} event that is no attempt to pay; null = there is none. */
+    Step lastOldStep() {
+        for (int i = stepCount - 1; i >= 0; i--) {
+            if (steps[i].isOld && !steps[i].isAttemptToPay()) {
+                return steps[i];
+            }
+        }
+        return null;
+    }
+
+    /** Returns true if it has an {@linkplain Step#isOld old} cancellation. */
+    boolean hasOldCancellation() {
+        final int first = firstDone(OrderEvent.Kind.CANCELLATION);
+        return first >= 0 && steps[first].isOld;
     }
 
     /** Attempt that no cancellation has had. The notes of older rules, and those of {@code reverse}, do not tell theirs. */

@@ -30,6 +30,7 @@ import io.suanpan.engine.ledger.rules.Legs;
 import io.suanpan.engine.ledger.rules.Ruling;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.wire.OrderFrames;
+import java.util.Arrays;
 
 /** Reads the records of an order into an {@link Order}, also those that {@code pay}, {@code entry} and {@code transfer} have made. */
 final class OrderReader implements NamedRecords.Visitor {
@@ -121,7 +122,7 @@ final class OrderReader implements NamedRecords.Visitor {
         order.clear();
         use.walk(walk, books.hasOlderRecords());
         if (books.rules().has(RuleChange.ALL_FACTS) && call.ids.hasNumber()) {
-            order.numberCancellations(call);
+            order.numberCancellations(call, oldCancellationOfFees());
         }
         order.tally();
         if (order.isMade()) {
@@ -131,6 +132,20 @@ final class OrderReader implements NamedRecords.Visitor {
         } else if (books.rules().has(RuleChange.FORGOTTEN_SALE) && order.hasGivenBack()) { // a tombstone has replaced the payment
             onOtherMoney();
         }
+    }
+
+    /** Only the last event of older rules can get a number afterwards, because later ones have counted their attempts without it. */
+    private Step oldCancellationOfFees() {
+        final Step last = books.rules().has(RuleChange.REFUND_HAS_CHANNELS_AMOUNT) ? order.lastOldStep() : null;
+        if (last == null || last.kind != OrderEvent.Kind.CANCELLATION || order.rule == FeeRules.NONE) {
+            return null;
+        }
+        for (int fee = fees.calculate(order.rule, 0, 0, 0); fee >= 1; fee--) {
+            if (fees.isOnTop(fee)) {
+                return last;
+            }
+        }
+        return null;
     }
 
     /** Counts the only capture of a {@code hold} as the postings of its order, for a read. Returns false if there is no such. */
@@ -446,11 +461,18 @@ final class OrderReader implements NamedRecords.Visitor {
         if (order.isMade()) {
             order.opening.amount = order.holds.amount(Roles.SALE);
             order.noteExpiry(true);
+            compareOldAuthorization();
         }
         order.clearAttempt();
         order.opening = event;
         order.isRetried = true;
         isFollowed = false;
+    }
+
+    private void compareOldAuthorization() {
+        order.hasOldAuthorization |= call.step.kind == OrderEvent.Kind.AUTHORIZATION && order.opening.isOld && order.holds.count() > 0
+            && call.step.amount == order.opening.amount && call.payers.indexOf(books.accounts.rows[order.holds.get(0).debit]) >= 0
+            && Arrays.equals(call.step.metadata, order.metadata);
     }
 
     private void onRepeat() {
@@ -488,6 +510,7 @@ final class OrderReader implements NamedRecords.Visitor {
         }
         order.opening.amount = ordered.amount(Roles.SALE);
         order.code = ordered.first(Roles.SALE).code;
+        compareOldAuthorization();
         for (int i = 0; i < ordered.count(); i++) {
             final Leg leg = ordered.get(i);
             if (leg.role == Roles.SALE) {

@@ -40,6 +40,9 @@ final class OrderWriter {
     private final Order order;
     private final Plan plan;
 
+    /** True if, after the step that is written, more than its amount has gone back of a part. */
+    private boolean hasExcess;
+
     OrderWriter(
         final Books books, final Idempotency idempotency, final Releases releases, final VelocityRules velocities, final Call call,
         final Order order, final Plan plan) {
@@ -130,6 +133,7 @@ final class OrderWriter {
         }
         final int at = beginNote(firstNs);
         step.write(records.words, at, plan.count(Move.Kind.TRANSFER) > 0);
+        records.words[at + RecordTable.KIND] |= bitOfRepeats();
         enter(at);
         text(step.number, OrderNotes.TEXT, firstNs);
         if (step.hasTerms()) {
@@ -146,7 +150,7 @@ final class OrderWriter {
         if (notesKeys) {
             noteKey(step, firstNs);
         }
-        if (call.ids.hasRefund() && !order.hasRefunded(step.number) && books.rules().has(RuleChange.REFUND_GUARDS_ITS_PARTS)) {
+        if (isFirstRefundOfNumber()) {
             guardParts(firstNs);
         }
         postings();
@@ -207,6 +211,42 @@ final class OrderWriter {
         if (tiesFeesToOrder()) {
             markSale(RecordTable.ORDER_FEES_BIT, true);
         }
+        final boolean guards = isFirstRefundOfNumber();
+        hasExcess = false;
+        for (int i = 0; i < order.legs.count() && books.rules().has(RuleChange.REFUND_HEEDS_EXCESS); i++) {
+            final Leg leg = order.legs.get(i);
+            hasExcess |= leg.role == Roles.SALE && records.words[records.at(leg.record) + RecordTable.REFUNDED] > leg.amount;
+        }
+        for (int i = 0; i < order.legs.count(); i++) {
+            final Leg leg = order.legs.get(i);
+            mark(leg, RecordTable.EXCESS_BIT, hasExcess);
+            if (guards && i > 0 && !plan.changes(leg)) {
+                mark(leg, RecordTable.UNGUARDED_BIT, true);
+            }
+        }
+    }
+
+    private boolean isFirstRefundOfNumber() {
+        return call.step.isDone() && call.ids.hasRefund() && !order.hasRefunded(call.step.number)
+            && books.rules().has(RuleChange.REFUND_GUARDS_ITS_PARTS);
+    }
+
+    private void mark(final Leg leg, final long bit, final boolean isSet) {
+        if (leg.role == Roles.SALE && records.isPostingWith(records.at(leg.record), bit) != isSet) {
+            books.recordBooks.mark(leg.record, bit, isSet);
+        }
+    }
+
+    private long bitOfRepeats() {
+        return books.rules().has(RuleChange.OLD_STEP_HAS_NO_COPY) ? RecordTable.NOTES_REPEATS_BIT : 0;
+    }
+
+    /** Bits that a posting of the sale has from the start, because earlier events have given them to the others. */
+    private long bitsOfCapture() {
+        final boolean isUnguarded = !call.ids.isScoped() && order.firstDone(OrderEvent.Kind.REFUND) >= 0
+            && books.rules().has(RuleChange.REFUND_GUARDS_ITS_PARTS);
+        return (tiesFeesToOrder() ? RecordTable.ORDER_FEES_BIT : 0) | (hasExcess ? RecordTable.EXCESS_BIT : 0)
+            | (isUnguarded ? RecordTable.UNGUARDED_BIT : 0);
     }
 
     private void markSale(final long bit, final boolean isSet) {
@@ -357,8 +397,11 @@ final class OrderWriter {
             && books.rules().has(RuleChange.REFUND_HEEDS_ORDER)) {
             words[at + RecordTable.KIND] |= RecordTable.DISPUTED_BIT;
         }
-        if (move.role == Roles.SALE && call.step.kind == OrderEvent.Kind.CAPTURE && tiesFeesToOrder()) {
-            words[at + RecordTable.KIND] |= RecordTable.ORDER_FEES_BIT;
+        if (move.role == Roles.SALE && call.step.kind == OrderEvent.Kind.CAPTURE) {
+            words[at + RecordTable.KIND] |= bitsOfCapture();
+        }
+        if (isHold) {
+            words[at + RecordTable.KIND] |= bitOfRepeats();
         }
         final boolean isFeeOfOutcome = move.role == Roles.DISPUTE_FEE && call.step.isOutcome();
         OrderMarks.put(records, at, isFeeOfOutcome ? OrderEvent.Kind.DISPUTE_FEE : call.step.kind, call.scope);

@@ -62,6 +62,8 @@ public final class Orders {
 
     /** Event that the call repeats; null = none. */
     private Step repeated;
+    /** True if the call is refused because it can be a late copy. */
+    private boolean mayBeCopy;
     private boolean isAnswered;
     private long paidQuickly;
 
@@ -158,7 +160,10 @@ public final class Orders {
         plan.clear();
         repeated = null;
         ResultCode code = judgeKnown();
-        if (code == null) {
+        mayBeCopy = code == null && isLikeOldStep();
+        if (mayBeCopy) {
+            code = ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED;
+        } else if (code == null) {
             code = applyNew(endsChain);
             reader.read(NumberUse.NONE, null);
         }
@@ -171,7 +176,8 @@ public final class Orders {
         if (isAnswered) {
             final int ofRepeat = ResultFrame.REPLAYED | (usesAttempt ? ResultFrame.USES_ATTEMPT : 0);
             answers.write(results, result, code, repeated == null ? call.step : repeated)
-                .marks((short) (repeated == null ? 0 : ofRepeat)).postings((short) plan.count()).nextAttempt(nextAttempt(code))
+                .marks((short) (repeated == null ? 0 : ofRepeat)).postings((short) plan.count())
+                .nextAttempt(mayBeCopy ? 0 : nextAttempt(code))
                 .bound((short) (code == ResultCode.OUT_OF_BOUNDS ? confinement.passed() : 0));
         }
         if (usesAttempt && repeated != null) {
@@ -273,6 +279,19 @@ public final class Orders {
             return judgeCancellation(call.attempt());
         }
         return hasAttempts() ? judgeAttempt(last, call.step.attempt) : null;
+    }
+
+    /** Returns true for a decision that older rules may have answered with {@code exists}. They have done so for any attempt. */
+    private boolean isLikeOldStep() {
+        if (call.has(OrderFrames.BY_CHANNEL) || !books.rules().has(RuleChange.OLD_STEP_HAS_NO_COPY)) {
+            return false;
+        }
+        return switch (call.step.kind) {
+            case AUTHORIZATION -> order.hasOldAuthorization;
+            case RAISE, REFUND -> steps.repeatsOldStep();
+            case CANCELLATION -> order.hasOldCancellation();
+            default -> false;
+        };
     }
 
     /** A fact of the channel can open a cancelled order again. Then only the next attempt cancels it, and no late copy does. */
@@ -436,7 +455,7 @@ public final class Orders {
         final boolean isOfCancellation = call.step.kind == OrderEvent.Kind.CANCELLATION
             && (code == ResultCode.REFUND_FAILED || code == ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED);
         if (isOfCancellation && books.rules().has(RuleChange.CANCELLATION_HAS_ATTEMPTS)) {
-            return order.nextCancellation() <= OrderFrames.MOST_ATTEMPTS ? order.nextCancellation() : 0;
+            return order.nextCancellation() <= OrderFrames.MOST_ATTEMPTS && !order.hasOldCancellation() ? order.nextCancellation() : 0;
         }
         final Step last = switch (call.step.kind) {
             case AUTHORIZATION_FAILED -> order.opening;

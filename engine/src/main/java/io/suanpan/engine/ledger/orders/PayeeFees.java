@@ -1,6 +1,7 @@
 package io.suanpan.engine.ledger.orders;
 
 import io.suanpan.engine.command.Fee;
+import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.FeeRules;
@@ -122,9 +123,10 @@ final class PayeeFees {
         return total;
     }
 
-    /** Returns true for a kept rate. It belongs to its own capture, so no later step charges again what a reversal has returned. */
+    /** Returns true for a kept fee that no later step charges again: after a cancellation, or as a rate, which belongs to its capture. */
     boolean staysReturned(final int fee) {
-        return fees.isKept(fee) && books.rules().has(RuleChange.FEES_HEED_COMMANDS) && FeeAmounts.hasOnlyRates(books.feeRules, order.rule);
+        return fees.isKept(fee) && books.rules().has(RuleChange.FEES_HEED_COMMANDS)
+            && (FeeAmounts.hasOnlyRates(books.feeRules, order.rule) || order.countStanding(OrderEvent.Kind.CANCELLATION, 0) > 0);
     }
 
     int row(final int payee) {
@@ -135,7 +137,7 @@ final class PayeeFees {
         return dues[fee][payee];
     }
 
-    /** What is left of the fee of each payee tells whose parts commands with ids have refunded without fees. */
+    /** Takes out the refunds without fees by commands with ids. The rest of each payee's fee tells whose parts they concern. */
     private void subtractWithheld() {
         long allPaid = 0;
         long sold = order.withheldByIds;

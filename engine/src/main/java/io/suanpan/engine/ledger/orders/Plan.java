@@ -72,6 +72,9 @@ final class Plan {
     private int accountCount;
     private boolean isForced;
     private boolean passesClosed;
+    /** Account and sum of the debits that a capture of ours has not reserved. */
+    private int unreservedRow;
+    private long unreserved;
 
     Plan(final Books books, final PostingChecks checks, final VelocityRules velocities, final Confinement confinement) {
         this.books = books;
@@ -88,6 +91,7 @@ final class Plan {
         accountCount = 0;
         isForced = false;
         passesClosed = false;
+        unreserved = 0;
     }
 
     /** Lets no freeze, guard or limit stop these moves. */
@@ -109,6 +113,12 @@ final class Plan {
     /** Lets no freeze and no guard of an account stop a part of its debits. */
     void allowDebit(final int row, final long amount) {
         change(row).unchecked += amount;
+    }
+
+    /** Lets the freeze, the guard and the limit of a payer judge a debit of a capture. There is only one such payer. */
+    void checkDebit(final int row, final long amount) {
+        unreservedRow = row;
+        unreserved += amount;
     }
 
     int count() {
@@ -231,6 +241,9 @@ final class Plan {
         for (int i = 0; i < accountCount && code == ResultCode.OK && !isForced; i++) {
             code = changes[i].isPayer ? velocities.judge(changes[i].row, changes[i].netDebit(), changes[i].times()) : code;
         }
+        if (code == ResultCode.OK && unreserved > 0) {
+            code = judgeUnreserved();
+        }
         return code == ResultCode.OK && books.holds.slots.size() + count(Move.Kind.HOLD) > books.sizes().of(LedgerTable.HOLDS)
             ? ResultCode.HOLDS_EXHAUSTED : code;
     }
@@ -244,6 +257,14 @@ final class Plan {
                 velocities.count(changes[i].row, 0, 1);
             }
         }
+    }
+
+    private ResultCode judgeUnreserved() {
+        if (accounts.has(unreservedRow, AccountFlags.DEBIT_FROZEN)) {
+            return ResultCode.DEBIT_ACCOUNT_FROZEN;
+        }
+        final ResultCode code = checks.judgeDebit(unreservedRow, unreserved);
+        return code == ResultCode.OK ? velocities.judge(unreservedRow, unreserved, 0) : code;
     }
 
     private ResultCode judgeMoves(final boolean areFeesFree) {

@@ -51,6 +51,8 @@ final class Step {
     int ledger;
     int code;
     boolean isOfOperator;
+    /** Of an authorization or a note: true if it is from rules that answered a higher attempt with {@code exists}, and kept no note. */
+    boolean isOld;
     /** Of a refund: whether its note leads to its postings. */
     boolean leadsToPostings;
     /** Failure of a refund or an authorization, or the last outcome of a dispute; null = there is none. */
@@ -83,6 +85,7 @@ final class Step {
         ledger = 0;
         code = 0;
         isOfOperator = false;
+        isOld = false;
         leadsToPostings = false;
         end = null;
         opening = null;
@@ -147,6 +150,7 @@ final class Step {
         idHi = records.words[at + RecordTable.ID_HI];
         timestamp = records.words[at + RecordTable.TIMESTAMP];
         bookDate = records.bookDate(at);
+        isOld = (records.words[at + RecordTable.KIND] & RecordTable.NOTES_REPEATS_BIT) == 0;
         return this;
     }
 

@@ -66,11 +66,23 @@ final class StepRules {
         return Arrays.equals(step.metadata, first.metadata) ? ResultCode.EXISTS : ResultCode.EXISTS_WITH_DIFFERENT_METADATA;
     }
 
+    /** Returns true if the call has the number and the content of an {@linkplain Step#isOld old} step that was done. */
+    boolean repeatsOldStep() {
+        for (int i = 0; i < order.stepCount; i++) {
+            final Step other = order.steps[i];
+            if (other.isOld && other.isDone() && other.is(step.kind, step.number) && compare(other) == ResultCode.EXISTS) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private boolean hasSameAmount(final Step first) {
         final boolean isSame = step.asked == first.asked || step.asked == first.amount;
         if (isReported()) {
             return !call.has(OrderFrames.INCLUDES_FEES) ? isSame : step.asked == first.amount + facts.movedOnTop(first)
-                || (step.asked == first.amount && step.kind == OrderEvent.Kind.REFUND && !refundsFirstPayer());
+                || (step.asked == first.amount
+                    && !(step.kind == OrderEvent.Kind.REFUND ? refundsFirstPayer() : parts.chargeFirstPayer(step)));
         }
         return isSame && (step.kind == OrderEvent.Kind.CANCELLATION || step.fee == first.fee);
     }
@@ -111,7 +123,7 @@ final class StepRules {
         if (order.captured() + order.holds.left(Roles.SALE) + Math.max(0, step.amount - reserved) < 0) {
             return ResultCode.OVERFLOWS_DEBITS;
         }
-        if (call.has(OrderFrames.INCLUDES_FEES) && parts.concernFirstPayer(order.holds, 0)) {
+        if (call.has(OrderFrames.INCLUDES_FEES) && parts.chargeFirstPayer(step)) {
             step.amount = fees.saleIn(step.amount);
         }
         order.holds.divide(Math.min(step.amount, reserved));
@@ -139,9 +151,29 @@ final class StepRules {
             }
         }
         fees.capture(areOthersOpen ? Move.Kind.CAPTURE : kind, step.amount, step.isTakenByChannel(),
-            call.has(OrderFrames.INCLUDES_FEES) ? step.asked - step.amount : FeePlanner.BY_RULE);
+            call.has(OrderFrames.INCLUDES_FEES) && !followsOurCaptures() ? step.asked - step.amount : FeePlanner.BY_RULE);
         return order.isFull() || order.holds.count() + order.legs.count() + plan.count() > Order.MOST_LEGS ? ResultCode.STEPS_EXHAUSTED
             : ResultCode.OK;
+    }
+
+    /** The capture of another payer takes the reserved fees on top, if their payer was charged, and the channel has not set its amount. */
+    private boolean followsOurCaptures() {
+        for (int i = 0; i < order.stepCount; i++) {
+            final Step other = order.steps[i];
+            if (other.kind == OrderEvent.Kind.CAPTURE && other.isDone() && (other.flags & OrderFrames.INCLUDES_FEES) != 0
+                && parts.chargeFirstPayer(other)) {
+                return false;
+            }
+        }
+        boolean wasCharged = false;
+        for (int i = 0; i < order.legs.count(); i++) {
+            wasCharged |= order.legs.get(i).role == Roles.SALE && order.legs.get(i).debit == order.holds.get(0).debit;
+        }
+        boolean isReserved = false;
+        for (int i = 0; i < order.holds.count(); i++) {
+            isReserved |= order.holds.get(i).role != Roles.SALE && order.holds.get(i).slot >= 0;
+        }
+        return wasCharged && isReserved && !parts.chargeFirstPayer(step);
     }
 
     ResultCode raise() {
@@ -236,14 +268,14 @@ final class StepRules {
             }
             final long most = takesDisputed ? weighUnrefundedOf(shares.accounts[i]) : limit(parts.weighLeftOf(shares.accounts[i]));
             missing[i] = Math.max(0, shares.amounts[i] - most);
-            final long room = parts.concernFirstPayer(order.legs, shares.accounts[i]) ? onTop - ofFees : 0;
+            final long room = parts.concernFirstPayer(shares.accounts[i]) ? onTop - ofFees : 0;
             if (missing[i] > room) {
                 return ruling.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, most + room, 0);
             }
             ofFees += missing[i];
         }
         for (int i = 0; i < shares.count; i++) {
-            final long more = onTop == 0 || !parts.concernFirstPayer(order.legs, shares.accounts[i]) ? 0
+            final long more = onTop == 0 || !parts.concernFirstPayer(shares.accounts[i]) ? 0
                 : Math.max(0, Math.min(facts.shareOnTop(shares.amounts[i]) - missing[i], order.legs.weighOnTop(false) - ofFees));
             takeShare(shares.accounts[i], shares.amounts[i] - missing[i] - more);
             ofFees += more;
@@ -274,11 +306,11 @@ final class StepRules {
 
     private boolean refundsFirstPayer() {
         if (!call.has(OrderFrames.HAS_PARTIES)) {
-            return parts.concernFirstPayer(order.legs, 0);
+            return parts.concernFirstPayer(0);
         }
         boolean isAny = false;
         for (int i = 0; i < call.payees.count; i++) {
-            isAny |= parts.concernFirstPayer(order.legs, call.payees.accounts[i]);
+            isAny |= parts.concernFirstPayer(call.payees.accounts[i]);
         }
         return isAny;
     }

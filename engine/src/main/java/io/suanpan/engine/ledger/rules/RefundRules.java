@@ -62,6 +62,9 @@ public final class RefundRules {
         if (amount > left) {
             return ruling.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, amount, left, records.words[at + RecordTable.AMOUNT]);
         }
+        if (amount > 0 && records.isPostingWith(at, RecordTable.EXCESS_BIT)) { // only the order tells what its payer is still charged
+            return ResultCode.ORDER_DISPUTED;
+        }
         return giveBack(buffer, offset, original, amount, 0, amount == left ? RecordTable.TOOK_ALL : 0);
     }
 
