@@ -122,13 +122,19 @@ public final class LogPreview implements AutoCloseable {
         CloseHelper.closeAll(preparers);
     }
 
-    private ReceivedMessage take(final DirectBuffer buffer, final int offset, final int length) {
+    /** Preparer of the message that is applied next; null = it has none. */
+    Preparer next() {
         for (int i = 0; i < PREPARERS; i++) {
             if (ends[i] == position) {
-                return preparers[i].take(buffer, offset, length);
+                return preparers[i];
             }
         }
         return null;
+    }
+
+    private ReceivedMessage take(final DirectBuffer buffer, final int offset, final int length) {
+        final Preparer preparer = next();
+        return preparer == null ? null : preparer.take(buffer, offset, length);
     }
 
     private ControlledFragmentHandler.Action onTermBuffer(final DirectBuffer buffer, final int offset, final int length,

@@ -47,6 +47,11 @@ final class HistoryMember {
         }
     }
 
+    /** Lets the applier use the messages that a preview has prepared. */
+    LogPreview preview() {
+        return new LogPreview(applier, host.reader(), session -> false);
+    }
+
     /** Ledger without a history that has replayed the journal. */
     Ledger replayed() {
         final Ledger reader = new Ledger(context);
