@@ -3,17 +3,19 @@ package io.suanpan.replication.upkeep;
 import io.aeron.Aeron;
 import io.aeron.exceptions.AeronException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Progress of the followers' logs, as the leader's consensus module knows it.
  *
- * @param slowest position that all members have reached that are up, including the leader
- * @param down    ids of members that were silent for too long or are not in the leader's term
+ * @param positions ends of the logs of all members that are up, including the leader, by id
+ * @param down      ids of members that were silent for too long or are not in the leader's term
  */
-record Followers(long slowest, List<Integer> down) {
+record Followers(Map<Integer, Long> positions, List<Integer> down) {
     private static final Logger LOG = LoggerFactory.getLogger(Followers.class);
     private static final int ATTEMPTS = 5;
 
@@ -48,6 +50,24 @@ record Followers(long slowest, List<Integer> down) {
             .filter(id -> id != leader.id() && !down.contains(id)).toList();
     }
 
+    /** Position that all members have reached that are up. */
+    long slowest() {
+        return positions.values().stream().mapToLong(Long::longValue).min().orElse(0);
+    }
+
+    /** Counts members as down that still lack a position, and have written nothing since an earlier answer. A hung disk looks like that. */
+    Followers withoutStuck(final Followers earlier, final long position) {
+        final Map<Integer, Long> moving = new HashMap<>(positions);
+        final List<Integer> gone = new ArrayList<>(down);
+        positions.forEach((id, end) -> {
+            if (end < position && end.equals(earlier.positions.get(id))) {
+                moving.remove(id);
+                gone.add(id);
+            }
+        });
+        return new Followers(moving, gone);
+    }
+
     private static MembersQuery.Answer answer(final UpkeptMember leader) {
         try (Aeron aeron = leader.connect()) {
             return MembersQuery.ask(aeron);
@@ -60,16 +80,16 @@ record Followers(long slowest, List<Integer> down) {
     private static Followers of(final MembersQuery.Answer answer, final long silenceNs) {
         final long term = answer.members().stream().filter(member -> member.id() == answer.leader())
             .mapToLong(MembersQuery.Member::term).findAny().orElse(Aeron.NULL_VALUE);
-        long slowest = Long.MAX_VALUE;
+        final Map<Integer, Long> positions = new HashMap<>();
         final List<Integer> down = new ArrayList<>();
         for (final MembersQuery.Member member : answer.members()) {
             // A member may lose a part of the log that is from an earlier term. So it counts only after it has joined this term.
             if (member.id() != answer.leader() && (member.silentNs() > silenceNs || member.term() != term)) {
                 down.add(member.id());
             } else {
-                slowest = Math.min(slowest, member.position());
+                positions.put(member.id(), member.position());
             }
         }
-        return new Followers(slowest, down);
+        return new Followers(positions, down);
     }
 }

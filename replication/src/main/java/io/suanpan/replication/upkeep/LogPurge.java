@@ -2,6 +2,7 @@ package io.suanpan.replication.upkeep;
 
 import io.aeron.archive.client.ArchiveException;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +43,7 @@ final class LogPurge {
         return isWorthwhile(log) && log.floor(ownBound()) - log.start() > roomBytes;
     }
 
-    /** Purges the leader's log. With {@code forced} it ignores members that are down. */
+    /** Purges the leader's log. With {@code forced} it ignores members that are down or stuck. */
     PurgeOutcome lead(final boolean forced) {
         final long bound = ownBound();
         if (!member.leads()) {
@@ -51,7 +52,7 @@ final class LogPurge {
         if (bound == KeptSnapshots.NONE) {
             return PurgeOutcome.refused("there are fewer snapshots than cluster.snapshot.keep (" + keep + "), so the whole log is needed");
         }
-        final Followers followers = Followers.ask(member);
+        final Followers followers = forced ? movingFollowers(bound) : Followers.ask(member);
         if (followers == null) {
             return NO_LEADER;
         }
@@ -61,6 +62,20 @@ final class LogPurge {
         }
         return purge(Math.min(bound, followers.slowest()), followers.down().isEmpty() ? null
             : names(followers.down()) + " down, and must be seeded or fetch the books if its log ends before that");
+    }
+
+    /** Asks twice if a member lacks the log before a position; null = there is no answer. */
+    private Followers movingFollowers(final long position) {
+        final Followers first = Followers.ask(member);
+        if (first == null || first.slowest() >= position) {
+            return first;
+        }
+        final long endNs = System.nanoTime() + member.silenceNs();
+        while (System.nanoTime() - endNs < 0 && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(endNs - System.nanoTime());
+        }
+        final Followers second = Followers.ask(member);
+        return second == null ? null : second.withoutStuck(first, position);
     }
 
     private static String names(final List<Integer> ids) {

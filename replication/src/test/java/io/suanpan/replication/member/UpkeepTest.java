@@ -1,6 +1,7 @@
 package io.suanpan.replication.member;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.cluster.RecordingLog;
@@ -23,9 +24,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
+import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -144,6 +149,57 @@ class UpkeepTest {
             room.decrementAndGet();
             ClusterRig.await("both purge", () -> rig.logStarts().stream().allMatch(start -> start == SEGMENT_BYTES));
         }
+    }
+
+    /** The archive of a follower stops, as on a hung disk. Its consensus module still sends heartbeats. */
+    @Test
+    void shouldPurgePastAStuckFollowerOnlyIfForced() {
+        final AtomicInteger stuck = new AtomicInteger(-1);
+        try (ClusterRig rig = new ClusterRig(directory, 3).upkeep(UpkeepTest::settings)
+            .network(id -> new NetworkContext().idleStrategy(() -> hangingArchive(() -> stuck.get() == id))).startAll();
+            PlainClient client = new PlainClient(rig.addresses())) {
+            open(client);
+            load(client, MESSAGES_A_FILE - 2);
+            rig.awaitEqual(nextId + 1);
+            final ClusterMember leader = rig.member(rig.awaitLeader());
+            final int follower = (rig.awaitLeader() + 1) % 3;
+            stuck.set(follower);
+            try {
+                load(client, 2);
+                ClusterRig.await("a snapshot is requested", leader::requestSnapshot);
+                ClusterRig.await("it is taken", () -> leader.snapshots() == 1);
+                assertNotEquals(PurgeOutcome.Kind.PURGED, purge(rig, false).kind());
+                final PurgeOutcome forced = purge(rig, true);
+                assertEquals(PurgeOutcome.Kind.PURGED, forced.kind());
+                assertTrue(forced.reason().contains("member " + follower), forced::reason);
+            } finally {
+                stuck.set(-1);
+            }
+        }
+    }
+
+    private static IdleStrategy hangingArchive(final BooleanSupplier hangs) {
+        return new IdleStrategy() {
+            @Override
+            public void idle(final int workCount) {
+                while (hangs.getAsBoolean() && Thread.currentThread().getName().contains("archive")) {
+                    idle();
+                }
+                if (workCount == 0) {
+                    idle();
+                }
+            }
+
+            @Override
+            public void idle() {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+            }
+
+            @Override
+            public void reset() {
+                // It has no state.
+            }
+        };
     }
 
     @Test
