@@ -128,7 +128,7 @@ record GivingWay(long timeoutNs, int members, int leader) {
         return all;
     }
 
-    /** Aeron ends a new term if one sync outlasts the timeout. So a leader that still commits does not leave it to such disks. */
+    /** An election takes many syncs. So a leader that still commits does not leave its term to disks on which each outlasts the timeout. */
     private boolean canSucceed(final Pulse other, final Own own) {
         return other.hasJoined() && other.term() == own.term() && other.writeNs() < timeoutNs;
     }

@@ -16,6 +16,9 @@ import org.slf4j.LoggerFactory;
  * have Aeron's random delays and the full timeout. Each of them that fails doubles it, because a candidate and then its voters must sync
  * their disks within it. The time to join a new leader grows in the same way. The rules of voting are always Aeron's.
  *
+ * <p>A member also waits for its disk, and is silent, when it begins a term. So a young term has a longer heartbeat timeout if this
+ * member's disk is slow, or if the terms before it have ended young.
+ *
  * <p>The consensus module's thread, which reads these settings anew at each step of an election.
  */
 final class Ballots {
@@ -25,8 +28,12 @@ final class Ballots {
     // Largest factors of the timeouts.
     private static final int LONGEST_BALLOT = 16;
     private static final int LONGEST_JOIN = 4;
+    /** Heartbeats become rarer by the same factor, and must still meet the usual timeout. */
+    private static final int LONGEST_PATIENCE = 8;
     /** A ballot needs two syncs, one after the other. The rest is a margin. */
     private static final double SYNCS_IN_BALLOT = 2.5;
+    /** A term is young for so many of its first heartbeat timeouts. */
+    private static final int YOUNG = 2;
 
     private final ConsensusModule.Context consensus;
     private final Timeouts timeouts;
@@ -40,6 +47,11 @@ final class Ballots {
     private int joinFactor = 1;
     /** Length of the duty cycle that began the ballot, and so synced a vote. */
     private long syncNs;
+    /** Heartbeat timeout of the next or the young term. */
+    private long patienceNs;
+    /** Time since the end of the election; negative = the term is not young. */
+    private long ageNs = -1;
+    private long lagNs;
 
     /** Takes the settings of a consensus module before its launch. The last leader is negative while it is unknown. */
     @SuppressWarnings("serial") // nobody stores the generator
@@ -48,6 +60,7 @@ final class Ballots {
         this.timeouts = timeouts;
         this.members = members;
         this.lastLeader = lastLeader;
+        patienceNs = timeouts.heartbeatTimeoutNs();
         consensus.random(new Random() {
             @Override
             public double nextDouble() {
@@ -58,6 +71,8 @@ final class Ballots {
 
     /** Follows the election. Call it after each duty cycle, with the state after it and its length. */
     void onCycle(final ElectionState now, final long cycleNs) {
+        adaptPatience(now, cycleNs);
+        adaptLag(now, cycleNs);
         if (now == state) {
             return;
         }
@@ -82,7 +97,13 @@ final class Ballots {
         consensus
             .electionTimeoutNs(ballotFactor * timeouts.electionTimeoutNs() / (isQuick && now == ElectionState.CANDIDATE_BALLOT ? QUICK : 1))
             .electionStatusIntervalNs(timeouts.electionStatusNs() / (isQuick ? QUICK : 1))
-            .leaderHeartbeatTimeoutNs(timeouts.heartbeatTimeoutNs() * (isJoining(now) ? joinFactor : 1));
+            .leaderHeartbeatTimeoutNs(
+                isJoining(now) ? Math.max(joinFactor * timeouts.heartbeatTimeoutNs(), patienceNs) : timeouts.heartbeatTimeoutNs());
+    }
+
+    /** Time by which the clock of the module's timeouts is behind. Aeron has no call that changes the heartbeat timeout. */
+    long lagNs() {
+        return lagNs;
     }
 
     /** Number of ballots that have given this member no leader, except quick ones on a fast disk. Any thread. */
@@ -95,6 +116,36 @@ final class Ballots {
         consensus.appointedLeaderId(value ? (consensus.clusterMemberId() + 1) % members : Aeron.NULL_VALUE);
     }
 
+    private void adaptPatience(final ElectionState now, final long cycleNs) {
+        if (state != ElectionState.CLOSED) {
+            if (isSyncing(state) || isBallot(now)) {
+                raisePatience((long) (SYNCS_IN_BALLOT * cycleNs));
+            }
+            ageNs = now == ElectionState.CLOSED ? 0 : -1;
+        } else if (ageNs >= 0 && now != ElectionState.CLOSED) {
+            raisePatience(2 * patienceNs);
+        } else if (ageNs >= 0) {
+            ageNs += cycleNs;
+            if (ageNs > YOUNG * patienceNs) {
+                ageNs = -1;
+                patienceNs = timeouts.heartbeatTimeoutNs();
+            }
+        }
+    }
+
+    /** The clock runs so slowly that a heartbeat timeout lasts the patience. Then it catches up at twice the speed. */
+    private void adaptLag(final ElectionState now, final long cycleNs) {
+        if (now == ElectionState.FOLLOWER_CATCHUP || (now == ElectionState.CLOSED && ageNs >= 0)) {
+            lagNs += (long) (cycleNs * (1 - (double) timeouts.heartbeatTimeoutNs() / patienceNs));
+        } else {
+            lagNs = now == ElectionState.CLOSED ? Math.max(0, lagNs - cycleNs) : 0;
+        }
+    }
+
+    private void raisePatience(final long wantedNs) {
+        patienceNs = Math.max(patienceNs, Math.min(wantedNs, LONGEST_PATIENCE * timeouts.heartbeatTimeoutNs()));
+    }
+
     private void onFailedBallot() {
         ballotFactor = Math.min(isQuick ? 1 : 2 * ballotFactor, LONGEST_BALLOT);
         while (ballotFactor * timeouts.electionTimeoutNs() < syncsNs()) {
@@ -104,12 +155,10 @@ final class Ballots {
             return;
         }
         failed.incrementAndGet();
-        LOG.warn("A ballot has failed: {} within {} ms. This member took {} ms to sync its vote. The next ballot may take {} ms. {}",
+        LOG.warn("A ballot has failed: {} within {} ms. This member took {} ms to sync its vote. The next ballot may take {} ms."
+            + " If this repeats, check the disks and the network of all members",
             state == ElectionState.CANDIDATE_BALLOT ? "this member got no majority" : "the candidate did not report a majority",
-            ms(consensus.electionTimeoutNs()), ms(syncNs), ms(ballotFactor * timeouts.electionTimeoutNs()),
-            2 * syncNs > timeouts.heartbeatTimeoutNs()
-                ? "No new leader lasts while syncs take a heartbeat timeout: repair the disks, or set cluster.timeouts = patient"
-                : "If this repeats, check the disks and the network of all members");
+            ms(consensus.electionTimeoutNs()), ms(syncNs), ms(ballotFactor * timeouts.electionTimeoutNs()));
     }
 
     /** Time that the disks need for a ballot, if they are as slow as this member's. */
@@ -119,6 +168,11 @@ final class Ballots {
 
     private static boolean isBallot(final ElectionState state) {
         return state == ElectionState.CANDIDATE_BALLOT || state == ElectionState.FOLLOWER_BALLOT;
+    }
+
+    /** Returns true for the last step of an election, in which the module waits for its archive. */
+    private static boolean isSyncing(final ElectionState state) {
+        return state == ElectionState.LEADER_READY || state == ElectionState.FOLLOWER_READY;
     }
 
     /** Returns true if a follower waits for a stream of its new leader. Aeron limits that by the heartbeat timeout of its settings. */

@@ -226,7 +226,7 @@ public final class ClusterMember implements AutoCloseable {
         return cycle.isStuck();
     }
 
-    /** Whether this member has started with a log that may lack its end. */
+    /** Returns true if this member has started with a log that may lack its end. */
     public boolean wasLogCut() {
         return files.wasLogCut();
     }
@@ -266,7 +266,7 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     /**
-     * Whether this member is the leader or a follower, and has applied everything that was committed before. False
+     * Returns true if this member is the leader or a follower, and has applied everything that was committed before. False
      * while it replays its log or catches up with the leader, and while its consensus module is silent. Any thread.
      */
     public boolean hasJoined() {
@@ -274,7 +274,7 @@ public final class ClusterMember implements AutoCloseable {
         return place == Place.LEADER || place == Place.FOLLOWER;
     }
 
-    /** Whether this member is the leader. A disk that hangs keeps the end of a term from the service, but not from this. Any thread. */
+    /** Returns true if this member is the leader. A hung disk keeps the end of a term from the service, but not from this. Any thread. */
     public boolean leads() {
         if (!servesAsLeader()) {
             return false;

@@ -20,6 +20,7 @@ final class MemberConsensus {
     /** The media driver would give up a consensus module that is silent for longer. */
     private final long longestAwayNs;
     private final LongPredicate areOthersElecting;
+    private final ClusterTime clock;
     private final Ballots ballots;
     private final CatchUpEnd catchUpEnd;
     private final JoinWatch joinWatch;
@@ -40,6 +41,7 @@ final class MemberConsensus {
         timeouts = context.timeouts();
         isAlone = context.members().size() == 1;
         longestAwayNs = parts.driverClock().silenceNs() * 3 / 4;
+        clock = parts.time();
         ballots = new Ballots(consensus, timeouts, context.members().size(), service::leaderMemberId);
         catchUpEnd = new CatchUpEnd(consensus, context.address(), timeouts.heartbeatTimeoutNs(), service::hasBothStreams);
         joinWatch = new JoinWatch(timeouts.imageLivenessNs() + timeouts.heartbeatTimeoutNs(), service::cycles, service::logPosition);
@@ -83,6 +85,7 @@ final class MemberConsensus {
         final long nowNs = System.nanoTime();
         final ElectionState state = ElectionState.get(consensus.electionStateCounter());
         ballots.onCycle(state, nowNs - cycleNs.getPlain());
+        clock.lagNs(ballots.lagNs());
         cycles.lazySet(cycles.getPlain() + 1);
         cycleNs.lazySet(nowNs);
         joinWatch.onCycle(state, nowNs);

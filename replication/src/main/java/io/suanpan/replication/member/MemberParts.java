@@ -106,6 +106,11 @@ public final class MemberParts {
         return time.clock();
     }
 
+    /** Clock of the consensus module. */
+    ClusterTime time() {
+        return time;
+    }
+
     /** Launches the {@link #driver}, when it knows the addresses of the members. Warns of settings that do not fit. */
     public MediaDriver launchDriver(final List<MemberAddress> members) {
         final String shortage = SocketWindow.granted(network.windowBytes()).shortage(network.windowBytes());

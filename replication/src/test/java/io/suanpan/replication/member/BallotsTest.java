@@ -59,11 +59,36 @@ class BallotsTest {
         FOLLOWER_LOG_AWAIT INIT CANVASS                                                     | 1000
         FOLLOWER_LOG_AWAIT INIT CANVASS FOLLOWER_CATCHUP_AWAIT                              | 2000
         FOLLOWER_LOG_AWAIT INIT FOLLOWER_LOG_AWAIT INIT FOLLOWER_LOG_AWAIT                  | 4000
-        FOLLOWER_LOG_AWAIT INIT FOLLOWER_LOG_AWAIT CLOSED CANVASS FOLLOWER_LOG_AWAIT        | 1000
+        FOLLOWER_LOG_AWAIT INIT FOLLOWER_LOG_AWAIT CLOSED CLOSED:3000 FOLLOWER_LOG_AWAIT    | 1000
+        FOLLOWER_LOG_AWAIT CLOSED CANVASS FOLLOWER_LOG_AWAIT                                | 2000
         """)
     void shouldWaitLongerForTheLeadersStreamAfterEachFailure(final String states, final long timeoutMs) {
         pass(states);
         assertEquals(timeoutMs, TimeUnit.NANOSECONDS.toMillis(consensus.leaderHeartbeatTimeoutNs()));
+    }
+
+    /** A number after a state is the length of the duty cycle that has led to it, in ms. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # states                                                                   | lag, ms
+        CANVASS FOLLOWER_BALLOT:10 FOLLOWER_READY CLOSED:10 CLOSED:1000            | 0
+        CANVASS FOLLOWER_BALLOT:1600 FOLLOWER_READY CLOSED CLOSED:4000             | 3000
+        CANVASS FOLLOWER_BALLOT:1600 FOLLOWER_CATCHUP:4000                         | 3000
+        LEADER_READY CLOSED:1600                                                   | 1200
+        LEADER_READY CLOSED:80000                                                  | 70000
+        FOLLOWER_REPLAY FOLLOWER_REPLAY:60000 FOLLOWER_READY CLOSED CLOSED:1000    | 0
+        # the clock catches up, and never lags in a ballot
+        LEADER_READY CLOSED:1600 CLOSED:8000 CLOSED:1000                           | 6200
+        LEADER_READY CLOSED:1600 CLOSED:8000 CLOSED:1000 CLOSED:9000               | 0
+        LEADER_READY CLOSED:1600 INIT                                              | 0
+        # terms that end young, and one that does not
+        FOLLOWER_READY CLOSED INIT:1000 CLOSED CLOSED:2000                         | 1000
+        FOLLOWER_READY CLOSED INIT:1000 CLOSED INIT:2000 CLOSED CLOSED:4000        | 3000
+        FOLLOWER_READY CLOSED INIT CLOSED CLOSED:5000 INIT CLOSED CLOSED:1000      | 0
+        """)
+    void shouldSlowTheTimeoutsOnlyInAYoungTermOnSlowDisks(final String states, final long lagMs) {
+        pass(states);
+        assertEquals(lagMs, TimeUnit.NANOSECONDS.toMillis(ballots.lagNs()));
     }
 
     @Test
@@ -78,8 +103,9 @@ class BallotsTest {
     }
 
     private void pass(final String states) {
-        for (final String name : states.split(" ", -1)) {
-            ballots.onCycle(ElectionState.valueOf(name), 0);
+        for (final String step : states.split(" ", -1)) {
+            final String[] parts = (step + ":0").split(":", -1);
+            ballots.onCycle(ElectionState.valueOf(parts[0]), TimeUnit.MILLISECONDS.toNanos(Long.parseLong(parts[1])));
         }
     }
 }
