@@ -122,6 +122,12 @@ final class Machines implements AutoCloseable {
         return exchange(request(machine, path));
     }
 
+    /** Body of the answer of {@code /health/ready}, with any status; empty = there is none. */
+    String health(final int machine) {
+        return client.sendAsync(request(machine, "/health/ready").build(), BodyHandlers.ofString()).thenApply(HttpResponse::body)
+            .exceptionally(failure -> "").join();
+    }
+
     /** Answer to commands, whose JSON may have single quotes; null = there is none. */
     Map<String, String> post(final int machine, final String commands) {
         final HttpResponse<String> answer = exchange(request(machine, "/v1/commands").header("Content-Type", "application/json")

@@ -2,6 +2,7 @@ package io.suanpan.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.file.FileTree;
@@ -14,8 +15,10 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +35,7 @@ class MemberFetchTest {
     /** Batches with long references that fill a file of the log. */
     private static final int MORE_THAN_A_LOG_FILE = 160;
     private static final String FETCHED = "This member has fetched the books";
+    private static final Pattern BEGUN = Pattern.compile("It has [1-9]|position [1-9]");
 
     @TempDir
     private Path home;
@@ -75,6 +79,32 @@ class MemberFetchTest {
         load.requireEachPaymentOnce(lost, MORE_THAN_THE_MEMORY_HAS);
         assertEquals("exists", machines.send(lost, NightShift.payment(1)).get("result"));
         NightShift.until("all have the same books", () -> verb("status") == 0);
+    }
+
+    /** The empty member may have confirmed payments that the survivor lacks, so it must wait for the leader. */
+    @Test
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void shouldEndAFetchWithoutTheLeaderAndSayWhyItMustNotVote() throws IOException {
+        machines = new Machines(home, 27_900, "cluster { snapshot.keep = 1, fetch-bytes-per-second = 2 MiB }\n");
+        for (final int machine : THREE) {
+            machines.start(machine, THREE);
+        }
+        final int empty = fallBehind();
+        FileTree.delete(machines.data(empty));
+        machines.restart(empty);
+        Await.until("the copy has begun", () -> BEGUN.matcher(machines.health(empty)).find());
+        final int leader = machines.leader();
+        machines.stop(leader, true);
+        assertFalse(machines.log(empty).contains(FETCHED));
+
+        Await.until("it has the books", () -> machines.log(empty).contains(FETCHED));
+        Await.until("it says why it waits", () -> Stream.of(machines.health(empty), machines.log(empty))
+            .allMatch(text -> text.contains("no answer from member " + leader) && text.contains("Start the missing members")));
+        THREE.forEach(machine -> assertNull(machines.get(machine, "/health/ready")));
+
+        machines.restart(leader);
+        assertEquals(Integer.toString(MORE_THAN_A_LOG_FILE * BATCH),
+            machines.send(empty, "{'op':'lookup_account','id':4}").get("credits_posted"));
     }
 
     /** One of them is slow, and is killed while its history arrives. */

@@ -25,6 +25,7 @@ public final class ClusterCopy implements AutoCloseable {
     private long goal = Long.MAX_VALUE;
     private BackupStatus status;
     private boolean isHistoryHere;
+    private boolean hasLeader = true;
 
     /**
      * Starts a copy, or continues one.
@@ -67,7 +68,12 @@ public final class ClusterCopy implements AutoCloseable {
 
     /** Returns true if it has the log that its source member had at the start, or at the last {@link #aimAnew}. */
     public boolean hasLog() {
-        return status.live() && status.isConsistent() && status.position() >= goal;
+        return status.isConsistent() && (hasLeader ? status.live() && status.position() >= goal : status.position() >= status.snapshot());
+    }
+
+    /** Without a leader, the end of the source's log may never be committed. The log up to the snapshot is then enough. */
+    void hasLeader(final boolean value) {
+        hasLeader = value;
     }
 
     public boolean isComplete() {

@@ -3,6 +3,7 @@ package io.suanpan.node.backup;
 import io.suanpan.engine.state.StateException;
 import io.suanpan.node.cluster.HistoryFetch;
 import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.roster.RosterKeeper;
 import io.suanpan.replication.backup.BackupContext;
 import io.suanpan.replication.backup.BackupStatus;
 import io.suanpan.replication.member.ClusterFiles;
@@ -26,6 +27,7 @@ public final class MemberFetch {
     private static final Logger LOG = LoggerFactory.getLogger(MemberFetch.class);
     private static final long LOOK_MS = 50;
     private static final long AFTER_FAILURE_MS = 5_000;
+    private static final long ASK_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long TELL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long GIVE_UP_NS = TimeUnit.MINUTES.toNanos(2);
     /** The copy uses the spare ports of the member, so that the leader's messages to that member do not reach it. */
@@ -38,6 +40,7 @@ public final class MemberFetch {
 
     private volatile String activity;
     private volatile double progress;
+    private int attempts;
     private long tellNs = System.nanoTime();
 
     /** Request to end the process. */
@@ -76,16 +79,18 @@ public final class MemberFetch {
     /**
      * Fetches until the directory has a seed, or the copy stalls, or a shutdown is requested. The next call continues.
      *
-     * @param sources ids of running members, the preferred one first
+     * @param sources ids of running members, the leader last
+     * @param roster  tells whether they still have a leader
      * @return true = it has a seed
      * @throws IOException if the disk is almost full, or fails
      */
-    public boolean run(final List<Integer> sources, final Shutdown shutdown) throws IOException, InterruptedException {
+    public boolean run(final List<Integer> sources, final RosterKeeper roster, final Shutdown shutdown)
+        throws IOException, InterruptedException {
         LOG.info("The other members have purged a part of the log that this member lacks. It fetches their books");
         directory.create();
         directory.keepOnlyHistory();
         try {
-            if (copy(sources, shutdown)) {
+            if (copy(sources, roster, shutdown)) {
                 tell("checks what it has fetched");
                 MemberSeed.seedLinked(directory.copy(), directory.seed(), settings.journal());
                 LOG.info("This member has fetched the books. It votes when the leader admits it");
@@ -104,16 +109,19 @@ public final class MemberFetch {
         return false;
     }
 
-    private boolean copy(final List<Integer> sources, final Shutdown shutdown) throws IOException, InterruptedException {
+    private boolean copy(final List<Integer> sources, final RosterKeeper roster, final Shutdown shutdown)
+        throws IOException, InterruptedException {
         final List<MemberAddress> members = settings.cluster().members();
         final MemberAddress own = members.get(settings.cluster().member().memberId());
-        final BackupContext context = settings.cluster().backup().members(sources.stream().map(members::get).toList())
+        // Without a leader, no member begins a new copy of the log. So every second attempt takes it only from followers.
+        final List<Integer> logSources = attempts++ % 2 == 0 && sources.size() > 1 ? sources.subList(0, sources.size() - 1) : sources;
+        final BackupContext context = settings.cluster().backup().members(logSources.stream().map(members::get).toList())
             .address(new MemberAddress(own.host(), own.basePort() + SPARE_PORTS)).directory(directory.copy())
             .bytesPerSecond(settings.cluster().fetchBytesPerSecond());
         final HistoryFetch history;
         try (ClusterCopy copy = new ClusterCopy(context,
             sources.stream().map(settings.cluster().httpAddresses()::get).map(URI::create).toList())) {
-            if (!complete(copy, shutdown)) {
+            if (!complete(copy, roster, shutdown)) {
                 return false;
             }
             copy.noteBooks();
@@ -123,10 +131,19 @@ public final class MemberFetch {
         return snapshot == 0 || history.run(snapshot, 0);
     }
 
-    private boolean complete(final ClusterCopy copy, final Shutdown shutdown) throws IOException, InterruptedException {
+    private boolean complete(final ClusterCopy copy, final RosterKeeper roster, final Shutdown shutdown)
+        throws IOException, InterruptedException {
         long copied = -1;
         long movedNs = System.nanoTime();
+        long askedNs = movedNs - ASK_NS;
         while (!copy.isEnded() && !shutdown.await(LOOK_MS)) {
+            if (System.nanoTime() - askedNs >= ASK_NS) {
+                copy.hasLeader(roster.askForLeader());
+                askedNs = System.nanoTime();
+                if (roster.canCatchUp()) {
+                    return false;
+                }
+            }
             final BackupStatus status = copy.look();
             copy.fetch();
             if (copy.isComplete()) {

@@ -108,6 +108,16 @@ final class Admission {
             .sorted(Comparator.comparing(id -> others.get(id).place())).toList();
     }
 
+    static boolean hasLeader(final Map<Integer, Standing> others) {
+        return others.values().stream().anyMatch(other -> other.place() == Standing.Place.LEADER);
+    }
+
+    /** Returns true if a member that fetches is needed with its own votes: there is no leader, and a voter has the log that it lacks. */
+    static boolean canCatchUp(final Standing self, final Map<Integer, Standing> others) {
+        return self.votes() && !hasLeader(others)
+            && others.values().stream().anyMatch(other -> other.votes() && other.logStart() <= self.position());
+    }
+
     private static State best(final List<Standing> all) {
         return all.stream().map(one -> one.roster().state()).max(Comparator.naturalOrder()).orElseThrow();
     }
@@ -126,14 +136,19 @@ final class Admission {
                     + " Otherwise correct cluster.members";
             }
         }
-        if (others.values().stream().anyMatch(Standing::votes)) {
-            return "a majority of the other members must have a leader, and every answered payment. Keep them running";
+        final String silent = IntStream.range(0, own.members().size()).filter(id -> id != own.member() && !others.containsKey(id))
+            .mapToObj(id -> "member " + id).collect(Collectors.joining(", "));
+        final long voters = others.values().stream().filter(Standing::votes).count();
+        if (voters == 0) {
+            return silent.isEmpty() ? "too few members have the books. Seed a majority of them from the same backup"
+                : "no answer from " + silent + ", which may have newer payments. Start all members, with this build or a newer one";
         }
-        final List<Integer> silent = IntStream.range(0, own.members().size()).boxed()
-            .filter(id -> id != own.member() && !others.containsKey(id)).toList();
-        return silent.isEmpty() ? "too few members have the books. Seed a majority of them from the same backup"
-            : "no answer from " + silent.stream().map(id -> "member " + id).collect(Collectors.joining(", "))
-                + ", which may have newer payments. Start all members, with this build or a newer one";
+        if (voters < Roster.majority(own.members()) && !silent.isEmpty() && !hasLeader(others)) {
+            return "the others are too few for a leader, with no answer from " + silent + ". A member with new or fetched books must not"
+                + " complete their majority, because it does not know what it has confirmed before. Start the missing members. If they"
+                + " are lost, see \"Vote without the checks\" in docs/operate/members.md";
+        }
+        return "a majority of the other members must have a leader, and every answered payment. Keep them running";
     }
 
     /**

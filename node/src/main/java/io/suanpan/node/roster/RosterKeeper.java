@@ -58,11 +58,11 @@ public final class RosterKeeper implements AutoCloseable {
     private Roster stored;
     private ClusterFiles.Reached reached;
     private long markedTerm;
-    private String reason = "";
     private long reasonNs;
     private boolean isReasonTold;
     private Thread thread;
     private Runnable restart;
+    private volatile String reason = "";
     private volatile Roster roster;
     private volatile boolean areDayCutsDifferent;
     private volatile ClusterMember member;
@@ -142,6 +142,24 @@ public final class RosterKeeper implements AutoCloseable {
         return Admission.sources(standing(), others, isBehind);
     }
 
+    /** Asks the others once, while this member fetches their books. Returns true if they have a leader. */
+    public boolean askForLeader() {
+        others = askOthers();
+        final boolean hasLeader = Admission.hasLeader(others);
+        tell(hasLeader ? "" : Admission.reason(standing(), others));
+        return hasLeader;
+    }
+
+    /** See {@link Admission#canCatchUp}, by the last answers. */
+    public boolean canCatchUp() {
+        return Admission.canCatchUp(standing(), others);
+    }
+
+    /** Reason why this member may not vote, with its remedy; empty = none is known. Any thread. */
+    public String reason() {
+        return reason;
+    }
+
     /** Reason why no member can give this one the books, by their last answers; null = none. Any thread. */
     public String fetchObstacle() {
         final Standing self = standing();
@@ -164,7 +182,7 @@ public final class RosterKeeper implements AutoCloseable {
             reason = now;
             reasonNs = System.nanoTime();
             isReasonTold = false;
-        } else if (!isReasonTold && System.nanoTime() - reasonNs > TELL_NS) {
+        } else if (!now.isEmpty() && !isReasonTold && System.nanoTime() - reasonNs > TELL_NS) {
             isReasonTold = true;
             LOG.warn("Member {} does not vote yet: {}", roster.member(), reason);
         }

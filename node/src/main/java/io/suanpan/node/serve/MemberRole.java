@@ -34,7 +34,6 @@ import io.suanpan.standalone.watch.WatchedNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -52,7 +51,7 @@ public final class MemberRole extends NodeRole {
     private static final long WAIT_MS = 100;
 
     private Run run;
-    private RosterKeeper roster;
+    private volatile RosterKeeper roster;
     private FetchDirectory fetched;
     private MemberFetch fetch;
     private MemberNode node;
@@ -77,8 +76,7 @@ public final class MemberRole extends NodeRole {
         if (!fetched.exists() && roster.mayVote()) {
             return true;
         }
-        final StartingDoor door = new ListeningAddress(run.http()).hold(fetch::progress,
-            () -> Objects.requireNonNullElse(fetch.activity(), "it waits until it may vote; its log says why"));
+        final StartingDoor door = new ListeningAddress(run.http()).hold(fetch::progress, this::waiting);
         try (door) {
             ChronicleFiles.loadBeforeShutdown();
             shutdown.install();
@@ -91,13 +89,23 @@ public final class MemberRole extends NodeRole {
         }
     }
 
+    /** Detail of the health check before the member votes. Any thread. */
+    private String waiting() {
+        final String activity = fetch.activity();
+        final String reason = roster.reason();
+        if (activity == null) {
+            return "it waits until it may vote" + (reason.isEmpty() ? "" : ": " + reason);
+        }
+        return reason.isEmpty() ? activity : activity + ". It cannot vote yet: " + reason;
+    }
+
     /** Returns false if the member need not or cannot fetch the books now. With fetched books, it has no votes, and is admitted anew. */
     private boolean fetchIfDue(final ShutdownSignal shutdown) throws IOException, InterruptedException {
         final List<Integer> sources = roster.sources(fetched.exists());
         if (sources.isEmpty() || fetch.obstacle() != null) {
             return false;
         }
-        if (fetch.run(sources, shutdown::await)) {
+        if (fetch.run(sources, roster, shutdown::await)) {
             roster.close();
             fetched.install();
             roster = RosterKeeper.open(run.settings(), run.data());

@@ -47,6 +47,7 @@ class RefusalsTest {
             case "leads" -> new Standing(voter, Place.LEADER, 1, POSITION, LOG_START, "ours");
             case "follows" -> new Standing(voter, Place.FOLLOWER, 1, POSITION, LOG_START, "ours");
             case "behind" -> new Standing(voter, Place.OUTSIDE, 1, LOG_START, LOG_START, "ours");
+            case "purged" -> new Standing(voter, Place.OUTSIDE, 1, POSITION, LOG_START + 1, "ours");
             case "foreign" -> new Standing(seeded, Place.OUTSIDE, 1, LOG_START, 0, "theirs");
             case "ahead" -> new Standing(seeded, Place.OUTSIDE, 1, POSITION + 1, 0, "");
             case "old" -> new Standing(seeded, Place.OUTSIDE, 1, LOG_START - 1, 0, "ours");
@@ -73,6 +74,19 @@ class RefusalsTest {
         final String sources) {
         assertEquals(sources, Admission.sources(standing(self),
             standings(others).collect(Collectors.toMap(other -> other.roster().member(), other -> other)), isBehind).toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        2 012 behind | 0 012 behind                | true
+        2 012 behind | 0 012 leads, 1 012 follows  | false
+        2 012 behind | 0 012 SEEDED                | false
+        2 012 behind | 0 012 purged                | false
+        2 012 LATE   | 0 012 behind                | false
+        """)
+    void shouldLeaveAFetchOnlyIfItsOwnLogCanMakeAMajority(final String self, final String others, final boolean leaves) {
+        assertEquals(leaves, Admission.canCatchUp(standing(self),
+            standings(others).collect(Collectors.toMap(other -> other.roster().member(), other -> other))));
     }
 
     @ParameterizedTest
@@ -116,6 +130,9 @@ class RefusalsTest {
         0 012 SEEDED, 1 012 SEEDED, 2 012 EMPTY     |
         0 012 SEEDED, 1 012 EMPTY, 2 012 EMPTY      | too few members have the books
         0 012 SEEDED, 1 012 SEEDED, 2 012 behind    | must have a leader
+        0 012 SEEDED, 1 012 behind                  | no answer from member 2. A member with new or fetched books must not
+        0 012 LATE, 2 012 behind                    | Start the missing members. If they are lost, see
+        0 012 LATE, 2 012 leads                     | must have a leader
         0 012 SEEDED, 1 012 SEEDED, 2 012 foreign   | member 2 has the books of another ledger
         1 012 SEEDED, 2 012 SEEDED, 0 0 leads       | member 0 has another list
         0 012 MOVED, 1 012 MOVED, 2 012 SEEDED      |

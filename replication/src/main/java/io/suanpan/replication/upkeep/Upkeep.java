@@ -56,7 +56,7 @@ public final class Upkeep implements Agent, AutoCloseable {
         this.context = context;
         this.member = member;
         this.purge = new LogPurge(member, context.keep());
-        this.reach = new Reach(member);
+        this.reach = new Reach(member.id(), member.others());
         this.runner = new AgentRunner(new SleepingMillisIdleStrategy(LOOK_MS), errorHandler, null, this);
         this.nextPeriodNs = System.nanoTime();
         AgentRunner.startOnThread(runner);
@@ -65,7 +65,7 @@ public final class Upkeep implements Agent, AutoCloseable {
     /**
      * Requests a purge of the log. Only the leader can; the others follow within seconds. Any thread.
      *
-     * @param forced   whether to ignore members that are down
+     * @param forced   whether to ignore members that are down or stuck
      * @param whenDone receives the result, on this upkeep's thread
      */
     public void purge(final boolean forced, final Consumer<PurgeOutcome> whenDone) {
@@ -81,6 +81,11 @@ public final class Upkeep implements Agent, AutoCloseable {
     public List<Integer> absent() {
         final Followers followers = Followers.ask(member);
         return followers == null ? List.of() : followers.down();
+    }
+
+    /** Reason and remedy if this member lacks purged log, and too few others run to send it the books; otherwise null. Any thread. */
+    public String stranded() {
+        return reach.stranded();
     }
 
     /** Position at which this member's log begins; 0 also if it is unknown. Any thread. */
@@ -117,7 +122,7 @@ public final class Upkeep implements Agent, AutoCloseable {
                 watchSnapshots(nowNs);
             }
         } else {
-            reach.look(nowNs);
+            reach.look(member, nowNs);
         }
         for (Runnable request = requests.poll(); request != null; request = requests.poll()) {
             request.run();
