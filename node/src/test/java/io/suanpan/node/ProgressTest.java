@@ -61,21 +61,45 @@ class ProgressTest extends OrdersThroughFailures {
         tills.shutdownNow();
     }
 
-    /** The first rounds have stopped release 0.6.0, or kept a member out. {@code -Dsuanpan.times} draws more of the others. */
+    /**
+     * The first rounds have stopped release 0.6.0, or kept a member out. {@code -Dsuanpan.first-round=N} skips N of them, and
+     * {@code -Dsuanpan.times} draws more of the others.
+     */
     @Test
     @Timeout(value = 2, unit = TimeUnit.HOURS)
     void shouldPayWhileAMajorityCanWriteAndReachEachOther() throws IOException {
         startCluster();
         final Condition well = new Condition(0, 0, 0, 0, 0);
-        play(Round.shared(new Condition(500, 1_000, 0, 0, 0), Event.NONE, 4 * LEAST_S));
-        play(Round.shared(new Condition(300, 30, 0, 0, 0), Event.LEADER_PAUSES, LEAST_S));
-        play(new Round(new Condition(0, 0, 0, 0, 1_300), well, well, Event.NONE, LEAST_S));
-        play(new Round(well, new Condition(0, 0, 60, 0, 0), well, Event.FOLLOWER_PAUSES, LEAST_S));
+        final List<Round> known = List.of(Round.shared(new Condition(500, 1_000, 0, 0, 0), Event.NONE, 4 * LEAST_S),
+            Round.shared(new Condition(300, 30, 0, 0, 0), Event.LEADER_PAUSES, LEAST_S),
+            new Round(new Condition(0, 0, 0, 0, 1_300), well, well, Event.NONE, LEAST_S),
+            new Round(well, new Condition(0, 0, 60, 0, 0), well, Event.FOLLOWER_PAUSES, LEAST_S),
+            Round.shared(new Condition(1_300, 200, 0, 0, 0), Event.LEADER_PAUSES, LEAST_S));
+        for (final Round round : known.subList(Integer.getInteger("suanpan.first-round", 0), known.size())) {
+            play(round);
+        }
         for (int round = Campaign.size(1, 3); round > 0; round--) {
             play(draw());
         }
         checkedBatches = 0;
         assertEquals(0, repeatOrders(), "answered orders that were lost");
+    }
+
+    /** The followers still send heartbeats, so the leader keeps its role. No watch for stalls runs here. */
+    @Test
+    void shouldNotBeReadyWhileNoMajorityCanWrite() throws IOException {
+        startCluster();
+        final PoweredNode leader = awaitLeader();
+        for (final PoweredNode node : nodes) {
+            machines.get(node).suffer(node.equals(leader) ? SickMachine.Illness.NONE : SickMachine.Illness.HUNG_DISK);
+        }
+        await("the leader misses a commit", () -> leader.get("/v1/cluster").contains("it has seen no commit"));
+        await("no member is ready", () -> nodes.stream().allMatch(node -> node.get("/health/ready").isEmpty()));
+        for (final SickMachine machine : machines.values()) {
+            machine.suffer(SickMachine.Illness.NONE);
+        }
+        awaitReady();
+        payNext();
     }
 
     private Round draw() {

@@ -277,6 +277,10 @@ public final class MemberNode extends WatchedNode {
 
     @Override
     public String obstacle() {
+        final String stranded = member.upkeep().stranded();
+        if (stranded != null) {
+            return stranded;
+        }
         return switch (client.status().state()) {
             case CONNECTED -> ownObstacle();
             case AWAITING_LEADER -> "an election is in progress, or the leader cannot be reached; commands wait";
@@ -292,6 +296,11 @@ public final class MemberNode extends WatchedNode {
         final long waitNs = member.watch().pulse().waitNs();
         if (waitNs > READY_WAIT * Math.max(context.timeouts().heartbeatTimeoutNs(), TimeUnit.SECONDS.toNanos(1))) {
             return "its disk or its ledger has held up the log for " + TimeUnit.NANOSECONDS.toSeconds(waitNs) + " s";
+        }
+        final long stalledNs = member.watch().stalledNs();
+        if (stalledNs > 0) {
+            return "it has seen no commit for " + TimeUnit.NANOSECONDS.toSeconds(stalledNs)
+                + " s. Check the disks and the network of this member, the leader and the others";
         }
         final long lag = member.lagBytes();
         return lag <= readyLagBytes ? super.obstacle()

@@ -43,6 +43,7 @@ public final class LeaderWatch implements Agent, AutoCloseable {
     private int look;
     private int requestLooks;
     private volatile Pulse pulse;
+    private volatile long stalledNs;
 
     private record Heard(Pulse pulse, long atNs) {}
 
@@ -64,6 +65,11 @@ public final class LeaderWatch implements Agent, AutoCloseable {
     /** Pulse of this member, without links. */
     public Pulse pulse() {
         return pulse;
+    }
+
+    /** Time for which this member's log has waited for a commit, if that is much longer than usual; otherwise 0. */
+    public long stalledNs() {
+        return stalledNs;
     }
 
     /** Takes the newest pulse of another member. It counts for one heartbeat timeout. */
@@ -101,6 +107,7 @@ public final class LeaderWatch implements Agent, AutoCloseable {
         final Positions now = member.positions();
         vitals.onLook(nowNs - lookNs, now);
         pulse = vitals.pulse();
+        stalledNs = vitals.stalledNs();
         lookNs = nowNs;
         look = (look + 1) % ends.length;
         final long earlierEnd = Math.min(ends[look], now.received());

@@ -2,6 +2,7 @@ package io.suanpan.replication.lead;
 
 import io.suanpan.replication.lead.Positions.Place;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Turns the {@link Positions} of one member into the facts of {@link GivingWay}. It reads no clock. One thread; nanoseconds. */
 final class Vitals {
@@ -11,12 +12,17 @@ final class Vitals {
     // Times, in heartbeat timeouts.
     private static final int LONGEST_REMEMBERED = 5;
     private static final int GIVING_WAY_REMEMBERED = 600;
+    // Waits for a commit that are no stall, in heartbeat timeouts of at least a second.
+    private static final int LEAST_STALL = 3;
+    private static final int LONGEST_STALL = 8;
 
     private final long timeoutNs;
     private final Wait cycle;
     private final Wait write;
     private final Wait commit;
     private final Wait apply;
+    /** As {@link #commit}, but also on a follower. */
+    private final Wait agree;
 
     private Positions last = new Positions(Place.OUTSIDE, -1, 0, 0, 0, 0, 0);
     private long electedNs;
@@ -29,6 +35,7 @@ final class Vitals {
         write = new Wait(LONGEST_REMEMBERED * timeoutNs);
         commit = new Wait(LONGEST_REMEMBERED * timeoutNs);
         apply = new Wait(LONGEST_REMEMBERED * timeoutNs);
+        agree = new Wait(LONGEST_REMEMBERED * timeoutNs);
     }
 
     /** Takes the positions, some time after the last look. A pause of the whole process does not count as a wait. */
@@ -41,6 +48,7 @@ final class Vitals {
         write.onLook(elapsedNs, now.received(), now.written());
         commit.onLook(elapsedNs, now.place() == Place.LEADER ? now.received() : 0, now.committed());
         apply.onLook(elapsedNs, now.committed(), now.applied());
+        agree.onLook(elapsedNs, hasJoined(now) ? now.received() : 0, now.committed());
         electedNs = now.place() == Place.ELECTED ? electedNs + elapsedNs : 0;
         sinceNs += elapsedNs;
         if (sinceNs > GIVING_WAY_REMEMBERED * timeoutNs) {
@@ -57,7 +65,7 @@ final class Vitals {
 
     /** Facts for the other members, without links. */
     Pulse pulse() {
-        return new Pulse(last.term(), last.place() == Place.LEADER || last.place() == Place.FOLLOWER, last.committed(),
+        return new Pulse(last.term(), hasJoined(last), last.committed(),
             Math.max(cycle.nowNs(), Math.max(write.nowNs(), apply.nowNs())),
             Math.max(cycle.longestNs(), Math.max(write.longestNs(), apply.longestNs())), write.usualNs(), List.of());
     }
@@ -65,5 +73,15 @@ final class Vitals {
     /** Facts for its own decision as the leader. */
     GivingWay.Own own() {
         return new GivingWay.Own(last.term(), commit.nowNs(), electedNs, apply.nowNs(), write.shortestNs(), times, sinceNs);
+    }
+
+    /** Time for which the log has waited for a commit, if that is much longer than usual; otherwise 0. Slow disks are no stall. */
+    long stalledNs() {
+        final long unitNs = Math.max(timeoutNs, TimeUnit.SECONDS.toNanos(1));
+        return agree.nowNs() > Math.min(LEAST_STALL * unitNs + 2 * agree.meanNs(), LONGEST_STALL * unitNs) ? agree.nowNs() : 0;
+    }
+
+    private static boolean hasJoined(final Positions positions) {
+        return positions.place() == Place.LEADER || positions.place() == Place.FOLLOWER;
     }
 }

@@ -76,11 +76,16 @@ final class Wait {
 
     /** Mean of the last waits, or the one that has not ended if that is longer. */
     long usualNs() {
+        return Math.max(nowNs, meanNs());
+    }
+
+    /** Mean of the last waits. */
+    long meanNs() {
         long sum = 0;
         for (final long waitNs : lastNs) {
             sum += waitNs;
         }
-        return Math.max(nowNs, sum / KEPT);
+        return sum / KEPT;
     }
 
     /** Forgets the last waits. */
