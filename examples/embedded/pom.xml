@@ -13,7 +13,7 @@
     <groupId>com.example</groupId>
     <artifactId>shop</artifactId>
     <version>1.0</version>
-    <name>Shop with an embedded Suanpan engine</name>
+    <name>Shop with an embedded Suanpan node</name>
 
     <dependencies>
         <dependency>
@@ -22,7 +22,13 @@
         </dependency>
         <dependency>
             <groupId>io.suanpan</groupId>
-            <artifactId>suanpan-standalone</artifactId>
+            <artifactId>suanpan-spring-boot-starter</artifactId>
+            <version>0.7.0</version>
+        </dependency>
+        <!-- The node with its ports. Without ports, suanpan-standalone is enough. -->
+        <dependency>
+            <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-ports</artifactId>
             <version>0.7.0</version>
         </dependency>
     </dependencies>
@@ -64,7 +70,7 @@
             <dependencies>
                 <dependency>
                     <groupId>io.suanpan</groupId>
-                    <artifactId>suanpan-standalone</artifactId>
+                    <artifactId>suanpan-ports</artifactId>
                     <version>0.7.0</version>
                     <exclusions>
                         <exclusion>

@@ -1,12 +1,11 @@
 package com.example.shop;
 
-import io.suanpan.engine.Suanpan;
-import io.suanpan.engine.command.Command;
-import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.OrderCall;
-import io.suanpan.engine.command.Result;
-import io.suanpan.standalone.EmbeddedNode;
-import java.util.List;
+import io.suanpan.client.Account;
+import io.suanpan.client.Command;
+import io.suanpan.client.OrderCommand;
+import io.suanpan.client.Outcome;
+import io.suanpan.client.SuanpanClient;
+import java.time.LocalDate;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -17,29 +16,41 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class PaymentController {
     private static final int CNY = 156;
-    private static final long CHANNEL = 1;
-    private static final long MERCHANT = 2;
+    private static final long CHANNEL = 10010001;
+    private static final long MERCHANT = 20010001;
+    /** Accounts that plan.conf names. */
+    private static final long BANK = 10020001;
+    private static final long CONTROL = 29090001;
 
-    private final Suanpan suanpan;
+    private final SuanpanClient client;
 
-    PaymentController(final EmbeddedNode node) {
-        suanpan = node.engine();
-        suanpan.execute(List.of( // answers "exists" from the second start on
-            Command.of(Operation.OPEN_ACCOUNT).id(CHANNEL).ledger(CNY).code(1001).build(),
-            Command.of(Operation.OPEN_ACCOUNT).id(MERCHANT).ledger(CNY).code(2001).build()));
+    PaymentController(final SuanpanClient client) {
+        this.client = client;
+        for (final long account : new long[] {CHANNEL, MERCHANT, BANK, CONTROL}) { // a repeat at the next start changes nothing
+            final Outcome opened = client.execute(Command.openAccount(account).ledger(CNY).code((int) (account / 10_000)));
+            if (opened.status() != Outcome.Status.SUCCEEDED) {
+                throw new IllegalStateException("cannot open account " + account + ": " + opened);
+            }
+        }
     }
 
     /** Pays an order. A repeated request has the same number, so it does not pay twice. */
     @PostMapping("/payments/{order}")
     String pay(@PathVariable final String order, @RequestParam final long amount) {
-        final Result result = suanpan.execute(OrderCall.pay(order, CHANNEL, MERCHANT, amount).build());
-        return result.code().text();
+        final Outcome paid = client.execute(OrderCommand.pay(order, CHANNEL, MERCHANT, amount));
+        return paid.status().name();
     }
 
-    /** Balance of the merchant in fen. */
+    /** Closes the current book date, and begins another one. */
+    @PostMapping("/days/{date}")
+    String begin(@PathVariable final String date) {
+        return client.execute(Command.dayCut(LocalDate.parse(date))).status().name();
+    }
+
+    /** Money of the merchant that is not paid out or reserved, in fen. */
     @GetMapping("/balance")
     long balance() {
-        final Result result = suanpan.execute(Command.of(Operation.LOOKUP_ACCOUNT).id(MERCHANT).build());
-        return result.account().balances().creditsPosted() - result.account().balances().debitsPosted();
+        final Account merchant = client.execute(Account.read(MERCHANT));
+        return merchant.creditsPosted() - merchant.debitsPosted() - merchant.debitsPending();
     }
 }
