@@ -27,6 +27,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Backup of a standalone node, which may run meanwhile: a data directory from which a node can start.
@@ -40,6 +42,7 @@ import org.agrona.IoUtil;
  * @param lostRecords      number of the first records that the history has lost
  */
 public record NodeBackup(long snapshotSequence, JournalBackup journal, int sharedFiles, long lostRecords) {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeBackup.class);
     private static final String PART = ".part-";
     /** Directory in a part. It appears after the part is locked. */
     private static final String UNFINISHED = "unfinished-backup";
@@ -140,6 +143,7 @@ public record NodeBackup(long snapshotSequence, JournalBackup journal, int share
                 throw new IOException("cannot read " + entry.file() + ": " + failed.getMessage()
                     + ". Try again, or move that file away to use an older snapshot or the journal", failed);
             }
+            LOG.warn("The copy lacks {}, and has an older snapshot or only the journal: {}", entry.file(), entry.fault().getMessage());
         }
         return 0;
     }
