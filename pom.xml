@@ -267,6 +267,20 @@
                 <version>${zero-allocation-hashing.version}</version>
             </dependency>
 
+            <!-- JNR and Kafka bring older versions of these two, which have advisories. -->
+            <dependency>
+                <groupId>org.ow2.asm</groupId>
+                <artifactId>asm-bom</artifactId>
+                <version>9.11.1</version>
+                <type>pom</type>
+                <scope>import</scope>
+            </dependency>
+            <dependency>
+                <groupId>org.xerial.snappy</groupId>
+                <artifactId>snappy-java</artifactId>
+                <version>1.1.10.12</version>
+            </dependency>
+
             <dependency>
                 <!-- Chronicle brings it; we call two more system calls through it. -->
                 <groupId>com.github.jnr</groupId>
