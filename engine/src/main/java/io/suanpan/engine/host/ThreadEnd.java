@@ -66,7 +66,7 @@ public final class ThreadEnd {
     }
 
     private static void await(final BooleanSupplier works, final Wait wait, final Runnable closing) {
-        boolean interrupted = false;
+        boolean interrupted = Thread.interrupted();
         while (works.getAsBoolean()) {
             try {
                 wait.await();
@@ -74,9 +74,12 @@ public final class ThreadEnd {
                 interrupted = true;
             }
         }
-        closing.run();
-        if (interrupted) {
-            Thread.currentThread().interrupt();
+        try {
+            closing.run();
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 }
