@@ -12,8 +12,9 @@ import io.suanpan.engine.command.Id128;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,13 +41,17 @@ final class Bearings {
     private final List<Transfer> unused = new ArrayList<>();
     /** Newest date of a correction, by the key of its item. */
     private final Map<Id128, LocalDate> corrected = new HashMap<>();
-    private LocalDate readFrom = LocalDate.MAX;
-    private Statement older;
+    private final Map<UUID, BearingNotes.Note> notes = new HashMap<>();
+    private final Set<UUID> seen = new HashSet<>();
+    /** Next pages of the suspense accounts, each with the date of the oldest row so far. */
+    private final List<Cursor> cursors = new ArrayList<>();
+
+    private record Cursor(Statement older, LocalDate reached) {}
 
     Bearings(final Books books, final ChannelNights nights) {
         this.books = books;
         this.nights = nights;
-        older = nights.channel().suspense() == 0 ? null : Statement.of(nights.channel().suspense()).newestFirst();
+        nights.notes().statements().forEach(statement -> cursors.add(new Cursor(statement, LocalDate.MAX)));
     }
 
     /** Amount that a transfer has taken from an account; negative = it has given it. */
@@ -111,11 +116,42 @@ final class Bearings {
         return unused.stream().filter(transfer -> !transfer.bookDate().isBefore(first)).toList();
     }
 
-    /** The same, without those that any channel has used since they were read. */
-    List<Transfer> unexplained(final LocalDate first) throws IOException {
-        final Set<UUID> used = nights.bearings();
-        unused.removeIf(transfer -> used.contains(transfer.id()));
-        return unused(first);
+    /** Drops those that any channel has used since they were read. */
+    void refresh() throws IOException {
+        if (!unused.isEmpty()) {
+            final Set<UUID> used = nights.bearings();
+            unused.removeIf(transfer -> used.contains(transfer.id()));
+        }
+    }
+
+    /** Lets an item take the transfers that the ledger has noted for it, and returns them. */
+    List<Transfer> useNoted(final OpenItem item) throws IOException {
+        read(item.since());
+        final UUID id = Corrections.uuid(item.id());
+        final List<Transfer> own = notes.isEmpty() ? List.of()
+            : unused.stream().filter(transfer -> isTaken(transfer) && notes.get(transfer.id()).item().equals(id)).toList();
+        own.forEach(transfer -> use(item, transfer));
+        return own;
+    }
+
+    /** Returns true if an earlier run has let a transfer count for an item, which can have ended since. */
+    boolean isTaken(final Transfer transfer) {
+        return notes.containsKey(transfer.id()) && !notes.get(transfer.id()).item().equals(transfer.id());
+    }
+
+    /** Returns true if a transfer has fitted several items. */
+    boolean isContested(final Transfer transfer) {
+        return nights.isContested(transfer) || notes.containsKey(transfer.id());
+    }
+
+    /** Makes a transfer an item of its own. */
+    void contest(final Transfer transfer) {
+        if (!notes.containsKey(transfer.id())) {
+            nights.notes().add(transfer.id(), transfer.id(), transfer.bookDate());
+        }
+        if (!nights.isContested(transfer)) {
+            nights.corrections().onContested(transfer);
+        }
     }
 
     /** Returns true if an item with one of some keys was corrected from a date on. */
@@ -129,9 +165,8 @@ final class Bearings {
         return unused(first).stream().filter(transfer -> taken(transfer, account) != 0).toList();
     }
 
-    /** Finds each unused transfer from a date on, and then the oldest ones together, that take one of two amounts from an account. */
-    List<List<Transfer>> fitting(final LocalDate first, final long account, final long amount, final long other) throws IOException {
-        final List<Transfer> own = unused(first, account);
+    /** Finds each of some transfers, and then the oldest ones together, that take one of two amounts from an account. */
+    static List<List<Transfer>> fitting(final List<Transfer> own, final long account, final long amount, final long other) {
         return Stream.concat(own.stream().map(List::of),
             IntStream.rangeClosed(2, Math.min(own.size(), MOST_PARTS)).mapToObj(count -> own.subList(0, count))).filter(some -> {
                 final long sum = taken(some, account);
@@ -143,29 +178,39 @@ final class Bearings {
     void use(final OpenItem item, final Transfer transfer) {
         unused.remove(transfer);
         nights.corrections().onBorne(item, transfer.id());
+        if (!notes.containsKey(transfer.id())) {
+            nights.notes().add(transfer.id(), Corrections.uuid(item.id()), item.since());
+        }
     }
 
     private void read(final LocalDate first) throws IOException {
-        if (older == null || readFrom.isBefore(first)) {
-            return;
-        }
-        final Set<UUID> used = nights.bearings();
-        while (older != null && !readFrom.isBefore(first)) {
-            final Statement.Page page = books.read(older);
-            final List<Transfer> found = new ArrayList<>();
-            for (final StatementRow row : page == null ? List.<StatementRow>of() : page.rows()) {
-                readFrom = Objects.requireNonNullElse(row.bookDate(), LocalDate.MIN);
-                if (row.debitAccountId() == nights.channel().account() || row.creditAccountId() == nights.channel().account()) {
-                    corrected.putIfAbsent(Id128.of(row.userData128()), readFrom);
-                } else if (row.bookDate() != null && row.kind().equals("transfer") && row.refunded() < row.amount() && !isOfDecision(row)
-                    && !used.contains(row.id())) {
-                    found.add(row);
-                }
+        for (int i = 0; i < cursors.size(); i++) {
+            while (cursors.get(i).older != null && !cursors.get(i).reached.isBefore(first)) {
+                cursors.set(i, read(cursors.get(i)));
             }
-            Collections.reverse(found);
-            unused.addAll(0, found);
-            older = page == null ? null : page.next();
         }
+    }
+
+    private Cursor read(final Cursor cursor) throws IOException {
+        final Statement.Page page = books.read(cursor.older);
+        final Set<UUID> used = nights.bearings();
+        final List<Transfer> found = new ArrayList<>();
+        LocalDate reached = cursor.reached;
+        for (final StatementRow row : page == null ? List.<StatementRow>of() : page.rows()) {
+            reached = Objects.requireNonNullElse(row.bookDate(), LocalDate.MIN);
+            if (row.debitAccountId() == nights.channel().account() || row.creditAccountId() == nights.channel().account()) {
+                corrected.merge(Id128.of(row.userData128()), reached, (one, other) -> one.isAfter(other) ? one : other);
+            } else if (row.bookDate() != null && row.kind().equals("transfer") && row.refunded() < row.amount() && !isOfDecision(row)
+                && !used.contains(row.id()) && seen.add(row.id())) {
+                found.add(row);
+            }
+        }
+        notes.putAll(nights.notes().read(found));
+        // An item of a date that is not compared keeps its transfer.
+        found.removeIf(transfer -> isTaken(transfer) && !nights.knowsItemOf(notes.get(transfer.id())));
+        unused.addAll(found);
+        unused.sort(Comparator.comparingLong(Transfer::sequence).thenComparingLong(Transfer::timestampNs));
+        return new Cursor(page == null ? null : page.next(), reached);
     }
 
     /** Channels can share an account, and a name can change. */

@@ -22,6 +22,7 @@ final class BillOrders {
 
     private final Books books;
     private final Channel channel;
+    private final long payer;
     private final Merchants merchants;
     private final boolean hasUniqueNumbers;
     private final KeyedPostings keyed;
@@ -49,21 +50,36 @@ final class BillOrders {
     }
 
     BillOrders(final Books books, final Channel channel, final Merchants merchants) {
-        this(books, channel, merchants, true);
+        this(books, channel, channel.account(), merchants, true, new KeyedPostings(books, channel),
+            channel.format().bill(channel.money().currency(), null).hasUniqueNumbers());
     }
 
-    private BillOrders(final Books books, final Channel channel, final Merchants merchants, final boolean needsCapture) {
+    private BillOrders(final Books books, final Channel channel, final long payer, final Merchants merchants, final boolean needsCapture,
+        final KeyedPostings keyed, final boolean hasUniqueNumbers) {
+        this.payer = payer;
         this.needsCapture = needsCapture;
         this.merchants = merchants;
         this.books = books;
         this.channel = channel;
-        this.hasUniqueNumbers = channel.format().bill(channel.money().currency(), null).hasUniqueNumbers();
-        this.keyed = new KeyedPostings(books, channel);
+        this.hasUniqueNumbers = hasUniqueNumbers;
+        this.keyed = keyed;
     }
 
     /** The same search, which also finds orders that have captured nothing. */
     BillOrders withUnpaid() {
-        return new BillOrders(books, channel, merchants, false);
+        return new BillOrders(books, channel, payer, merchants, false, keyed, hasUniqueNumbers);
+    }
+
+    /** The same search among the orders that another account has paid. */
+    BillOrders paidBy(final long other) {
+        return new BillOrders(books, channel, other, merchants, needsCapture, keyed, hasUniqueNumbers);
+    }
+
+    /** Other accounts than the channel's that have paid a merchant under a number. */
+    List<Long> otherPayers(final String number) {
+        return books.search(number).stream()
+            .filter(each -> each.result() == Reason.OK && !each.kind().equals("refund") && merchants.has(each.creditAccountId()))
+            .map(Transfer::debitAccountId).filter(account -> account != payer && !merchants.has(account)).distinct().toList();
     }
 
     /**
@@ -95,7 +111,7 @@ final class BillOrders {
     Found read(final String scope, final String number) {
         final OrderRecord order = ReferenceFrames.isValid(number) && (scope == null || OrderFrames.isScope(scope))
             ? books.order(scope, number) : null;
-        return order != null && (order.captured() > 0 || !needsCapture) && order.payers().containsKey(channel.account())
+        return order != null && (order.captured() > 0 || !needsCapture) && order.payers().containsKey(payer)
             ? new Found(scope, number, order) : null;
     }
 
@@ -138,12 +154,12 @@ final class BillOrders {
     }
 
     private boolean isSale(final Transfer posting) {
-        return posting.debitAccountId() == channel.account() && (posting.kind().equals("hold") ? posting.status().equals("captured")
+        return posting.debitAccountId() == payer && (posting.kind().equals("hold") ? posting.status().equals("captured")
             : List.of("transfer", "capture").contains(posting.kind()));
     }
 
     private boolean isRefund(final Transfer posting) {
-        return posting.result() == Reason.OK && posting.creditAccountId() == channel.account() && posting.kind().equals("refund")
+        return posting.result() == Reason.OK && posting.creditAccountId() == payer && posting.kind().equals("refund")
             && posting.step() == null;
     }
 
@@ -155,7 +171,7 @@ final class BillOrders {
     List<Transfer> payments(final KeyParts parts, final String number) {
         final boolean isStated = !parts.scope().isEmpty() && !parts.isGuess();
         return books.search(number).stream()
-            .filter(payment -> payment.result() == Reason.OK && payment.debitAccountId() == channel.account()
+            .filter(payment -> payment.result() == Reason.OK && payment.debitAccountId() == payer
                 && !payment.kind().equals("refund"))
             .filter(payment -> !isStated || payment.step() == null).toList();
     }

@@ -130,6 +130,9 @@ public final class Breaks {
         final Risks.Risk risk = review == null ? null
             : review.undecided().stream().filter(each -> each.item.id().equals(Id128.of(found.id()))).findAny().orElse(null);
         require(risk == null || !risk.item.kind().isSummed(), found, "book a day's fees or remittances with their own transfer code");
+        require(choice == Choice.US || risk == null || risk.corrections.records().stream().allMatch(review::isInSuspense), found,
+            "its correction is not on a suspense account of the channel, so a merchant may have borne it on another. Check that, and "
+                + "transfer what is missing yourself");
         final Transfer stray = choice == Choice.MERCHANT && review != null && (risk == null || !risk.isUnexplained)
             ? review.stray(found) : null;
         if (stray != null) {

@@ -8,6 +8,7 @@ import io.suanpan.backoffice.reconcile.BillShare;
 import io.suanpan.backoffice.reconcile.CarryOver;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.reconcile.OrderNumber;
+import io.suanpan.backoffice.reconcile.PendingRows;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.reconcile.ReconcileSettings;
 import io.suanpan.backoffice.reconcile.Reconciliation;
@@ -19,6 +20,8 @@ import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Withholding.Held;
 import io.suanpan.client.Account;
+import io.suanpan.client.Statement;
+import io.suanpan.client.Transfer;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.Sha256;
@@ -40,6 +43,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -58,6 +62,7 @@ final class ChannelNights {
     private final List<ChannelNights> all;
     private final BillOrders orders;
     private final Corrections corrections;
+    private final BearingNotes notes;
     /** First date that is not reconciled. */
     private LocalDate next;
     private LocalDate firstCompared = LocalDate.MAX;
@@ -80,6 +85,7 @@ final class ChannelNights {
         this.all = all;
         orders = new BillOrders(books, channel, merchants);
         corrections = new Corrections(books, channel, directory);
+        notes = new BearingNotes(books, channel, merchants.firstPlan());
         next = channel.firstDate();
         while (FileLookup.exists(file(next))) {
             next = next.plusDays(1);
@@ -194,9 +200,34 @@ final class ChannelNights {
         return corrections;
     }
 
+    BearingNotes notes() {
+        return notes;
+    }
+
+    /** Returns true if a channel of the plan has compared the date on which the item of a note began. */
+    boolean knowsItemOf(final BearingNotes.Note note) {
+        return all.stream().anyMatch(each -> each.channel.account() == note.channel() && each.hasCompared(note.since()));
+    }
+
     /** Null = the item has none. */
     Owner owner(final OpenItem item) {
+        final Owner own = evidentOwner(item);
+        return own != null ? own : likelyOwner(item);
+    }
+
+    /** Owner among the sales of this channel; null = there is none. */
+    Owner evidentOwner(final OpenItem item) {
         return Owner.of(books, orders, channel.account(), item);
+    }
+
+    /** Owner of the only sale that a row can mean, if another channel has paid that; null = there is none. */
+    Owner likelyOwner(final OpenItem item) {
+        if (item.posting() != null || item.kind() == Kind.PAYMENT || item.kind().isSummed()) {
+            return null;
+        }
+        final List<Owner> owners = orders.otherPayers(item.saleNo()).stream()
+            .map(payer -> Owner.of(books, orders.paidBy(payer), payer, item)).filter(Objects::nonNull).toList();
+        return owners.stream().map(Owner::posting).distinct().count() == 1 ? owners.get(0) : null;
     }
 
     /** Corrected items of the reconciled dates that can still matter. Read the {@link #backlog} first. */
@@ -212,6 +243,11 @@ final class ChannelNights {
             each.corrections.entries().forEach(entry -> ids.addAll(entry.bearings()));
         }
         return ids;
+    }
+
+    /** Returns true if any channel has made a transfer an item of its own. */
+    boolean isContested(final Transfer transfer) {
+        return all.stream().anyMatch(each -> each.corrections.isContested(transfer));
     }
 
     /** Passes on the items that were open at the end of a date, ended since or not. */
@@ -353,7 +389,9 @@ final class ChannelNights {
             noteCorrections(date);
         }
         corrections.doubtFrom(outdated);
-        corrections.recover(outdated, all.stream().filter(each -> each.channel.account() == channel.account()).count() == 1);
+        for (final Statement suspense : notes.statements()) {
+            corrections.recover(suspense, outdated, all.stream().filter(each -> each.channel.account() == channel.account()).count() == 1);
+        }
         corrections.save();
         directory.forgetProofs(channel.money().ledger(), outdated, report.today());
         for (LocalDate date = report.today(); !date.isBefore(outdated); date = date.minusDays(1)) {
@@ -393,6 +431,9 @@ final class ChannelNights {
             ItemFile.Output open = new ItemFile.Output(file(date), origin)) {
             final ReconcileSettings settings = channel.settings(date, work.path());
             final ChannelTotal total = new ChannelTotal(books, channel, date);
+            final EarlierDates before = new EarlierDates(date);
+            final PendingRows pending = new PendingRows();
+            itemsOf(date.minusDays(1), pending::onEarlier);
             final CarryOver carryOver = new CarryOver(settings, channel.rules().booked(date), () -> total.onEarlier(earlier.next()),
                 item -> {
                     total.onOpen(item);
@@ -400,18 +441,18 @@ final class ChannelNights {
                     if (bill.missing() == null || item.since().isBefore(date) || !item.isOnlyOurs()) {
                         open.add(item);
                     }
-                }).knowing(new EarlierDates(date));
+                }).knowing(before).ending(pending);
 
             final List<BillFile> files = bill.distinct(origin.bill()).stream().map(file -> new BillFile(format(date), file)).toList();
             final int misses = orders.keyed().misses();
             final Repeats repeats = new Repeats(channel, books, date);
-            final Summary summary = new Reconciliation(settings, progress).carryOver(carryOver)
+            final Summary summary = new Reconciliation(settings, progress).carryOver(carryOver).controlledBy(total.orders)
                 .only(channel.shops() == null ? BillShare.ALL : BillShare.read(channel.shops(), channel.cluster()))
                 .run(new ChannelRows(books, channel, date, days, repeats, total, progress), format(date), files);
             if (bill.missing() == null) {
                 requireWhole(files, bill.isNoPart(), date);
             }
-            total.require(summary.sums());
+            total.require(summary.sums(), before);
             if (!directory.isDraft()) {
                 channel.rules().book(books, channel, date, summary.sums());
             }
@@ -494,7 +535,11 @@ final class ChannelNights {
 
     /** Books and decisions before a date. */
     private final class EarlierDates implements CarryOver.Earlier {
+        private static final int MOST_KEPT = 100_000;
+
         private final LocalDate date;
+        /** The control total asks again. */
+        private final Map<List<?>, Integer> answers = new HashMap<>();
 
         EarlierDates(final LocalDate date) {
             this.date = date;
@@ -502,7 +547,11 @@ final class ChannelNights {
 
         @Override
         public int standing(final Kind kind, final KeyParts parts, final String number, final Id128 key, final long amount) {
-            return orders.standing(kind, parts, number, key, amount, date);
+            if (answers.size() == MOST_KEPT) {
+                answers.clear();
+            }
+            return answers.computeIfAbsent(List.of(kind, parts, number, key, amount),
+                any -> orders.standing(kind, parts, number, key, amount, date));
         }
 
         @Override

@@ -1,7 +1,9 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.reconcile.BillSums;
+import io.suanpan.backoffice.reconcile.CarryOver;
 import io.suanpan.backoffice.reconcile.OpenItem;
+import io.suanpan.backoffice.reconcile.OrderControls;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Standing;
 import io.suanpan.client.Balances;
@@ -20,6 +22,8 @@ import java.util.concurrent.atomic.LongAdder;
 final class ChannelTotal {
     private static final String ADVICE = ". The channel's money from that date on is withheld. Run suanpan audit, and rebuild the node's "
         + "history if it is damaged. Otherwise compare the two sides with suanpan reconcile";
+
+    final OrderControls orders = new OrderControls();
 
     private final Books books;
     private final Channel channel;
@@ -56,6 +60,7 @@ final class ChannelTotal {
         if (item != null && !item.kind().isSummed()) {
             listed -= item.owed();
             keyed -= item.keyed();
+            orders.onEarlier(item);
         }
         return item;
     }
@@ -65,11 +70,12 @@ final class ChannelTotal {
         if (!item.kind().isSummed()) {
             listed += item.owed();
             keyed += item.keyed();
+            orders.onOpen(item);
         }
     }
 
     /** Checks the total. */
-    void require(final BillSums bill) throws IOException {
+    void require(final BillSums bill, final CarryOver.Earlier earlier) throws IOException {
         final long posted = closing(date) - closing(date.minusDays(1)) - beside.sum();
         final long unexplained = bill.moved() - posted - listed;
         if (unexplained != 0) {
@@ -77,8 +83,9 @@ final class ChannelTotal {
                 + text(bill.moved()) + ", account " + channel.account() + " " + text(posted) + ", and the open items explain "
                 + text(listed) + ADVICE);
         }
-        if (bill.keyed() != keyed) {
-            throw new Unexplained("the control total of " + date + " is off: the sums agree, but amounts stand on wrong orders" + ADVICE);
+        final String fault = bill.keyed() != keyed ? "amounts stand on wrong orders" : orders.fault(earlier);
+        if (fault != null) {
+            throw new Unexplained("the control total of " + date + " is off: the sums agree, but " + fault + ADVICE);
         }
     }
 

@@ -179,23 +179,50 @@ final class Channels {
             final Set<LocalDate> cutoffs = new TreeSet<>();
             Stream.concat(report.dates().stream(), Stream.of(report.today())).filter(settled::isBefore)
                 .forEach(date -> plan.plans(nights.channel().money().ledger()).forEach(each -> cutoffs.addAll(each.cutoffs(date))));
-            if (!report.attempt(nights.channel().name(), Step.RECONCILED, report::newest,
-                () -> differences.add(new Differences(books, nights, directory, report).review(cutoffs)))) {
-                isChecked = false;
-                report.unknown(Step.DIFFERENCES, Step.CARRIED);
-            }
-            report.attempt(nights.channel().name(), Step.DIFFERENCES, report::newest,
-                () -> new Doubts(nights.channel(), books, directory).review(nights.next(), report));
+            attempt(nights.channel().name(), () -> differences.add(new Differences(books, nights, directory, report).review(cutoffs)));
         }
-        final Set<Long> suspenses = new HashSet<>();
-        for (final Differences each : List.copyOf(differences)) {
-            if (suspenses.add(each.channel().suspense())
-                && !report.attempt(each.channel().name(), Step.RECONCILED, report::newest, each::reviewTransfers)) {
-                differences.remove(each);
-                isChecked = false;
-                report.unknown(Step.DIFFERENCES, Step.CARRIED);
+        // The second round finds what has undone a transfer of the first.
+        if (isChecked && !attempt("breaks", () -> {
+            if (adopt()) {
+                adopt();
             }
+        })) {
+            differences.clear();
         }
+        differences.removeIf(each -> !attempt(each.channel().name(), each::judge));
+        all.forEach(nights -> report.attempt(nights.channel().name(), Step.DIFFERENCES, report::newest,
+            () -> new Doubts(nights.channel(), books, directory).review(nights.next(), report)));
+        final Set<Set<Long>> read = new HashSet<>();
+        final Set<UUID> listed = new HashSet<>();
+        differences.removeIf(each -> !attempt(each.channel().name(), () -> {
+            if (read.add(each.nights().notes().accounts())) {
+                each.reviewTransfers(listed);
+            }
+        }));
+    }
+
+    /** Returns whether a step of the review has succeeded. */
+    private boolean attempt(final String subject, final NightReport.Work work) {
+        final boolean isDone = report.attempt(subject, Step.RECONCILED, report::newest, work);
+        if (!isDone) {
+            isChecked = false;
+            report.unknown(Step.DIFFERENCES, Step.CARRIED);
+        }
+        return isDone;
+    }
+
+    /** Lets items take the transfers of persons that evidently belong to them. Returns true if there were any. */
+    private boolean adopt() throws IOException {
+        final Adoptions adoptions = new Adoptions();
+        for (final Differences each : differences) {
+            each.ask(adoptions);
+        }
+        for (final Plan each : adoptions.isEmpty() ? List.<Plan>of() : plan.plans()) {
+            earlier(each.controlAccount()).parts().forEach(part -> part.held().stream()
+                .filter(held -> held.claim().isOpen() && !directory.has(Breaks.Choice.US, held.item(), held.owed()))
+                .filter(held -> differences.stream().noneMatch(review -> review.sees(part.account(), held))).forEach(adoptions::onKept));
+        }
+        return adoptions.adopt();
     }
 
     /** Channels that hold back a settlement plan. */
@@ -252,7 +279,7 @@ final class Channels {
             return false;
         }
         final List<String> obstacles = differences.stream().filter(each -> plan.counts(of, each.channel()))
-            .map(each -> of.waitsForBills() && !each.unsearched().isAfter(date) ? each.channel().name() + " has failed rows whose sales "
+            .map(each -> !each.unsearched().isAfter(date) ? each.channel().name() + " has failed rows whose sales "
                 + "may have been paid. Check the exception failed-rows, and accept its date" : each.obstacle(date))
             .filter(Objects::nonNull).toList();
         for (final String obstacle : obstacles) {
@@ -363,11 +390,11 @@ final class Channels {
     private void tellRelease(final ChannelNights nights, final OpenItem item) {
         final Owner owner = nights.owner(item);
         if (owner != null) {
-            owner.divide(Math.abs(item.owed())).forEach((account, share) -> {
+            owner.divide(Math.abs(item.atRisk())).forEach((account, share) -> {
                 if (owner.shares().containsKey(account) || nights.merchants().has(account)) {
                     report.add(Outcome.DONE,
                         nights.channel().name() + ": "
-                            + release(item.id(), text(nights.channel(), share.withheld()), item.owed() > 0, account));
+                            + release(item.id(), text(nights.channel(), share.withheld()), item.atRisk() > 0, account));
                 }
             });
         }

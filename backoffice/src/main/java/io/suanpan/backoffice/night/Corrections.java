@@ -120,9 +120,9 @@ final class Corrections {
      *
      * @param isAlone true if no other channel has the account, so that each proposed correction on it is this one's
      */
-    void recover(final LocalDate first, final boolean isAlone) throws IOException {
+    void recover(final Statement suspense, final LocalDate first, final boolean isAlone) throws IOException {
         read();
-        for (Statement next = channel.suspense() == 0 ? null : Statement.of(channel.suspense()).newestFirst(); next != null;) {
+        for (Statement next = suspense; next != null;) {
             final Statement.Page page = books.read(next);
             for (final StatementRow row : page == null ? List.<StatementRow>of() : page.rows()) {
                 if (row.bookDate() == null || row.bookDate().isBefore(first)) {
@@ -167,9 +167,7 @@ final class Corrections {
 
     /** Notes a person's transfer that fits several items. It is an item of its own from now on. */
     void onContested(final Transfer transfer) {
-        if (!isContested(transfer)) {
-            put(new Entry(OpenItem.unknown(Id128.of(transfer.id()), transfer.bookDate()), State.DOUBTED, List.of()));
-        }
+        put(new Entry(OpenItem.unknown(Id128.of(transfer.id()), transfer.bookDate()), State.DOUBTED, List.of()));
     }
 
     boolean isContested(final Transfer transfer) {

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Open items of one channel as they are now: the files for a person, the claims on merchants, and the sums that stop a settlement. */
@@ -78,7 +79,7 @@ final class Differences {
     }
 
     /**
-     * Books the facts, writes the lists and the corrections, and notes the counts.
+     * Books the facts, writes the lists and the corrections, and notes the counts. The adoptions and {@link #judge} follow.
      *
      * @param cutoffs last book dates that are due in the coming settlements
      */
@@ -93,8 +94,24 @@ final class Differences {
                 }
             });
         }
+        risks.prepare();
+        return this;
+    }
+
+    /** See {@link Risks#ask}. */
+    void ask(final Adoptions adoptions) throws IOException {
+        risks.ask(adoptions);
+    }
+
+    /** Returns true if this review would show the item of an earlier claim on a channel's account, or does. */
+    boolean sees(final long account, final Held earlier) {
+        return risks.has(earlier.item()) || (account == channel.account() && nights.hasCompared(earlier));
+    }
+
+    /** Finds the claims, and reports what needs a person. */
+    void judge() throws IOException {
         held = risks.judge(report.today());
-        nights.corrections().save();
+        save();
         for (final Map.Entry<LocalDate, Map<Kind, Long>> date : booked.entrySet()) {
             new BillSheet(channel, directory, date.getKey()).noteBooked(date.getValue());
         }
@@ -114,14 +131,13 @@ final class Differences {
                     + nights.next().minusDays(1));
             report.stop(Step.DIFFERENCES, oldest);
         }
-        return this;
     }
 
     /** Lists the transfers of persons that no item of any channel explains. */
-    void reviewTransfers() throws IOException {
+    void reviewTransfers(final Set<UUID> listed) throws IOException {
         final LocalDate first = Collections.min(List.of(nights.firstCompared(), report.today().minusDays(Corrections.WATCHED_DAYS)));
-        risks.judgeTransfers(Collections.max(List.of(first, channel.firstDate())), directory::isCleared);
-        nights.corrections().save();
+        risks.judgeTransfers(Collections.max(List.of(first, channel.firstDate())), directory::isCleared, listed);
+        save();
     }
 
     Channel channel() {
@@ -149,6 +165,12 @@ final class Differences {
     /** Transfer of a person that may have moved the money of an item; null = there is none. */
     Transfer stray(final Break item) throws IOException {
         return risks.stray(item.since(), item.dues());
+    }
+
+    /** Returns true if a correction is booked against an account whose transfers the review reads, or against a merchant. */
+    boolean isInSuspense(final Transfer correction) {
+        return Stream.of(correction.debitAccountId(), correction.creditAccountId())
+            .anyMatch(account -> nights.notes().isSuspense(account) || nights.merchants().has(account));
     }
 
     /** Books an item on its order. Returns false if that is not possible. */
@@ -185,6 +207,13 @@ final class Differences {
         }
         final String reason = excess(differing, date, "differences", channel.stopAbove(), "stop-above");
         return reason != null ? reason : excess(carried, date, "carried rows", channel.carryUpTo(), "carry-up-to");
+    }
+
+    private void save() throws IOException {
+        if (!directory.isDraft()) {
+            nights.notes().send();
+        }
+        nights.corrections().save();
     }
 
     private void writeLists() throws IOException {
@@ -236,7 +265,7 @@ final class Differences {
             proposals.add(item, corrections.next(), item.owed() - corrections.amount());
         }
         final Set<Long> payees = risks.onOpen(item, isCarried, corrections);
-        if ((item.kind().isOfOrder() || (item.kind() == Kind.OTHER && item.owed() < 0)) && !directory.isWaiting(item)) {
+        if ((item.kind().isOfOrder() || (item.kind() == Kind.OTHER && item.atRisk() < 0)) && !directory.isWaiting(item)) {
             count(item, isCarried, payees);
         }
     }
@@ -284,7 +313,7 @@ final class Differences {
     /** Nothing can be withheld from an account that no plan pays, so its items count as having no owner. */
     private void count(final OpenItem item, final boolean isCarried, final Set<Long> accounts) {
         final boolean isChargeback = item.kind() == Kind.CHARGEBACK && item.owed() < 0;
-        final BigInteger amount = BigInteger.valueOf(item.owed()).abs();
+        final BigInteger amount = BigInteger.valueOf(item.atRisk()).abs();
         if (isChargeback) {
             chargedBack.addAll(accounts);
         }

@@ -13,8 +13,8 @@ import java.util.List;
 
 /**
  * Findings about one channel that can hide money, although its rows match. Each needs a person until its date is accepted, or the plan
- * ignores its kind. They change neither settlement, proof nor exit code, on which released scripts rely. Only a plan that waits for bills
- * also waits for the sale of a failed row.
+ * ignores its kind. They change neither settlement, proof nor exit code, on which released scripts rely. Only a failed row whose sale was
+ * not found stops the settlement.
  */
 final class Doubts {
     private static final String NO_TOTALS = "no-totals";

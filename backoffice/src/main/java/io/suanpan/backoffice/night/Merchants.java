@@ -4,6 +4,7 @@ import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.settle.plan.MerchantList;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.client.Account;
 import io.suanpan.client.Statement;
 import io.suanpan.client.Transfer;
 import java.io.IOException;
@@ -24,6 +25,7 @@ final class Merchants {
     private final Books books;
     private final List<Plan> plans;
     private final Map<Long, Set<String>> scopes = new HashMap<>();
+    private final Map<Long, Boolean> unlisted = new HashMap<>();
     private LongHashSet accounts;
     private boolean isWhole = true;
 
@@ -35,6 +37,19 @@ final class Merchants {
     /** Returns true if a plan may pay an account. */
     boolean has(final long account) {
         return accounts().contains(account) || !isWhole;
+    }
+
+    /** Returns true if no list has an account, but a settlement would pay it once one has. */
+    boolean mayJoin(final long account) {
+        return !has(account) && unlisted.computeIfAbsent(account, id -> plans.stream().anyMatch(plan -> {
+            final List<Account> found = books.accounts(id, plan.bankAccount(), plan.controlAccount());
+            return !found.contains(null) && plan.kinds().inBooks(found.get(1).code(), found.get(2).code()).isMerchant(found.get(0).code());
+        }));
+    }
+
+    /** Plan that signs the notes of this currency; null = it has no plan. */
+    Plan firstPlan() {
+        return plans.isEmpty() ? null : plans.get(0);
     }
 
     /** Returns true if no other shop can have an order with the same number: each merchant is its payee, or sells in its scope. */

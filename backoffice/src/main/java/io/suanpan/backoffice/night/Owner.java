@@ -174,7 +174,7 @@ record Owner(String sale, UUID posting, LocalDate date, Map<Long, Long> shares, 
         final Map<Long, Long> gone = new LinkedHashMap<>(shares);
         gone.replaceAll((account, share) -> Math.max(0, share - held.get(account)));
         final Map<Long, Long> weights = new LinkedHashMap<>(held);
-        Weights.divide(Math.max(0, Math.abs(item.owed()) - Weights.sum(held)), gone)
+        Weights.divide(Math.max(0, Math.abs(item.atRisk()) - Weights.sum(held)), gone)
             .forEach((account, part) -> weights.merge(account, part, Long::sum));
         return with(weights, item.kind() == Kind.REFUND ? refundable(books).among(weights).parts : weights, held);
     }

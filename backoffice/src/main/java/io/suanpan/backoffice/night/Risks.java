@@ -44,6 +44,9 @@ final class Risks {
     /** Items that a posting has ended on a date that is not reconciled. */
     private final Set<Id128> ended = new HashSet<>();
     private final List<Held> held = new ArrayList<>();
+    /** Items of each sale, and the items whose shares are known, in the order in which they take transfers. */
+    private Collection<List<Risk>> sales;
+    private List<Risk> judged;
     private boolean isOverfull;
     private LocalDate unjudged = LocalDate.MAX;
     /** First date whose transfers of persons are judged. */
@@ -100,20 +103,21 @@ final class Risks {
         this.bearings = bearings;
     }
 
-    /** Takes an open item. Returns the accounts of its payees. */
+    /** Takes an open item. Returns the accounts of its payees, if they are evident. */
     Set<Long> onOpen(final OpenItem item, final boolean isCarried, final Corrections.Booked corrections) {
         if (risks.size() >= MOST_OWNERS) {
             isOverfull = true;
-            if (item.owed() < 0 && !item.kind().isSummed() && item.since().isBefore(unjudged)) {
+            if (item.atRisk() < 0 && !item.kind().isSummed() && item.since().isBefore(unjudged)) {
                 unjudged = item.since();
             }
             return Set.of();
         }
-        final Risk risk = new Risk(item, nights.owner(item), isCarried ? Break.State.CARRIED : Break.State.DIFFERENCE, corrections,
-            item.owed(), item.owed() - corrections.amount());
+        final Owner own = nights.evidentOwner(item);
+        final Risk risk = new Risk(item, own != null ? own : nights.likelyOwner(item),
+            isCarried ? Break.State.CARRIED : Break.State.DIFFERENCE, corrections, item.atRisk(), item.owed() - corrections.amount());
         risk.shares.putAll(shares(risk.owner, -risk.rest));
         risks.put(Corrections.uuid(item.id()), risk);
-        return risk.owner == null ? Set.of() : risk.owner.shares().keySet();
+        return own == null ? Set.of() : own.shares().keySet();
     }
 
     /**
@@ -169,25 +173,31 @@ final class Risks {
         return unjudged;
     }
 
-    /** Judges all items, and returns the claims. */
-    List<Held> judge(final LocalDate today) throws IOException {
+    /** Finds what the books have done about the items. Call it after all have come. */
+    void prepare() throws IOException {
         final List<Risk> owned = risks.values().stream().filter(risk -> risk.owner != null).toList();
-        final Collection<List<Risk>> sales = owned.stream()
+        sales = owned.stream()
             .collect(Collectors.groupingBy(risk -> risk.owner.sale(), LinkedHashMap::new, Collectors.toList())).values();
         owned.stream().filter(risk -> risk.rest < 0).forEach(this::takeSameMovement);
         sales.forEach(this::shrinkUnconfirmed);
         // An item that no bill has needs no owner: all that was transferred for it must go back.
-        final List<Risk> judged = risks.values().stream().filter(each -> each.owner != null || each.rest == 0)
+        judged = risks.values().stream().filter(each -> each.owner != null || each.rest == 0)
             .sorted(Comparator.comparing((final Risk each) -> each.state != Break.State.IN_SUSPENSE)
                 .thenComparing(each -> each.item.since()))
             .toList();
         for (final Risk risk : judged) {
             findKnown(risk);
         }
-        // The second round finds what has undone a transfer of the first.
-        if (adopt(judged)) {
-            adopt(judged);
-        }
+    }
+
+    /** Returns true if this review has an item. */
+    boolean has(final UUID item) {
+        return risks.containsKey(item);
+    }
+
+    /** Judges all items, and returns the claims. Call it after the adoptions. */
+    List<Held> judge(final LocalDate today) throws IOException {
+        bearings.refresh();
         judged.forEach(this::judge);
         Stream.concat(sales.stream(), risks.values().stream().filter(risk -> risk.owner == null).map(List::of))
             .filter(sale -> sale.stream().allMatch(risk -> risk.isOver() && risk.moved.plusDays(Corrections.WATCHED_DAYS).isBefore(today)))
@@ -198,25 +208,34 @@ final class Risks {
     /**
      * Makes an item of each transfer between a merchant and the suspense account that counts for none, from a date on. It has the id of
      * the transfer, and its claims join those of {@link #judge}. Call it after all channels are judged.
+     *
+     * @param listed transfers that other channels have made items of. It gets those of this one
      */
-    void judgeTransfers(final LocalDate first, final Predicate<OpenItem> isCleared) throws IOException {
+    void judgeTransfers(final LocalDate first, final Predicate<OpenItem> isCleared, final Set<UUID> listed) throws IOException {
         explainedFrom = first;
         final Set<Transfer> undone = new HashSet<>();
-        for (final Transfer transfer : bearings.unexplained(first)) {
+        bearings.refresh();
+        for (final Transfer transfer : bearings.unused(first)) {
             final long account = accounts(List.of(transfer)).findAny().orElse(0L);
             final OpenItem item = OpenItem.unknown(Id128.of(transfer.id()), transfer.bookDate());
-            if (account == 0 || !transfer.bookDate().isBefore(nights.next()) || undone.contains(transfer) || isCleared.test(item)
-                || risks.containsKey(transfer.id())) {
+            if (!transfer.bookDate().isBefore(nights.next()) || undone.contains(transfer) || isCleared.test(item)
+                || risks.containsKey(transfer.id()) || !listed.add(transfer.id())) {
                 continue;
             }
-            final List<Transfer> given = bearings.fitting(item.since(), account, -Bearings.taken(transfer, account), 0).stream().findFirst()
-                .orElse(List.of());
+            final Risk risk = new Risk(item, null, Break.State.IN_SUSPENSE,
+                account == 0 ? null : nights.corrections().booked(transfer.id()), 0, 0);
+            if (account == 0) {
+                claimIfListed(risk, transfer.creditAccountId(), Bearings.taken(transfer, transfer.debitAccountId()), 0);
+                continue;
+            }
+            final List<Transfer> given = Bearings
+                .fitting(bearings.unused(item.since(), account), account, -Bearings.taken(transfer, account), 0)
+                .stream().findFirst().orElse(List.of());
             if (!given.isEmpty()) {
                 given.forEach(each -> bearings.use(item, each));
                 undone.addAll(given);
                 bearings.use(item, transfer);
             }
-            final Risk risk = new Risk(item, null, Break.State.IN_SUSPENSE, nights.corrections().booked(transfer.id()), 0, 0);
             risk.isUnexplained = true;
             risk.shares.put(account, Owner.Share.NONE);
             risks.put(transfer.id(), risk);
@@ -233,6 +252,9 @@ final class Risks {
 
     /** Returns true if an earlier claim is judged anew, or its item has ended. An owner that is no longer found ends nothing. */
     boolean hasJudged(final Held earlier) {
+        if (earlier.isMargin() && !isOverfull && nights.merchants().mayJoin(earlier.claim().account())) {
+            return true;
+        }
         final Risk risk = risks.get(earlier.item());
         if (risk == null) {
             return !isOverfull && !(earlier.owed() == 0 && earlier.since().isBefore(explainedFrom) && isOfPerson(earlier.item()));
@@ -243,7 +265,9 @@ final class Risks {
 
     private boolean isOfPerson(final UUID id) {
         final Transfer record = books.record(id);
-        return Bearings.taken(record, nights.channel().suspense()) != 0 && Bearings.taken(record, nights.channel().account()) == 0;
+        return Stream.of(record.debitAccountId(), record.creditAccountId())
+            .anyMatch(account -> nights.notes().isSuspense(account) && Bearings.taken(record, account) != 0)
+            && Bearings.taken(record, nights.channel().account()) == 0;
     }
 
     private void takeSameMovement(final Risk risk) {
@@ -285,6 +309,7 @@ final class Risks {
     /** Finds the transfers that name an item. An item that is a person's transfer is left to {@link #judgeTransfers} until it has one. */
     private void findKnown(final Risk risk) throws IOException {
         risk.given.addAll(bearings.known(risk.item, risk.corrections, risk.shares.keySet()));
+        risk.given.addAll(bearings.useNoted(risk.item));
         final UUID id = Corrections.uuid(risk.item.id());
         final Transfer own = risk.owner != null ? null
             : bearings.unused(risk.item.since()).stream().filter(each -> each.id().equals(id)).findAny().orElse(null);
@@ -296,15 +321,15 @@ final class Risks {
         }
     }
 
-    /** Lets items take the transfers of persons that evidently belong to them. Returns true if there were any. */
-    private boolean adopt(final List<Risk> judged) throws IOException {
-        final Adoptions adoptions = new Adoptions(bearings, nights.corrections());
+    /** Asks for the transfers of persons that the items lack. */
+    void ask(final Adoptions adoptions) throws IOException {
+        bearings.refresh();
         for (final Risk risk : judged) {
             accounts(risk.given).forEach(account -> risk.shares.putIfAbsent(account, Owner.Share.NONE));
             if (risk.owner == null && risk.corrections.amount() != 0 && risk.shares.isEmpty()) {
                 // A person can have passed on a correction whose item no bill has.
                 final long amount = -risk.corrections.amount();
-                final Adoptions.Want want = new Adoptions.Want(risk.item, risk.corrections, amount, amount, risk.given);
+                final Adoptions.Want want = new Adoptions.Want(bearings, risk.item, risk.corrections, amount, amount, risk.given);
                 for (final long account : accounts(bearings.unused(risk.item.since())).toList()) {
                     adoptions.ask(want, account);
                 }
@@ -313,11 +338,10 @@ final class Risks {
                 final long due = due(risk, share.getKey(), risk.given);
                 if (due != 0 && risk.state != Break.State.CARRIED) {
                     final long gross = due + share.getValue().gross() - share.getValue().borne();
-                    adoptions.ask(new Adoptions.Want(risk.item, risk.corrections, due, gross, risk.given), share.getKey());
+                    adoptions.ask(new Adoptions.Want(bearings, risk.item, risk.corrections, due, gross, risk.given), share.getKey());
                 }
             }
         }
-        return adoptions.adopt();
     }
 
     /** Each account owes its share, less what transfers have taken from it. That is withheld, whatever has made it due. */
@@ -333,12 +357,22 @@ final class Risks {
         }
         risk.dues.values().removeIf(due -> due == 0);
         final long owed = given.stream().anyMatch(each -> Bearings.isOfDecision(each) && accounts(List.of(each)).findAny().isPresent()) ? 0
-            : risk.item.owed();
+            : risk.item.atRisk();
         risk.shares.keySet().forEach(account -> withhold(risk, account, given, owed));
         // What an account does not bear itself is withheld until the others have borne theirs.
         if (risk.rest < 0 && !(risk.isTouched && risk.dues.isEmpty())) {
             risk.shares.forEach((account, share) -> open(risk, account, Math.max(0, share.withheld() - Math.max(0, share.borne())),
                 since(risk), owed, true));
+        }
+        if (risk.rest < 0 && risk.owner != null) {
+            risk.owner.divide(-risk.rest).forEach((account, share) -> claimIfListed(risk, account, share.withheld(), owed));
+        }
+    }
+
+    /** A settlement reads the lists anew, and can pay an account that they have gained since this review. */
+    private void claimIfListed(final Risk risk, final long account, final long amount, final long owed) {
+        if (amount > 0 && nights.merchants().mayJoin(account)) {
+            add(risk, account, amount, since(risk), null, owed, true);
         }
     }
 
@@ -401,7 +435,7 @@ final class Risks {
     /** Merchants that some transfers touch. */
     private Stream<Long> accounts(final List<Transfer> transfers) {
         return transfers.stream().flatMap(transfer -> Stream.of(transfer.debitAccountId(), transfer.creditAccountId())).distinct()
-            .filter(account -> account != nights.channel().account() && account != nights.channel().suspense()
+            .filter(account -> account != nights.channel().account() && !nights.notes().isSuspense(account)
                 && nights.merchants().has(account));
     }
 

@@ -113,7 +113,7 @@ final class WithheldList {
             skipped = LocalDate.MAX;
             stopped = LocalDate.MAX;
         }
-        final LocalDate unsearched = plan.waitsForBills() ? min(reviews.stream().map(Differences::unsearched)) : LocalDate.MAX;
+        final LocalDate unsearched = min(reviews.stream().map(Differences::unsearched));
         // A channel that begins in the future can still pay somebody before that.
         final LocalDate unknown = first.isAfter(dates.today()) ? min(Stream.of(skipped, dates.today())) : skipped;
         return new Part(before.account(), min(Stream.concat(Stream.of(unknown), channels.stream().map(ChannelNights::firstLacking))),

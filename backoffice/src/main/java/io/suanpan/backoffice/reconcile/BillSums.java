@@ -76,8 +76,8 @@ public final class BillSums {
     }
 
     void onRow(final BillRow row) {
-        if (row.kind() == Kind.OTHER && row.status() == Status.FAILED) {
-            return; // it counts only as the undoing of another row
+        if (row.kind() == Kind.OTHER && row.status() != Status.SUCCESS) {
+ return; // it counts only as the undoing of another row, or as an item
         }
         rows[row.kind().ordinal()]++;
         theirs[row.kind().ordinal()] = theirs(row.kind()).add(BigInteger.valueOf(row.amount()));

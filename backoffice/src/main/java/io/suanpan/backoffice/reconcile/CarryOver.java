@@ -28,7 +28,9 @@ public final class CarryOver implements Match.Listener {
     private final List<OpenItem> summed = new ArrayList<>();
     /** Null = only the open items are known. */
     private Earlier books;
+    private PendingRows pending = new PendingRows();
     private BillSums sums;
+    private OrderControls controls;
     private OpenItem next;
     private long arrived;
 
@@ -71,6 +73,12 @@ public final class CarryOver implements Match.Listener {
         return this;
     }
 
+    /** Lets the bill's rows end the pending ones of earlier dates. */
+    public CarryOver ending(final PendingRows rows) {
+        pending = rows;
+        return this;
+    }
+
     /** Number of earlier items that this date has ended. */
     public long arrived() {
         return arrived;
@@ -90,15 +98,29 @@ public final class CarryOver implements Match.Listener {
             endKey();
         }
         for (; next != null; next = advance()) {
-            open.onItem(next);
+            pass(next);
         }
         for (final Kind kind : List.of(Kind.FEE, Kind.REMITTANCE)) {
             compareSums(kind);
         }
     }
 
-    void onSums(final BillSums ofBill) {
+    void onSums(final BillSums ofBill, final OrderControls ofOrders) {
         sums = ofBill;
+        controls = ofOrders;
+    }
+
+    /** Takes a row of the bill before the matching gets it. Any thread. */
+    void onRow(final Row row) {
+        pending.onRow(row);
+    }
+
+    private void pass(final OpenItem item) throws IOException {
+        if (pending.hasEnded(item)) {
+            arrived++;
+        } else {
+            open.onItem(item);
+        }
     }
 
     /** Items of sums stand behind the others, so they are set aside. */
@@ -156,7 +178,7 @@ public final class CarryOver implements Match.Listener {
             if (next.match().either().key().equals(key) && items.size() < MOST_OF_A_KEY) {
                 items.add(next);
             } else {
-                open.onItem(next);
+                pass(next);
             }
         }
         final Confirmations confirmed = new Confirmations(books, items, matches.get(0).either());
@@ -177,8 +199,8 @@ public final class CarryOver implements Match.Listener {
         matches.removeAll(List.copyOf(matches).stream().filter(this::changesItsItem).toList());
         matches.forEach(match -> items.add(new OpenItem(CorrectionFile.id(context, match), context.bookDate(), context.bookDate(), match)));
         for (final OpenItem item : items) {
-            if (item.match().hasMoved()) {
-                open.onItem(item);
+            if (item.match().hasMoved() || item.atRisk() < 0) {
+                pass(item);
             }
         }
         items.clear();
@@ -207,7 +229,8 @@ public final class CarryOver implements Match.Listener {
             if (!Match.has(row, Status.FAILED) || row.amount() == 0) {
                 continue;
             }
-            if (confirmed.hasUnbooked(row) || (match.ours() == null && awaiting(match).isEmpty() && confirmed.has(row))) {
+            if (confirmed.hasUnbooked(row)
+                || (match.ours() == null && awaiting(match).stream().noneMatch(item -> item.match().hasMoved()) && confirmed.has(row))) {
                 final Row undone = row.withStatus(Status.UNDONE);
                 onUndoing(undone, confirmed);
                 each.set(new Match(MatchOutcome.ONLY_THEIRS, null, undone, match.duplicate(), match.place()));
@@ -220,6 +243,7 @@ public final class CarryOver implements Match.Listener {
 
     private void onUndoing(final Row row, final Confirmations confirmed) {
         sums.onUndoing(row);
+        controls.onUndoing(row);
         confirmed.onUndoing(row);
     }
 

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 final class Matcher {
 
     /** Most rows of a side that are compared with each other. Further ones with the same key are compared apart, as duplicates. */
-    private static final int MOST_ROWS = 20_000;
+    static final int MOST_ROWS = 20_000;
 
     private final Side ours;
     private final Side theirs;

@@ -76,7 +76,14 @@ public final class OpenItem {
         return match.owed();
     }
 
-    /** The same for {@link BillSums#keyed}. */
+    /** The same, but a pending row counts as far as it takes more than the books have given. */
+    public long atRisk() {
+        final long done = Match.has(match.theirs(), Status.PENDING) && match.theirs().takesMoney()
+            ? match(match.ours(), match.theirs().withStatus(Status.SUCCESS), false).owed() : 0;
+        return done < 0 ? done : owed();
+    }
+
+    /** The same as {@link #owed}, for {@link BillSums#keyed}. */
     public long keyed() {
         return match.either().keyed(owed());
     }
@@ -139,7 +146,7 @@ public final class OpenItem {
         if (kind() == Kind.OTHER && isOnlyOurs()) {
             return "correction that the bills do not explain";
         }
-        return (isFailedSale() || isUndoneSale() ? "failed sale"
+        return (atRisk() == owed() ? "" : "pending ") + (isFailedSale() || isUndoneSale() ? "failed sale"
             : (kind() != Kind.REFUND && Match.has(match.theirs(), Status.UNDONE) ? "failed " : "") + kind().text().replace('_', ' ') + " ("
                 + match.outcome().text().replace('_', ' ') + ')')
             + (saleNo().isEmpty() ? "" : " " + saleNo());

@@ -71,12 +71,13 @@ final class Partitions implements Closeable {
      * @param compared kinds of our rows that count
      * @param listener receives the matches that are not {@linkplain Match#isPlain plain}
      */
-    Counts match(final Predicate<Kind> compared, final ReconcileProgress progress, final Match.Listener listener) throws IOException {
+    Counts match(final Predicate<Kind> compared, final OrderControls controls, final ReconcileProgress progress,
+        final Match.Listener listener) throws IOException {
         final long rows = ours.sum() + theirs.sum();
         final int tasks = (int) Math.min(COUNT, rows / ROWS_A_TASK + 1);
         final Counts all = new Counts();
         try (SortedLines findings = context.sortedLines()) {
-            Workers.run(tasks, task -> match(task * COUNT / tasks, (task + 1) * COUNT / tasks, compared, findings), counts -> {
+            Workers.run(tasks, task -> match(task * COUNT / tasks, (task + 1) * COUNT / tasks, compared, controls, findings), counts -> {
                 counts.tallies.forEach((group, tally) -> all.tallies.merge(group, tally, Summary.Tally::plus));
                 all.rows += counts.rows;
                 all.leftOut += counts.leftOut;
@@ -101,7 +102,8 @@ final class Partitions implements Closeable {
         buckets.add(side + ((row.key().hashCode() * 0x9E37_79B9) >>> (Integer.SIZE - BITS)), row.line().getBytes(StandardCharsets.UTF_8));
     }
 
-    private Counts match(final int first, final int end, final Predicate<Kind> compared, final SortedLines findings) throws IOException {
+    private Counts match(final int first, final int end, final Predicate<Kind> compared, final OrderControls controls,
+        final SortedLines findings) throws IOException {
         final long memoryBytes = context.sortBytes() / (2L * Workers.COUNT);
         try (SortedLines own = new SortedLines(context.work(), memoryBytes);
             SortedLines other = new SortedLines(context.work(), memoryBytes)) {
@@ -119,18 +121,22 @@ final class Partitions implements Closeable {
             }
             own.sort("", ReconcileProgress.NONE);
             other.sort("", ReconcileProgress.NONE);
-            final Side ourSide = new Side(own, true, context.keys().addLegs(), compared);
-            final Matcher matcher = new Matcher(ourSide, new Side(other, false, false, kind -> true), match -> {
+            final OrderControls.FailedSales failed = controls.new FailedSales();
+            final PendingRows.SameBill pending = new PendingRows.SameBill();
+            final Side ourSide = new Side(own, true, context.keys().addLegs(), compared, failed::onOurs);
+            final Matcher matcher = new Matcher(ourSide, new Side(other, false, false, kind -> true, failed::onTheirs), match -> {
+                final Match finding = source == null ? match : pending.filter(match);
                 if (!match.isUnsettled()) {
                     counts.tallies.merge(new Summary.Group(match.outcome(), match.kind()), Summary.Tally.of(match), Summary.Tally::plus);
                 }
                 if (!match.isPlain()) {
                     synchronized (this) {
-                        findings.add(match.line());
+                        findings.add(finding.line());
                     }
                 }
             });
             matcher.run();
+            failed.end();
             counts.rows += own.count() + other.count();
             counts.leftOut = ourSide.leftOut();
             counts.unsettled = matcher.unsettled();

@@ -33,6 +33,7 @@ public final class Reconciliation {
     /** Null = rows that belong to no order are only added up. */
     private CarryOver openItems;
     private BillShare share = BillShare.ALL;
+    private OrderControls controls = new OrderControls();
     private BillTotals totals = new BillTotals(0, null, 0);
     /** Rows and bytes that the readers of the bill have reported, and the bytes of all its files. */
     private long rowsRead;
@@ -71,6 +72,12 @@ public final class Reconciliation {
     public Reconciliation carryOver(final CarryOver carryOver) {
         listeners.add(carryOver);
         openItems = carryOver;
+        return this;
+    }
+
+    /** Lets controls see the rows. */
+    public Reconciliation controlledBy(final OrderControls value) {
+        controls = value;
         return this;
     }
 
@@ -120,6 +127,7 @@ public final class Reconciliation {
                         sums.onPosting(kind, movement.isDebit() ? -movement.amount() : movement.amount());
                     }
                 } else {
+                    controls.onOurs(row);
                     rows.addOurs(sums.onOurs(row));
                 }
             });
@@ -138,12 +146,12 @@ public final class Reconciliation {
             sums.onTotals(totals, files.get(0).format().decimals(Currencies.decimals(context.ledger()).orElse(0)));
         }
         if (openItems != null) {
-            openItems.onSums(sums);
+            openItems.onSums(sums, controls);
         }
         final Set<Kind> covered = EnumSet.allOf(Kind.class);
         // With open items, a kind that the bill lacks confirms nothing.
         covered.removeIf(kind -> !BillFile.cover(files, kind) && (openItems == null || (kind != Kind.PAYMENT && kind != Kind.REFUND)));
-        final Partitions.Counts counts = rows.match(covered::contains, progress, match -> {
+        final Partitions.Counts counts = rows.match(covered::contains, controls, progress, match -> {
             for (final Match.Listener listener : listeners) {
                 listener.onMatch(match);
             }
@@ -236,14 +244,22 @@ public final class Reconciliation {
             ownSums.onRow(row);
             try {
                 if (row.kind().isOfOrder()) {
-                    target.addTheirs(ownSums.onTheirs(Row.of(row, context.keys().keyOf(number(row, text)))
-                        .withParts(context.keys().comparesReferences() ? row.key() : KeyParts.NONE)));
+                    add(Row.of(row, context.keys().keyOf(number(row, text)))
+                        .withParts(context.keys().comparesReferences() ? row.key() : KeyParts.NONE));
                 } else if (row.kind() == Kind.OTHER && row.amount() != 0 && openItems != null) {
-                    target.addTheirs(ownSums.onTheirs(Row.of(row, Row.foreignKey(row.merchantNo() + ' ' + row.channelNo()))));
+                    add(Row.of(row, Row.foreignKey(row.merchantNo() + ' ' + row.channelNo())));
                 }
             } catch (final IOException e) {
                 throw new UncheckedIOException(e);
             }
+        }
+
+        private void add(final Row row) throws IOException {
+            if (openItems != null) {
+                openItems.onRow(row);
+            }
+            controls.onTheirs(row);
+            target.addTheirs(ownSums.onTheirs(row));
         }
     }
 }

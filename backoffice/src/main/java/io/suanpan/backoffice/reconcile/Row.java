@@ -78,6 +78,11 @@ record Row(String key, Status status, long amount, String number, String referen
         return status == Status.SUCCESS ? kind().sign() * amount : status == Status.UNDONE ? -kind().sign() * amount : 0;
     }
 
+    /** Returns true if its success lowers what the channel owes. */
+    boolean takesMoney() {
+        return Long.signum(amount) * kind().sign() < 0;
+    }
+
     /** An amount times an odd number that follows from the key, modulo 2^64. Equal amounts of other keys do not make up for it. */
     long keyed(final long moved) {
         return moved * ((long) key.hashCode() << 1 | 1);

@@ -4,6 +4,7 @@ import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
 import java.io.IOException;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Iterator over the sorted rows of one side, with a look at the next row. */
@@ -12,6 +13,7 @@ final class Side {
     private final boolean ours;
     private final boolean addLegs;
     private final Predicate<Kind> compared;
+    private final Consumer<Row> control;
     private long leftOut;
     private Row row;
     private Row next;
@@ -23,8 +25,11 @@ final class Side {
      * @param ours     whether the rows are postings, in which the end of a hold replaces the hold
      * @param addLegs  whether successful rows with the same key are legs of one movement
      * @param compared kinds of the rows that count
+     * @param control  gets each row as it is read
      */
-    Side(final SortedLines lines, final boolean ours, final boolean addLegs, final Predicate<Kind> compared) throws IOException {
+    Side(final SortedLines lines, final boolean ours, final boolean addLegs, final Predicate<Kind> compared,
+        final Consumer<Row> control) throws IOException {
+        this.control = control;
         this.compared = compared;
         this.lines = lines;
         this.ours = ours;
@@ -78,7 +83,9 @@ final class Side {
     private Row read() throws IOException {
         for (String line = lines.next(); line != null; line = lines.next()) {
             if (compared.test(Kind.ofLetter(line.charAt(0)))) {
-                return Row.ofLine(line);
+                final Row read = Row.ofLine(line);
+                control.accept(read);
+                return read;
             }
             leftOut++;
         }

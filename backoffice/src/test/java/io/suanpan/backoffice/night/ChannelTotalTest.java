@@ -41,10 +41,11 @@ class ChannelTotalTest {
         Match      ; outcome != MatchOutcome.EQUAL || duplicate       ; duplicate     ; A,600,later  ;       ; 0
         Side       ; compared.test(Kind.ofLetter(line.charAt(0)))     ; !ours         ;              ;       ; 0
         Movement   ; OurExport.status(kind, isDebit), amount          ; Status.SUCCESS, 500 ; A,500  ;       ; 500
-        CarryOver  ; item.match().hasMoved()                          ; false         ; A,500        ;       ; 500
+        CarryOver  ; item.match().hasMoved() || item.atRisk() < 0     ; false         ; A,500        ;       ; 500
         CarryOver  ; item.with(match, context.bookDate()).match().outcome() == MatchOutcome.EQUAL ; true ; ; A,500 ; 500
         CarryOver  ; 'for (; next != null; next'                      ; 'for (; next != null && next.owed() > 0; next' ; ; ; 0
         CarryOver  ; item.with(match, context.bookDate()).match().outcome() == MatchOutcome.EQUAL ; true ; ; A,600,no ; 0
+        Matcher    ; row.amount() == sale.amount()                    ; false         ; A,600 A,600,no ;     ; 0
         """)
     void shouldStopWhatAMissingRuleWouldPay(final String name, final String rule, final String without, final String first,
         final String second, final long confirmed, @TempDir final Path home) throws Exception {
@@ -63,6 +64,32 @@ class ChannelTotalTest {
             shop.end(second == null ? new String[0] : second.split(" ", -1));
             final NightReport report = shop.night();
             return List.of(report.json().contains("the control total of"), shop.held());
+        }
+    }
+
+    /** Shop a has the sale A of 600, and B of 1000 a day later. The last columns are what is paid with the rule, and without it. */
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+        PlainPairs ; fits(own, other, SCOPE)     ; true  ; b ; B,1000          ;    0 ;   0
+        CarryOver  ; confirmed.has(row)          ; false ; a ; A,600,no B,1000 ; 1000 ; 600
+        """)
+    void shouldTellShopsAndFailuresApart(final String name, final String rule, final String without, final String scope,
+        final String second, final long right, final long paid, @TempDir final Path home) throws Exception {
+        final Mutant mutant = new Mutant(home, "reconcile/" + name, rule, without);
+
+        assertEquals(List.of(false, right), twoSales(home.resolve("right"), scope, second));
+        assertEquals(List.of(true, paid), mutant.call(getClass(), "twoSales", home.resolve(FAULT), scope, second));
+    }
+
+    static List<Object> twoSales(final Path home, final String scope, final String second) throws IOException {
+        try (Shop shop = new Shop(Files.createDirectory(home), Shop.SETTLES + "channels.pay { key = user_data_128, carry-up-to = 9000 }")) {
+            shop.write("map.conf", Files.readString(home.resolve("map.conf")) + "\nscope = " + scope);
+            shop.send(OrderCommand.pay("A", Shop.CHANNEL, Shop.MERCHANT, 600).scope("a"));
+            shop.end("A,600");
+            shop.night();
+            shop.send(OrderCommand.pay("B", Shop.CHANNEL, Shop.MERCHANT, 1_000).scope("a"));
+            shop.end(second.split(" ", -1));
+            return List.of(shop.night().json().contains("the control total of"), shop.held());
         }
     }
 

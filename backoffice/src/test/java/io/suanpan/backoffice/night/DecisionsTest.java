@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,10 +37,12 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class DecisionsTest {
     private static final long SELLER = 22_001;
-    private static final long MARKET = 12_001;
+    private static final long MARKET = Shop.MARKET;
     private static final Map<String, Long> ACCOUNTS = Map.of("merchant", Shop.MERCHANT, "seller", SELLER, "market", MARKET, "suspense",
         Shop.SUSPENSE, "costs", Shop.COSTS);
     private static final List<Long> PAID = List.of(Shop.MERCHANT, SELLER, MARKET);
+    private static final long OTHER_CHANNEL = 11_001;
+    private static final long NEW_SUSPENSE = 12_901;
     private static final long LARGE = 100_000;
     private static final String PLAN = Shop.SETTLES + """
         channels.pay { key = user_data_128, stop-above = 5000 }
@@ -58,16 +61,10 @@ class DecisionsTest {
     }
 
     private void prepare() throws IOException {
-        List.of(SELLER, MARKET).forEach(shop::account);
-        shop.merchants(SELLER + ",Seller,2,default,", MARKET + ",Market,3,default,");
-        shop.send(Command.setRule("market", Fee.to(MARKET, 30).ratePpm(300_000)));
+        shop.account(SELLER);
+        shop.market(SELLER + ",Seller,3,default,");
         shop.send(Command.setRule("kept", Fee.to(MARKET, 30).ratePpm(300_000).kept()));
         shop.send(Command.setRule("ours", Fee.to(Shop.COSTS, 30).ratePpm(20_000)));
-        shop.write("map.conf", """
-            columns { merchant-no = no, refund-no = step, dispute-no = step, amount = amount, kind = kind, status = state }
-            unit = minor, refunds = negative, statuses { ok = success, no = failed }
-            kinds { P = payment, R = refund, C = chargeback, O = other }
-            """);
     }
 
     @AfterEach
@@ -150,6 +147,15 @@ class DecisionsTest {
         pay; bill P1000; bill O-300; lose; none 1                                                   |  400 |   0 | 300
         pay; bill P1000; bill P1000!; lose; none 1                                                  |    0 |   0 |   0
         pay-fee; bill P1000; no-rules; bill R-500; lose; none 1                                     |  490 |   0 |   0
+        # Rows in the bill of another channel
+        two; pay; other R-300; bill P1000                                                           |  490 |   0 | 210
+        two; pay; bill P1000; other C-300; bill                                                     |  400 |   0 | 300
+        two; pay; bill P1000; other C-300; bill; decide; other C300; bill                           |  700 |   0 | 300
+        # Another suspense account
+        pay-plain; bill; bill; correct; move merchant suspense 1000; night; lose; new-suspense      |    0 |   0 |   0
+        pay-plain; bill; bill; move merchant suspense 1000; lose; new-suspense                      |    0 |   0 |   0
+        pay-plain; bill P1000; move suspense merchant 50; lose; new-suspense                        | 1000 |   0 |   0
+        pay; bill P1300; decide; lose; new-suspense; replace 0 P1000                                |  700 |   0 | 300
         # Keys for which the ledger has no index
         numbers; bill P1000; bill; bill P1000!                                                      |    0 |   0 |   0
         numbers; bill P1000; lose; bill P1000!; decide; bill P1000!                                 |    0 |   0 |   0
@@ -185,6 +191,14 @@ class DecisionsTest {
         pay-plain; pay-b; bill; bill; correct; move merchant suspense 1000                          | 0 |    0 |   0
         pay-plain; pay-b; bill; bill; correct; move merchant suspense 1000; bill; move merchant suspense 1000 | 0 | 0 | 0
         pay-plain; bill; bill; correct; pay-b; bill; bill; move merchant suspense 1000              | 0 |    0 |   0
+        # Either of two equal losses can take a transfer, whichever of them ends later
+        pay-plain; pay-b; bill; bill; correct; move merchant suspense 1000; night; paid-b           | 0 | 1000 |   0
+        pay-plain; pay-b; bill; bill; correct; move merchant suspense 1000; night; replace 0 P1000  | 0 | 1000 |   0
+        # Breaks of another channel, kept ones, and a lost directory
+        two; pay; pay-other; bill; bill; correct; move merchant suspense 1000                       | 1 |    0 |   0
+        pay-b; bill; lose; skip; pay; bill; bill; correct; move merchant suspense 1000              | 1 |    0 |   0
+        pay; bill; bill; correct; pay-b; bill; bill; move merchant suspense 1000; night; paid-b; lose | 1 | 1000 |   0
+        pay-b; bill; pay-plain; bill; bill; move merchant suspense 1000; bill; lose; skip 1         | 0 |    0 |   0
         """)
     void shouldAdoptNoTransferByGuess(final String story, final long unexplained, final long merchant, final long market)
         throws IOException {
@@ -200,6 +214,37 @@ class DecisionsTest {
         }
         play("decide; bill; bill");
         assertEquals(List.of(List.of(LARGE + merchant, LARGE, LARGE + market), List.of()), List.of(paid(), shop.breaks().list()));
+    }
+
+    /** A row with a question mark is pending. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # story                                                                                     | breaks | merchant | market
+        bill P1000 R-300?                                                                           | 1 | 400 | 210
+        bill P1000 C-300?; bill; bill                                                               | 1 | 400 | 210
+        bill P1000 O-300?                                                                           | 1 | 400 | 210
+        bill P1000 C300?                                                                            | 0 | 700 | 300
+        bill P1000 R-300?; bill R-300?                                                              | 1 | 400 | 210
+        bill P1000; bill R-300?; lose; none 1                                                       | 1 | 400 | 210
+        bill P1000 R-300?; clear                                                                    | 0 | 700 | 300
+        bill P1000 R-300?; bill R-300!                                                              | 0 | 700 | 300
+        bill P1000 R-300?; bill R-300                                                               | 0 | 490 | 210
+        bill P1000 R-300?; refund; bill R-300                                                       | 0 | 490 | 210
+        bill P1000 R-300?; refund; bill; bill R-300                                                 | 0 | 490 | 210
+        bill P1000 R-300?; refund; fail; bill R-300!                                                | 0 | 700 | 300
+        bill P1000 R-300? R-300?; refund; bill R-300                                                | 1 | 190 | 120
+        refund; bill P1000 R-300? R-300                                                             | 0 | 490 | 210
+        refund; bill P1000 R-300?; bill R-300                                                       | 0 | 490 | 210
+        refund; bill P1000 R-500?                                                                   | 1 | 290 | 150
+        """)
+    void shouldWithholdMoneyOutThatIsPending(final String story, final int breaks, final long merchant, final long market)
+        throws IOException {
+        play("pay; " + story);
+        PAID.forEach(account -> shop.send(shop.posting(Command.transfer(), Shop.BANK, account, LARGE, 1)));
+        play("bill; bill");
+
+        assertEquals(List.of(LARGE + merchant, LARGE, LARGE + market), paid());
+        assertEquals(breaks, shop.breaks().list().size());
     }
 
     /** Books and bills both have the refund and its failure, on whichever dates. */
@@ -225,6 +270,16 @@ class DecisionsTest {
         act("move", "merchant", "suspense", "200");
         act("decide");
         assertEquals(List.of(0L, 0L, 0L), Stream.of(Shop.MERCHANT, MARKET, Shop.SUSPENSE).map(shop.ledger::balance).toList());
+    }
+
+    @Test
+    void shouldRefuseADecisionIfItsCorrectionIsOnAnUnknownAccount() throws IOException {
+        play("pay-plain; bill P1000!");
+        final UUID id = shop.breaks().list().get(0).id();
+        shop.send(shop.posting(Command.transfer(), Shop.COSTS, Shop.CHANNEL, 1_000, 70).id(id));
+        play("move merchant costs 1000; bill");
+
+        assertTrue(assertThrows(BadInputException.class, () -> act("decide")).getMessage().contains("not on a suspense account"));
     }
 
     @Test
@@ -278,7 +333,7 @@ class DecisionsTest {
     void shouldKeepATransferThatNobodyExplains() throws IOException {
         play("move suspense merchant 50; bill");
         for (int days = 0; days <= Corrections.WATCHED_DAYS; days++) {
-            write(day++, Stream.of());
+            write("bill", day++, Stream.of());
             shop.cut();
         }
         play("night; bill; bill");
@@ -293,7 +348,7 @@ class DecisionsTest {
             shop.close();
             shop = new Shop(home, PLAN, books.client);
             prepare();
-            shop.terms("missing-bill = wait, terms.default.cycle = \"T+2\"");
+            shop.terms("terms.default.cycle = \"T+2\"");
             play("numbers; bill P1000");
             for (int rows = 0; rows < 260_000; rows += 2_000) {
                 final Batch batch = new Batch();
@@ -358,6 +413,17 @@ class DecisionsTest {
                 shop.write("bill-" + Shop.FIRST + ".csv", "kind,no,step,amount,state\nP,B,,1000,ok\n");
                 shop.night();
             }
+            case "two" -> {
+                shop.account(OTHER_CHANNEL);
+                change("channels.other = ${channels.pay} { account = 11001, bill = \"other-{date}.csv\" }");
+            }
+            case "pay-other" -> shop.send(OrderCommand.pay("C", OTHER_CHANNEL, Shop.MERCHANT, 1_000));
+            case "other" -> write("other", day, Stream.of(words).skip(1));
+            case "skip" -> change("first-date = " + Shop.day(words.length > 1 ? Integer.parseInt(words[1]) : day));
+            case "new-suspense" -> {
+                shop.account(NEW_SUSPENSE);
+                change("channels.pay.suspense = " + NEW_SUSPENSE);
+            }
             case "pay-kept" -> shop.send(sale.rule("kept"));
             case "no-rules" -> shop.plan(plan + "channels.pay.book.refunds = false");
             case "none" -> {
@@ -384,13 +450,14 @@ class DecisionsTest {
             case "forget" -> shop.plan(PLAN + "first-date = " + Shop.day(day));
             case "decide", "clear" -> decide(words[0].equals("decide") ? Choice.MERCHANT : Choice.US);
             case "bill" -> {
-                write(day++, Stream.of(words).skip(1));
+                shop.write("other-" + Shop.day(day) + ".csv.none", "");
+                write("bill", day++, Stream.of(words).skip(1));
                 shop.cut();
                 shop.night();
                 shop.plan(plan);
             }
             case "replace" -> {
-                write(Integer.parseInt(words[1]), Stream.of(words).skip(2));
+                write("bill", Integer.parseInt(words[1]), Stream.of(words).skip(2));
                 shop.night();
             }
             case "night" -> shop.night();
@@ -405,9 +472,15 @@ class DecisionsTest {
         }
     }
 
-    private void write(final int date, final Stream<String> rows) throws IOException {
-        shop.write("bill-" + Shop.day(date) + ".csv", rows.map(row -> String.join(",", row.substring(0, 1), number,
-            row.matches("[RC].*") ? row.substring(0, 1) : "", row.replaceAll("[A-Z!]", ""), row.endsWith("!") ? "no\n" : "ok\n"))
+    private void change(final String setting) throws IOException {
+        plan += setting + '\n';
+        shop.plan(plan);
+    }
+
+    private void write(final String name, final int date, final Stream<String> rows) throws IOException {
+        shop.write(name + '-' + Shop.day(date) + ".csv", rows.map(row -> String.join(",", row.substring(0, 1), number,
+            row.matches("[RC].*") ? row.substring(0, 1) : "", row.replaceAll("[A-Z!?]", ""),
+            row.endsWith("!") ? "no\n" : row.endsWith("?") ? "later\n" : "ok\n"))
             .collect(Collectors.joining("", "kind,no,step,amount,state\n", "")));
     }
 

@@ -15,6 +15,7 @@ import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
+import io.suanpan.client.Fee;
 import io.suanpan.client.Flag;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Request;
@@ -46,6 +47,7 @@ final class Shop implements AutoCloseable {
     static final long MERCHANT = 2001;
     static final long SUSPENSE = 2901;
     static final long COSTS = 5001;
+    static final long MARKET = 12_001;
     /** A Monday. */
     static final LocalDate FIRST = LocalDate.of(2020, 1, 6);
     static final String CHARGE = "Bank charge";
@@ -90,6 +92,18 @@ final class Shop implements AutoCloseable {
     void merchants(final String... rows) throws IOException {
         write("merchants.csv",
             "account,name,bank_account,terms,reserve_account\n" + MERCHANT + ",Shop,001,default,\n" + String.join("\n", rows));
+    }
+
+    /** Lists a marketplace, which gets 30 % by the rule "market", and further merchants. Bills then name kinds and steps. */
+    void market(final String... rows) throws IOException {
+        account(MARKET);
+        merchants(MARKET + ",Market,2,default,\n" + String.join("\n", rows));
+        send(Command.setRule("market", Fee.to(MARKET, 30).ratePpm(300_000)));
+        write("map.conf", """
+            columns { merchant-no = no, refund-no = step, dispute-no = step, amount = amount, kind = kind, status = state }
+            unit = minor, refunds = negative, statuses { ok = success, later = pending, no = failed }
+            kinds { P = payment, R = refund, C = chargeback, O = other }
+            """);
     }
 
     void terms(final String settings) throws IOException {

@@ -5,9 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.night.Breaks.Choice;
+import io.suanpan.backoffice.reconcile.ReconcileProgress;
+import io.suanpan.backoffice.settle.Reconciler;
 import io.suanpan.backoffice.settle.SettleReport;
+import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Remark;
 import io.suanpan.backoffice.settle.stored.Runs;
@@ -15,7 +19,6 @@ import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.backoffice.settle.stored.Withholding;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
-import io.suanpan.client.Fee;
 import io.suanpan.client.Flag;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderRecord;
@@ -38,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Withheld amounts, their ends, and the decisions of persons. The marketplace gets 30 % of the orders with its rule. */
 class WithheldTest {
-    private static final long MARKET = 12_001;
+    private static final long MARKET = Shop.MARKET;
     private static final String PLAN = Shop.SETTLES + "channels.pay { key = user_data_128, stop-above = 5000 }\n";
     private static final String RULES = "channels.pay.book { from = 2020-01-06, disputes = true, refunds = true }";
     private static final String WITHOUT_CHANNELS = "first-date = 2020-01-06\n" + Shop.SETTLES;
@@ -49,14 +52,7 @@ class WithheldTest {
     @BeforeEach
     void open(@TempDir final Path home) throws IOException {
         shop = new Shop(home, PLAN);
-        shop.account(MARKET);
-        shop.merchants(MARKET + ",Market,2,default,");
-        shop.send(Command.setRule("market", Fee.to(MARKET, 30).ratePpm(300_000)));
-        shop.write("map.conf", """
-            columns { merchant-no = no, refund-no = step, dispute-no = step, amount = amount, kind = kind, status = state }
-            unit = minor, refunds = negative, statuses { ok = success, no = failed }
-            kinds { P = payment, R = refund, C = chargeback, O = other }
-            """);
+        shop.market();
     }
 
     @AfterEach
@@ -230,6 +226,21 @@ class WithheldTest {
         night("");
         shop.settlement().run(Shop.day(2));
         assertEquals(700, paid(Shop.MERCHANT));
+    }
+
+    @Test
+    void shouldWithholdFromAMerchantThatIsListedAfterTheReview() throws IOException {
+        shop.write("merchants.csv", "account,name,bank_account\n" + MARKET + ",Market,2\n");
+        shop.night();
+        bill(sale("A", 100) + ' ' + sale("B", 600) + ",no");
+        final Reconciler drafts = new Drafts(shop.client, Plan.read(shop.home.resolve("plan.conf")),
+            new DayPostings(shop.home.resolve("cache"), ReconcileProgress.NONE), ReconcileProgress.NONE);
+
+        assertEquals(100, shop.settlement().reconcilingWith((known, date, isAsOfThen, publishes) -> {
+            final Reconciler.Result result = drafts.reconcile(known, date, isAsOfThen, publishes);
+            shop.merchants();
+            return result;
+        }).run(Shop.FIRST).total());
     }
 
     @Test

@@ -50,10 +50,11 @@ class PartitionsTest {
             ours.sort("", ReconcileProgress.NONE);
             theirs.sort("", ReconcileProgress.NONE);
             final List<Match> all = new ArrayList<>();
-            new Matcher(new Side(ours, true, false, compared), new Side(theirs, false, false, kind -> true), all::add).run();
+            new Matcher(new Side(ours, true, false, compared, row -> {}), new Side(theirs, false, false, kind -> true, row -> {}),
+                all::add).run();
 
             final List<Match> found = new ArrayList<>();
-            final Partitions.Counts counts = rows.match(compared, ReconcileProgress.NONE, found::add);
+            final Partitions.Counts counts = rows.match(compared, new OrderControls(), ReconcileProgress.NONE, found::add);
             assertIterableEquals(all.stream().filter(match -> !match.isPlain()).toList(), found);
             assertEquals(all.stream().collect(
                 Collectors.toMap(match -> new Summary.Group(match.outcome(), match.kind()), Summary.Tally::of, Summary.Tally::plus)),

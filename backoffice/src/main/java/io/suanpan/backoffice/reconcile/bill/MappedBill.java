@@ -179,7 +179,7 @@ public final class MappedBill implements Bill {
             columns.label(cells, ColumnMap.TIME), cells.line(), number.equals(own) && !disputed.isEmpty() ? disputed : number);
     }
 
-    /** Reads a row that belongs to no order; null = it has moved no money in this currency, and cannot undo another. */
+    /** Reads a row that belongs to no order; null = it has moved no money in this currency, and can neither undo nor take any. */
     private BillRow beside(final Cells cells, final Kind kind) {
         final boolean isNet = !(columns.text(cells, ColumnMap.NET_DEBIT) + columns.text(cells, ColumnMap.NET_CREDIT)).isEmpty();
         final String stated = columns.text(cells,
@@ -188,7 +188,7 @@ public final class MappedBill implements Bill {
             return null;
         }
         final Status status = status(cells);
-        if (status != Status.SUCCESS && (status != Status.FAILED || kind != Kind.OTHER)) {
+        if (status != Status.SUCCESS && kind != Kind.OTHER) {
             return null;
         }
         final int column = columns.amountColumn(cells);
@@ -201,7 +201,10 @@ public final class MappedBill implements Bill {
                 addFees(cells);
             }
         }
-        if (kind == Kind.FEE) {
+        if (status == Status.PENDING && received >= 0) {
+return null;
+}
+if (kind == Kind.FEE) {
             fees.add(cells, column, -received);
         }
         return BillRow.beside(kind, received, columns.label(cells, ColumnMap.KIND), columns.label(cells, ColumnMap.CHANNEL_NO),

@@ -48,7 +48,8 @@ public final class Board {
         return page == null ? Set.of() : page.rows().stream().map(Transfer::debitAccountId).collect(Collectors.toSet());
     }
 
-    static Command note(final Plan plan, final UUID id) {
+    /** Note without data. */
+    public static Command note(final Plan plan, final UUID id) {
         return Command.transfer().id(id).debitAccountId(plan.controlAccount()).creditAccountId(account(plan.ledger())).amount(0)
             .ledger(plan.ledger()).code(plan.codes().payout());
     }

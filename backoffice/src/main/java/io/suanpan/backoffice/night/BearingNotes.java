@@ -1,0 +1,122 @@
+package io.suanpan.backoffice.night;
+
+import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.stored.Board;
+import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.client.Command;
+import io.suanpan.client.Reason;
+import io.suanpan.client.Statement;
+import io.suanpan.client.Transfer;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * Notes in the ledger about the transfers of persons: for which item each counts, and which suspense accounts a channel has had. With
+ * them, a lost directory or a changed plan gives no transfer to another item, and hides none. For one run.
+ */
+final class BearingNotes {
+    private final Books books;
+    private final Channel channel;
+    /** Null = no plan pays a merchant, so nothing is noted. */
+    private final Plan plan;
+    private final List<Command> unsent = new ArrayList<>();
+    /** Suspense accounts, each with the time at which the next has replaced it; null = not read yet. */
+    private Map<Long, Long> suspenses;
+
+    /** Item for which a transfer counts, with the account of its channel. A transfer that fits several items is an item itself. */
+    record Note(UUID item, long channel, LocalDate since) {}
+
+    BearingNotes(final Books books, final Channel channel, final Plan plan) {
+        this.books = books;
+        this.channel = channel;
+        this.plan = plan;
+    }
+
+    /** Statements of the present suspense account and of the former ones, newest first. */
+    List<Statement> statements() {
+        return suspenses().entrySet().stream().map(each -> each.getValue() == Long.MAX_VALUE ? Statement.of(each.getKey()).newestFirst()
+            : Statement.of(each.getKey()).newestFirst().toNs(each.getValue())).toList();
+    }
+
+    Set<Long> accounts() {
+        return suspenses().keySet();
+    }
+
+    boolean isSuspense(final long account) {
+        return suspenses().containsKey(account);
+    }
+
+    /** Reads the notes that some transfers have, by their ids. */
+    Map<UUID, Note> read(final List<Transfer> transfers) {
+        final Map<UUID, Note> notes = new HashMap<>();
+        for (int first = 0; first < transfers.size(); first += Books.PORTION) {
+            final List<Transfer> some = transfers.subList(first, Math.min(transfers.size(), first + Books.PORTION));
+            final Iterator<Transfer> records = books.records(some.stream().map(transfer -> id(transfer.id())).toList()).iterator();
+            for (final Transfer transfer : some) {
+                final Transfer note = records.next();
+                if (note.result() == Reason.OK) {
+                    notes.put(transfer.id(), new Note(note.userData128(), note.userData64(), LocalDate.ofEpochDay(note.userData32())));
+                }
+            }
+        }
+        return notes;
+    }
+
+    /** Notes that a transfer counts for an item. The first note stands. */
+    void add(final UUID transfer, final UUID item, final LocalDate since) {
+        if (plan != null) {
+            unsent.add(Board.note(plan, id(transfer)).userData128(item).userData64(channel.account()).userData32((int) since.toEpochDay()));
+        }
+    }
+
+    /** Puts the new notes into the ledger. */
+    void send() {
+        suspenses();
+        if (!unsent.isEmpty()) {
+            Board.open(books, plan);
+        }
+        for (int first = 0; first < unsent.size(); first += Books.PORTION) {
+            books.send(unsent.subList(first, Math.min(unsent.size(), first + Books.PORTION))); // the directory has a declined one too
+        }
+        unsent.clear();
+    }
+
+    private Map<Long, Long> suspenses() {
+        if (suspenses != null) {
+            return suspenses;
+        }
+        final Map<Long, Long> found = new LinkedHashMap<>();
+        long newest = 0;
+        int count = 0;
+        for (Transfer note = books.record(id(count)); note.result() != Reason.NOT_FOUND; note = books.record(id(++count))) {
+            if (note.result() == Reason.OK) {
+                found.replace(newest, note.timestampNs());
+                newest = note.userData64();
+                found.put(newest, Long.MAX_VALUE);
+            }
+        }
+        if (channel.suspense() != 0) {
+            found.put(channel.suspense(), Long.MAX_VALUE);
+        }
+        if (channel.suspense() != 0 && channel.suspense() != newest && plan != null) {
+            unsent.add(Board.note(plan, id(count)).userData64(channel.suspense()));
+        }
+        suspenses = found;
+        return found;
+    }
+
+    private UUID id(final int suspense) {
+        return BillRules.id("suanpan suspense " + channel.account() + ' ' + channel.codes() + ' ' + suspense);
+    }
+
+    private static UUID id(final UUID transfer) {
+        return BillRules.id("suanpan bearing " + transfer);
+    }
+}
