@@ -4,7 +4,7 @@ import io.suanpan.backoffice.export.WholeFile;
 import io.suanpan.backoffice.settle.Unpaid;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.backoffice.settle.stored.PayoutState;
+import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.sheet.Sheet;
 import io.suanpan.backoffice.sheet.SheetFormat;
 import io.suanpan.engine.acts.NightNote;
@@ -28,6 +28,7 @@ final class UnpaidList {
     private final Map<String, LongSummaryStatistics> states = new TreeMap<>();
     private final StringBuilder urgent = new StringBuilder();
     private long urgentCount;
+    private boolean stops;
 
     UnpaidList(final Plan plan, final NightReport report) {
         this.plan = plan;
@@ -42,9 +43,13 @@ final class UnpaidList {
             file.complete();
         }
         if (!states.isEmpty()) {
-            report.add(urgentCount == 0 ? NightReport.Outcome.DONE : NightReport.Outcome.STOPPED, states.entrySet().stream()
+            report.add(stops ? NightReport.Outcome.STOPPED : NightReport.Outcome.DONE, states.entrySet().stream()
                 .map(state -> state.getValue().getCount() + " " + state.getKey() + " (" + plan.money(state.getValue().getSum()) + ")")
                 .collect(Collectors.joining(", ", "unpaid: ", ". See " + path + urgent)));
+        }
+        if (urgentCount > SHOWN) {
+            report.task("and " + (urgentCount - SHOWN) + " more in " + path + ". The next run lists their commands",
+                report.command("night"));
         }
     }
 
@@ -56,14 +61,26 @@ final class UnpaidList {
         states.computeIfAbsent(item.state(), state -> new LongSummaryStatistics()).accept(item.amount());
         if (item.needsPerson()) {
             report.stop(item.payout() == null ? NightNote.Step.SETTLED : NightNote.Step.PAID_OUT, item.since());
+            // Scripts of earlier releases book returns and deposits, and rely on the exit code. Their plans lack missing-bill.
+            stops |= !item.isQuestion() || plan.billWarning() == null;
             if (urgentCount++ < SHOWN) {
-                urgent.append(
-                    "\n  account " + item.account() + ", " + plan.money(item.amount()) + " since " + item.since() + ": " + item.reason());
-                if (item.state().equals(PayoutState.UNCLEAR.text()) || item.state().equals(PayoutState.MISMATCHED.text())) {
-                    report.task("payout " + item.payout() + " is " + item.state() + ". Ask the bank; STATE is paid, rejected or returned",
-                        report.settleCommand(plan.file()) + " --decide " + item.payout() + " --as STATE");
-                }
+                urgent.append("\n  " + (item.isQuestion() ? "NEEDS A PERSON: " : "") + "account " + item.account() + ", "
+                    + plan.money(item.amount()) + " since " + item.since() + ": " + item.reason());
+                addTask(item);
             }
+        }
+    }
+
+    private void addTask(final Unpaid.Item item) {
+        if (item.payout() == null) {
+            report.task("account " + item.account() + " is not paid: " + item.reason() + ". Fix that; the newest list of problems in "
+                + plan.output() + " has more", report.command("night"));
+        } else if (item.choices().isEmpty()) {
+            report.task("payout " + item.payout() + ' ' + item.reason(), report.command("night"));
+        } else {
+            report.task("payout " + item.payout() + " is " + item.state() + ": " + item.reason().replaceFirst("\\. .*", "") + ". STATE is "
+                + item.choices().stream().map(Decision::text).collect(Collectors.joining(" or ")),
+                report.settleCommand(plan.file()) + " --decide " + item.payout() + " --as STATE");
         }
     }
 }

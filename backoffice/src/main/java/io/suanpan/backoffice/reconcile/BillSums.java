@@ -77,7 +77,7 @@ public final class BillSums {
 
     void onRow(final BillRow row) {
         if (row.kind() == Kind.OTHER && row.status() != Status.SUCCESS) {
- return; // it counts only as the undoing of another row, or as an item
+            return; // it counts only as the undoing of another row, or as an item
         }
         rows[row.kind().ordinal()]++;
         theirs[row.kind().ordinal()] = theirs(row.kind()).add(BigInteger.valueOf(row.amount()));

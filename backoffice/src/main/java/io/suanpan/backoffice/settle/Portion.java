@@ -9,8 +9,8 @@ import io.suanpan.backoffice.settle.plan.Sepa;
 import io.suanpan.backoffice.settle.stored.Arrears;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Breakdown;
+import io.suanpan.backoffice.settle.stored.Payout;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
-import io.suanpan.backoffice.settle.stored.ReturnsByHand;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Standing;
 import io.suanpan.backoffice.settle.stored.Step;
@@ -78,6 +78,8 @@ final class Portion {
         this.plan = schedule.plan;
         this.pass = pass;
         this.slips = merchants.stream().map(Slip::new).toList();
+        slips.forEach(slip -> schedule.unclear.getOrDefault(slip.merchant.account(), List.of())
+            .forEach(payout -> slip.unclear.put(payout.number, payout)));
     }
 
     /**
@@ -105,17 +107,13 @@ final class Portion {
         readAccounts(open(slip -> slip.account == null // a record with a stamp shows that an earlier run has checked the account's code
             && (slip.takings.previousStamp() == 0 || slip.hasSetLimit() || !plan.kinds().merchants().isEmpty())));
         open(slip -> slip.account != null && !slip.isBooked).forEach(this::checkCode);
-        open(slip -> !slip.isBooked && slip.takings.hasPrevious() && !slip.takings.fromBank.isEmpty()).forEach(slip -> slip
-            .fail(Arrears.UNCLEAR_PAYOUT,
-                ReturnsByHand.after(local, schedule.runs, schedule.date, slip.merchant.account(), slip.takings.fromBank)));
-        final FormerPlans former = new FormerPlans(books, plan);
-        open(slip -> !slip.isBooked)
-            .forEach(slip -> slip.fail(Arrears.UNCLEAR_PAYOUT, former.heldBack(slip.merchant.account(), slip.takings)));
+        final boolean isBooking = pass == Pass.FIRST || pass == Pass.AGAIN;
+        final EarlierPayouts earlier = new EarlierPayouts(books, schedule, isBooking);
+        open(slip -> !slip.isBooked).forEach(slip -> slip.fail(Arrears.UNCLEAR_PAYOUT, earlier.check(slip)));
         readReserves(open(slip -> slip.merchant.reserveAccount() != 0 && !slip.isBooked));
         findLostReserves(open(slip -> !slip.isBooked && slip.takings.formerReserve() != 0
             && slip.takings.formerReserve() != slip.merchant.reserveAccount()));
         open(slip -> !schedule.heldChannels.isEmpty()).forEach(this::readHeldChannels);
-        final boolean isBooking = pass == Pass.FIRST || pass == Pass.AGAIN;
         if (isBooking) { // before the record that forgets who has set the limit
             books.require("a set_limit", open(slip -> !slip.isBooked && slip.hasStaleLimit()).stream()
                 .map(slip -> Command.setLimit(slip.merchant.account(), 0)).toList());
@@ -154,7 +152,8 @@ final class Portion {
                 : schedule.cutoff(slip.merchant.terms());
             if (cutoff != null) {
                 slip.takings = new Takings(schedule, slip.merchant.account(), cutoff, null);
-                slip.fail(Arrears.UNCLEAR_PAYOUT, schedule.heldBack.get(slip.merchant.account()));
+                slip.unclear.values().stream().filter(Payout::holdsBackMerchant)
+                    .forEach(payout -> slip.fail(Arrears.UNCLEAR_PAYOUT, "payout " + payout.number + ": " + payout.problem()));
             }
         }
     }

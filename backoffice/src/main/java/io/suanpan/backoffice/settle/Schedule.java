@@ -3,6 +3,7 @@ package io.suanpan.backoffice.settle;
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.calculation.Terms;
 import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.stored.Payout;
 import io.suanpan.backoffice.settle.stored.Remark;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
@@ -28,8 +29,8 @@ final class Schedule {
     final long previousNs;
 
     final Runs runs;
-    /** Reasons why merchants must not be paid, by their accounts. */
-    final Map<Long, String> heldBack;
+    /** Earlier payouts that need a person, by the accounts of their merchants. */
+    final Map<Long, List<Payout>> unclear;
     final HeldChannels heldChannels;
 
     private final Map<Long, List<Claim>> claims;
@@ -38,9 +39,9 @@ final class Schedule {
     private final Map<String, Long> settledNs = new HashMap<>();
     private final Map<String, LocalDate> unsettled = new HashMap<>();
 
-    Schedule(final Plan plan, final Runs runs, final LocalDate date, final Clearance clearance, final Map<Long, String> heldBack) {
+    Schedule(final Plan plan, final Runs runs, final LocalDate date, final Clearance clearance, final Map<Long, List<Payout>> unclear) {
         this.claims = clearance.withholding().claims().stream().collect(Collectors.groupingBy(Claim::account));
-        this.heldBack = heldBack;
+        this.unclear = unclear;
         this.plan = plan;
         this.runs = runs;
         this.date = date;

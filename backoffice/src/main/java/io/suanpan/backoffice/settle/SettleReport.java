@@ -150,6 +150,7 @@ public final class SettleReport {
                 problems());
             firstProblems().forEach(problem -> out.println("  " + problem));
         }
+        questions().forEach(question -> out.println("NEEDS A PERSON: " + question));
         out.flush();
     }
 
@@ -179,6 +180,8 @@ public final class SettleReport {
         }
         json.name("first_problems").startArray();
         firstProblems().forEach(json::escaped);
+        json.endArray().name("questions").startArray();
+        questions().forEach(json::escaped);
         json.endArray().name("files").startArray();
         files.forEach(file -> json.escaped(file.toString()));
         return json.endArray().endObject().toString();
@@ -190,6 +193,10 @@ public final class SettleReport {
 
     private boolean paysNothing() {
         return outcome == Outcome.COVERED || outcome == Outcome.WAITS_FOR_NIGHT;
+    }
+
+    private List<String> questions() {
+        return sweep == null ? List.of() : sweep.problems.questions();
     }
 
     private List<String> firstProblems() {

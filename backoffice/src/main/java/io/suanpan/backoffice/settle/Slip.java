@@ -7,6 +7,8 @@ import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Arrears;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.Payout;
+import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Step;
 import io.suanpan.client.Account;
 import io.suanpan.client.Chain;
@@ -18,7 +20,9 @@ import io.suanpan.client.Request;
 import io.suanpan.client.Transfer;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -56,6 +60,8 @@ final class Slip {
     List<Claim> claims = List.of();
     /** Claims for the money of {@link HeldChannels}. */
     List<Claim> ofHeldChannels = List.of();
+    /** Earlier payouts that need a person. */
+    final Map<PayoutNumber, Payout> unclear = new LinkedHashMap<>(0);
     private int bankAccount;
 
     Slip(final Merchant merchant) {
@@ -77,7 +83,9 @@ final class Slip {
 
     List<Claim> allClaims(final Schedule schedule) {
         final List<Claim> listed = schedule.claims(merchant.account());
-        return ofHeldChannels.isEmpty() ? listed : Stream.concat(listed.stream(), ofHeldChannels.stream()).toList();
+        return ofHeldChannels.isEmpty() && unclear.isEmpty() ? listed
+            : Stream.concat(Stream.concat(listed.stream(), ofHeldChannels.stream()),
+                unclear.values().stream().flatMap(each -> each.claims().stream()).distinct()).toList();
     }
 
     /** Calculates the amounts. Returns whether there is anything to book. */

@@ -64,7 +64,7 @@ final class Sweep {
         this.plan = plan;
 
         this.schedule = new Schedule(plan, runs, date, clearance,
-            pass == Portion.Pass.REWRITE ? Map.of() : PayoutReview.heldBack(books, plan, runs, pass != Portion.Pass.DRY));
+            pass == Portion.Pass.REWRITE ? Map.of() : PayoutReview.unclear(books, plan, runs, pass != Portion.Pass.DRY));
         final List<Account> own = books.accounts(plan.bankAccount(), plan.controlAccount());
         this.kinds = own.contains(null) ? plan.kinds() : plan.kinds().inBooks(own.get(0).code(), own.get(1).code());
         this.runs = runs;
@@ -147,7 +147,10 @@ final class Sweep {
         if (slip.problem != null) {
             unexplained += slip.takings != null && slip.takings.isUnexplained ? 1 : 0;
             problems.add(slip.merchant.account() == 0 ? "a row" : "account " + slip.merchant.account(), slip.problem);
-        } else if (slip.isListed()) {
+        } else {
+            slip.unclear.values().forEach(problems::ask);
+        }
+        if (slip.isListed()) {
             totals.onStatement(slip.takings.lines, slip.withheld);
             if (statements != null) {
                 statements.add(slip);

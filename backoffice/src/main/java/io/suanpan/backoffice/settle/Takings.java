@@ -222,9 +222,9 @@ final class Takings {
         return previous != null;
     }
 
-    /** Control account of the plan that has made the last record, if that is another plan; otherwise 0. */
-    long formerPlan() {
-        return previous == null || previous.userData64() == schedule.plan.controlAccount() ? 0 : previous.userData64();
+    /** The last record, if another plan has made it; otherwise null. */
+    Transfer ofFormerPlan() {
+        return previous == null || previous.userData64() == schedule.plan.controlAccount() ? null : previous;
     }
 
     /** Account of the newest movement of the reserve in the rows that were read; 0 = none. */

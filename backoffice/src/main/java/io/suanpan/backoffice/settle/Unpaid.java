@@ -7,6 +7,7 @@ import io.suanpan.backoffice.settle.plan.MerchantList;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Arrears;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.settle.stored.Payout;
 import io.suanpan.backoffice.settle.stored.PayoutBook;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
@@ -24,6 +25,7 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.LongStream;
 
 /** All that a plan owes and has not paid, from the ledger: payouts on their way, and merchants that were left out. For one use. */
@@ -40,8 +42,11 @@ public final class Unpaid {
      *
      * @param payout null = no payout has it, and the amount is all that the account has
      * @param since  book date of the settlement that should have paid it; null = the terms say that none should
+     * @param choices    decisions on the payout that a person can make
+     * @param isQuestion true if it needs a person only to decide transfers that can be its return
      */
-    public record Item(long account, PayoutNumber payout, long amount, LocalDate since, String state, String reason, boolean needsPerson) {}
+    public record Item(long account, PayoutNumber payout, long amount, LocalDate since, String state, String reason, boolean needsPerson,
+        List<Decision> choices, boolean isQuestion) {}
 
     /** Receiver of the items. */
     @FunctionalInterface
@@ -96,13 +101,14 @@ public final class Unpaid {
     private void onPayout(final Run run, final Payout payout) throws IOException {
         final PayoutState state = payout.state() == PayoutState.WRITTEN && runs.remarked(run, Remark.ACCEPTED) >= 0 ? PayoutState.ACCEPTED
             : payout.state();
-        final String problem = payout.problem();
+        final String problem = Objects.toString(payout.problem(), payout.question());
         failed += state.isPlain() ? 0 : payout.hold.amount();
         if (problem != null || (state.freesMoney() ? !isSettledAgain(payout) : state != PayoutState.PAID && state != PayoutState.DEBITED)) {
             needsReview = true;
             listener
                 .onItem(new Item(payout.number.account(), payout.number, payout.hold.amount() - payout.fee(), run.bookDate(), state.text(),
-                    problem == null ? state.meaning : problem, problem != null));
+                    problem == null ? state.meaning : problem, problem != null, payout.choices(),
+                    problem != null && payout.problem() == null));
         }
     }
 
@@ -126,7 +132,7 @@ public final class Unpaid {
             for (final StatementRow note : notes) {
                 final Account account = accounts.next();
                 listener.onItem(new Item(Step.account(note.id()), null, account == null ? 0 : Math.max(0, Books.free(account)),
-                    Arrears.since(note), "held back", Arrears.of(note).meaning, true));
+                    Arrears.since(note), "held back", Arrears.of(note).meaning, true, List.of(), false));
             }
             next = page.next();
         }
@@ -139,7 +145,8 @@ public final class Unpaid {
                 for (final Account account : books.accounts(rows.stream().filter(row -> row.fault() == null && isPaused(row.terms()))
                     .flatMapToLong(row -> LongStream.of(row.account(), row.reserveAccount())).filter(id -> id != 0).toArray())) {
                     if (account != null && Books.free(account) > 0) {
-                        listener.onItem(new Item(account.id(), null, Books.free(account), null, "paused", "its terms are paused", false));
+                        listener.onItem(new Item(account.id(), null, Books.free(account), null, "paused", "its terms are paused", false,
+                            List.of(), false));
                     }
                 }
             }

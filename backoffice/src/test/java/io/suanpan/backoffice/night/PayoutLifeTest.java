@@ -79,6 +79,33 @@ class PayoutLifeTest {
         assertEquals(again, rows.get(false).stream().mapToLong(row -> Long.parseLong(row.get(2).replace(".", ""))).sum());
     }
 
+    /** The bank has also got the money of the transfer. Only a plan of this release changes the exit code for a question. */
+    @ParameterizedTest
+    @CsvSource({"900, '', DONE", "600, '', DONE", "900, missing-bill = wait, STOPPED"})
+    void shouldListATransferThatCanBeAReturnAsATask(final long amount, final String terms, final NightReport.Outcome outcome)
+        throws IOException {
+        shop.terms(terms);
+        day("-900 " + Shop.payout(0));
+        shop.move(Shop.BANK, Shop.MERCHANT, amount, 30);
+        day(Long.toString(amount));
+        final NightReport report = day("900 " + Shop.payout(0));
+        assertEquals(outcome, report.outcome(), report::json);
+        assertTrue(report.json().matches(".*STATE is booked or deposit.{20,200}--decide " + Shop.payout(0) + " --as STATE.*"),
+            report::json);
+
+        shop.decide(Shop.payout(0), Decision.DEPOSIT);
+        final NightReport later = day("0");
+        assertEquals(900 + amount, shop.held());
+        assertTrue(later.json().contains("\"tasks\":[]") && Shop.states(later, NightNote.Step.PROVED).endsWith("done"), later::json);
+    }
+
+    @Test
+    void shouldListAReturnOfAnotherAmountAsATask() throws IOException {
+        shop.write("answers/0.csv", "payout_id,status,amount\n" + Shop.payout(0) + ",returned,8.00");
+
+        assertTrue(day("0").json().contains("STATE is paid or returned"));
+    }
+
     @Test
     void shouldProveTheDayOfALateReturn() throws IOException {
         shop.write("night.conf", "first-date = " + Shop.FIRST + '\n' + Shop.SETTLES + Shop.PROVES + "banks.156.transit-days = 1");

@@ -2,6 +2,7 @@ package io.suanpan.backoffice.settle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.settle.bank.AnswerReport;
@@ -11,6 +12,7 @@ import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
+import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.backoffice.settle.stored.Step;
 import io.suanpan.client.Command;
 import java.io.IOException;
@@ -21,10 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BankAnswersTest extends OnLedger {
     private Acquirer books;
@@ -212,12 +216,10 @@ class BankAnswersTest extends OnLedger {
     @CsvSource(delimiter = '|', textBlock = """
         99/11 returned             | true  |  99
         99/11 returned             | false | 100
-        99/30 returned             | true  |  99
         60/11 40/11 returned       | true  | 100
-        40/30 30/30 30/30 returned | true  | 100
         10/11 returned             | false | 100
         returned 99/11             | false | 100
-        returned 99/30             | false | 100
+        returned 100/30            | false | 100
         returned 60/11 40/11       | false | 100
         """)
     void shouldWaitWhileATransferMayBeTheReturn(final String words, final boolean keeps, final long again) throws IOException {
@@ -235,10 +237,57 @@ class BankAnswersTest extends OnLedger {
 
     @ParameterizedTest
     @CsvSource({"49/30 returned, 149", "returned 49/30, 149", "101/30 returned, 201", "returned 101/30, 201", "100/11 returned, 100",
-        "100/30 returned, 100"})
+        "100/30 100/11 returned, 200"})
     void shouldNotWaitForATransferThatIsEvident(final String words, final long again) throws IOException {
         play(words);
+
         assertEquals(Map.of(1, again), books.night());
+        assertEquals(List.of(), tasks());
+    }
+
+    /** The merchant also has a sale of 7. Its transfers have another code than payouts, so only the money in question waits. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # words                    | paid at once | decision | paid then
+        100/30 returned            | 107 | BOOKED  |   0
+        100/30 returned            | 107 | DEPOSIT | 100
+        99/30 returned             | 106 | BOOKED  |   0
+        60/30 returned             |  67 | DEPOSIT | 100
+        40/30 30/30 30/30 returned | 107 | BOOKED  |   0
+        returned 60/30             | 107 | DEPOSIT |  60
+        returned 99/30             | 107 |         |   0
+        """)
+    void shouldAskAboutATransferThatCanBeADeposit(final String words, final long first, final Decision decision, final long then)
+        throws IOException {
+        final List<UUID> transfers = play(words);
+        books.pay(1, 7);
+        final SettleReport report = books.settlement().run(books.cut());
+        assertEquals(List.of(first, 0L), List.of(report.total(), report.problems()));
+        assertTrue(report.json().contains("--as deposit"), report::json);
+        assertWaits();
+
+        if (decision == null) {
+            assertThrows(SettleException.class, () -> decide(Decision.BOOKED));
+            books.send(Acquirer.identified(Command.reverse(transfers.get(0))));
+        } else {
+            decide(decision);
+            decide(decision);
+        }
+        assertEquals(then == 0 ? Map.of() : Map.of(1, then), books.night());
+        assertEquals(List.of(Map.of(), List.of()), List.of(books.night(), tasks()));
+    }
+
+    @Test
+    void shouldFindARepeatOfAReturnThatADecisionHasBooked() throws IOException {
+        assertThrows(SettleException.class, () -> decide(Decision.DEPOSIT));
+        play("100/30");
+        assertTrue(books.answer(date, 1, "returned").json().contains("was taken for its return"));
+        decide(Decision.DEPOSIT);
+        fromBank(100, 30);
+        assertWaits();
+
+        decide(Decision.DEPOSIT);
+        assertEquals(Map.of(1, 300L), books.night());
     }
 
     @Test
@@ -285,14 +334,30 @@ class BankAnswersTest extends OnLedger {
         assertEquals(Map.of(1, 100L), books.night());
     }
 
-    @Test
-    void shouldHoldBackAnUnclearPayoutFromBeforeThePlansStart() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 50})
+    void shouldHoldBackAnUnclearPayoutFromBeforeThePlansStart(final int days) throws IOException {
         books.answer(date, 1, "rejected");
         books.answer(date, 1, "accepted");
         books.pay(1, 5);
         assertEquals(Map.of(), books.night());
+        IntStream.range(0, days).forEach(day -> books.cut());
+        books.move(Acquirer.DAILY + ", start = " + books.today);
+
+        assertWaits();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"returned 100/11, 0", "returned 99/30, 0", "returned 100/11, 50"})
+    void shouldFindASecondReturnFromBeforeThePlansStart(final String words, final int days) throws IOException {
+        play(words);
+        IntStream.rangeClosed(0, days).forEach(day -> books.cut());
+        final BankAnswers former = new BankAnswers(books.client, books.plan());
         books.move(Acquirer.DAILY + ", start = " + books.today);
         assertWaits();
+
+        former.decide(PayoutNumber.parse(books.number(date, 1)), Decision.DEPOSIT);
+        assertEquals(Map.of(1, words.contains("99") ? 199L : 200L), books.night());
     }
 
     @Test

@@ -202,9 +202,9 @@ public final class MappedBill implements Bill {
             }
         }
         if (status == Status.PENDING && received >= 0) {
-return null;
-}
-if (kind == Kind.FEE) {
+            return null;
+        }
+        if (kind == Kind.FEE) {
             fees.add(cells, column, -received);
         }
         return BillRow.beside(kind, received, columns.label(cells, ColumnMap.KIND), columns.label(cells, ColumnMap.CHANNEL_NO),

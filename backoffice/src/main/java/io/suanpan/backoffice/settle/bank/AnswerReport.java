@@ -56,6 +56,7 @@ public final class AnswerReport {
             out.printf(Locale.ROOT, "problems: %,d, all in %s%n", problems(), list);
             problems.first().forEach(problem -> out.println("  " + problem));
         }
+        problems.questions().forEach(question -> out.println("NEEDS A PERSON: " + question));
         out.flush();
     }
 
@@ -67,6 +68,8 @@ public final class AnswerReport {
         }
         json.name("problems").plain(problems()).name("first_problems").startArray();
         problems.first().forEach(json::escaped);
+        json.endArray().name("questions").startArray();
+        problems.questions().forEach(json::escaped);
         json.endArray().name("paid_out").startArray();
         paidOut.forEach(date -> json.text(date.toString()));
         return json.endArray().endObject().toString();

@@ -161,6 +161,9 @@ final class Hearing implements Closeable {
 
     /** A decision on a file leaves out the payouts that have ended, and those whose own evidence says otherwise. */
     private static boolean followsFile(final Payout payout, final Decision decision) {
+        if (decision.isOfTransfers()) {
+            return payout.choices().contains(decision);
+        }
         final boolean waits = payout.state() == PayoutState.UNCLEAR
             || (payout.money == Payout.Money.HELD && !payout.has(Evidence.ODD_LINE));
         return waits && (decision == Decision.PAID ? payout.reach() != Payout.Reach.EXCEPTION
@@ -168,7 +171,7 @@ final class Hearing implements Closeable {
     }
 
     private void decide(final List<Payout> payouts, final Decision decision) throws IOException {
-        payouts.forEach(payout -> payout.decide(decision));
+        payouts.forEach(decision.isOfTransfers() ? payout -> book.decideTransfers(payout, decision) : payout -> payout.decide(decision));
         write(payouts, payout -> null);
     }
 
@@ -423,6 +426,8 @@ final class Hearing implements Closeable {
             }
             if (problem != null) {
                 problems.add((verdict == null ? "" : "line " + verdict.line() + ", ") + payout.number, problem);
+            } else {
+                problems.ask(payout);
             }
         }
     }

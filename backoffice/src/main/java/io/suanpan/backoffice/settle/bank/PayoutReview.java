@@ -12,8 +12,10 @@ import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
 import java.io.IOException;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -38,27 +40,26 @@ public final class PayoutReview {
     }
 
     /**
-     * Finds the merchants that must not be paid, with the reasons.
+     * Finds the payouts that hold back their merchants or have a question, by merchant.
      *
      * @param mayBook whether money first follows the notes that it has not followed yet
      */
-    public static Map<Long, String> heldBack(final Books books, final Plan plan, final Runs runs, final boolean mayBook)
+    public static Map<Long, List<Payout>> unclear(final Books books, final Plan plan, final Runs runs, final boolean mayBook)
         throws IOException {
-        final Map<Long, String> merchants = new HashMap<>();
+        final Map<Long, List<Payout>> merchants = new HashMap<>();
         final PayoutBook book = new PayoutBook(books, plan);
         for (final Run run : runs.all().stream().filter(each -> runs.isWatched(each, Remark.HARMLESS)).toList()) {
-            final Map<Long, String> own = new HashMap<>();
+            final List<Payout> own = new ArrayList<>();
             book.walk(runs, run, payouts -> {
                 if (mayBook) {
                     book.write(runs, payouts);
                 }
-                payouts.stream().filter(Payout::holdsBackMerchant)
-                    .forEach(payout -> own.put(payout.number.account(), "payout " + payout.number + ": " + payout.problem()));
+                payouts.stream().filter(payout -> payout.holdsBackMerchant() || payout.question() != null).forEach(own::add);
             });
             if (mayBook && own.isEmpty()) {
                 runs.endWatch(plan, run, Remark.HARMLESS);
             }
-            merchants.putAll(own);
+            own.forEach(payout -> merchants.computeIfAbsent(payout.number.account(), any -> new ArrayList<>()).add(payout));
         }
         return merchants;
     }
@@ -76,6 +77,8 @@ public final class PayoutReview {
             for (final Payout payout : payouts) {
                 if (payout.isChanged() && payout.problem() != null) {
                     problems.add(payout.number.toString(), payout.problem());
+                } else if (payout.isChanged()) {
+                    problems.ask(payout);
                 }
             }
         });

@@ -1,5 +1,7 @@
 package io.suanpan.backoffice.settle.stored;
 
+import java.util.Locale;
+
 /** A person's word on a payout, after asking the bank. */
 public enum Decision {
     /** The merchant has the money. */
@@ -7,7 +9,11 @@ public enum Decision {
     /** The bank has not paid it, and never will. */
     REJECTED(Evidence.REJECTED, PayoutState.GIVEN_BACK),
     /** The bank has paid it, and the money has come back. */
-    RETURNED(Evidence.RETURNED, PayoutState.RETURNED);
+    RETURNED(Evidence.RETURNED, PayoutState.RETURNED),
+    /** The transfers in question have given the returned payout back. */
+    BOOKED(Evidence.RETURNED, PayoutState.RETURNED),
+    /** The transfers in question are other money, so the merchant gets them and the returned payout. */
+    DEPOSIT(Evidence.RETURNED, PayoutState.RETURNED);
 
     final Evidence evidence;
     final PayoutState state;
@@ -15,5 +21,15 @@ public enum Decision {
     Decision(final Evidence evidence, final PayoutState state) {
         this.evidence = evidence;
         this.state = state;
+    }
+
+    /** Returns true if it is about the transfers that can be a payout's return, and not about the bank. */
+    public boolean isOfTransfers() {
+        return this == BOOKED || this == DEPOSIT;
+    }
+
+    /** The word of the command line. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
     }
 }

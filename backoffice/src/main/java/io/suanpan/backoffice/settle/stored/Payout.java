@@ -1,9 +1,12 @@
 package io.suanpan.backoffice.settle.stored;
 
+import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.client.Command;
 import io.suanpan.client.Transfer;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,6 +44,8 @@ public final class Payout {
     /** Reason why the books cannot follow the state; null = none is known. */
     String obstacle;
 
+    /** Read only for a returned payout. */
+    Suspects suspects = Suspects.NONE;
     private PayoutState state = PayoutState.WRITTEN;
     private Reach reach = Reach.ALONE;
     private int evidence;
@@ -65,7 +70,7 @@ public final class Payout {
         creditLine = newer.userData128().getLeastSignificantBits();
     }
 
-    /** Whether the hold was ended without a note: by a plain answer, an earlier release or a person. */
+    /** Returns true if the hold was ended without a note: by a plain answer, an earlier release or a person. */
     boolean isAheadOfNotes() {
         return money != Money.HELD && (state == PayoutState.WRITTEN || state == PayoutState.ACCEPTED || state == PayoutState.REJECTED
             || (state == PayoutState.GIVEN_BACK && money == Money.AT_BANK && !has(Evidence.PAID) && !has(Evidence.RETURNED)));
@@ -173,31 +178,35 @@ public final class Payout {
         return LinePlace.day(debitLine);
     }
 
-    /** Whether the bank has said both yes and no. */
+    /** Returns true if the bank has said both yes and no. */
     public boolean isContradicted() {
         return has(Evidence.REJECTED) && !has(Evidence.CREDIT) && (has(Evidence.ACCEPTED) || has(Evidence.PAID) || has(Evidence.DEBIT));
     }
 
-    /** Whether the money is where the state wants it. */
+    /** Returns true if the money is where the state wants it. */
     boolean isBooked() {
         return state.takesMoney() ? money == Money.AT_BANK
             : !state.freesMoney() || (money == Money.WITH_MERCHANT && (fee() == 0 || isFeeBooked));
     }
 
-    /** Whether the merchant's account may have money that the bank has paid or kept. */
+    /** Returns true if the merchant's account may have money that the bank has paid or kept. */
     public boolean holdsBackMerchant() {
-        return state == PayoutState.MISMATCHED || (state == PayoutState.RETURNED && !isBooked())
+        return state == PayoutState.MISMATCHED || suspects().suspend(this)
+            || (state == PayoutState.RETURNED && !isBooked() && !suspects.delayReturn())
             || (money == Money.WITH_MERCHANT && (state.needsPerson() || !isBooked()));
     }
 
-    /** Whether the only news of its return has another amount. */
+    /** Returns true if the only news of its return has another amount. */
     public boolean isReturnInDoubt() {
         return state == PayoutState.RETURNING && has(Evidence.ODD_RETURN) && !has(Evidence.RETURNED);
     }
 
     /** Matter for a person; null = there is none. */
     public String problem() {
-        if (!isBooked()) {
+        if (suspects().suspend(this)) {
+            return question();
+        }
+        if (!isBooked() && !suspects().delayReturn()) {
             return "is " + state.text() + ", but the books cannot follow" + (obstacle == null ? "" : ": " + obstacle);
         }
         if (isReturnInDoubt()) {
@@ -209,18 +218,48 @@ public final class Payout {
             + "). Ask the bank, and run settle --decide " + number + " --as paid, rejected or returned";
     }
 
+    /** Matter of a transfer that can be its return; null = there is none. Unless it is a {@link #problem}, all other money is paid. */
+    public String question() {
+        return suspects().question(this);
+    }
+
+    /** Decisions that can end its {@link #problem} or {@link #question}. */
+    public List<Decision> choices() {
+        if (question() != null) {
+            return suspects.repeats().isEmpty() ? List.of(Decision.BOOKED, Decision.DEPOSIT) : List.of(Decision.DEPOSIT);
+        }
+        if (isReturnInDoubt()) {
+            return List.of(Decision.PAID, Decision.RETURNED);
+        }
+        return state.needsPerson() ? List.of(Decision.PAID, Decision.REJECTED, Decision.RETURNED) : List.of();
+    }
+
+    /** Claims for the transfers that may repeat its return. */
+    public List<Claim> claims() {
+        return suspects().repeats().stream().map(row -> new Claim(number.account(), ReturnsByHand.net(row), Claim.Cause.REFUND,
+            Objects.requireNonNullElse(row.bookDate(), LocalDate.EPOCH), null, row.id())).toList();
+    }
+
     /** The next note. Only one of two processes can make it. */
     Command toNote() {
         if (nextNote == Step.ATTEMPTS) {
             throw new SettleException("payout " + number + " has used all " + Step.ATTEMPTS + " notes. Book it by hand");
         }
-        return Command.transfer().id(id(Step.NOTE, nextNote)).debitAccountId(hold.userData64()).creditAccountId(hold.creditAccountId())
-            .amount(0).ledger(hold.ledger()).code(hold.code()).userData64(fee).userData128(new UUID(debitLine, creditLine))
+        return blankNote(id(Step.NOTE, nextNote)).userData64(fee).userData128(new UUID(debitLine, creditLine))
             .userData32((evidence << REACH_BITS | reach.ordinal()) << STATE_BITS | state.ordinal());
+    }
+
+    Command blankNote(final UUID id) {
+        return Command.transfer().id(id).debitAccountId(hold.userData64()).creditAccountId(hold.creditAccountId()).amount(0)
+            .ledger(hold.ledger()).code(hold.code());
     }
 
     public UUID id(final Step step, final int attempt) {
         return step.id(number.bookDate(), number.account(), attempt);
+    }
+
+    private Suspects suspects() {
+        return state.freesMoney() ? suspects : Suspects.NONE;
     }
 
     /** The line of a daily statement takes the place of a notification's. */

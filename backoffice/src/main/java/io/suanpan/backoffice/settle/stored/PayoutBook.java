@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.UUID;
 
 /**
  * Reads payouts from the ledger, and writes their changes. A change is noted first, and then the money follows the note. Any later
@@ -83,6 +84,32 @@ public final class PayoutBook {
         return effects;
     }
 
+    /** Takes a person's word on the transfers that can be a payout's return. {@link #write} must follow. */
+    public void decideTransfers(final Payout payout, final Decision decision) {
+        final Suspects suspects = Suspects.read(books, payout);
+        if (suspects.areUnknown()) {
+            throw new SettleException("no transfer is in question for " + payout.number + ". Nothing was done");
+        }
+        if (payout.question() == null) {
+            return;
+        }
+        final Transfer posting = suspects.guess() == null ? null : books.record(suspects.booking.otherId());
+        final boolean isRefunded = posting != null && posting.refunded() == posting.amount();
+        if (decision == Decision.BOOKED && (isRefunded || !suspects.repeats().isEmpty())) {
+            throw new SettleException("settlement has given back " + payout.number + " too. Reverse your transfers, or use --as deposit");
+        }
+        if (decision == Decision.BOOKED && suspects.delayReturn()) {
+            payout.decide(Decision.PAID);
+            return;
+        }
+        if (decision == Decision.DEPOSIT && posting != null && !isRefunded) {
+            // The ledger refunds a posting only up to its amount, so the id can be new each time.
+            books.require("the return of " + payout.number, List.of(Command.refund(posting.id()).id(UUID.randomUUID())));
+        }
+        books.require("a note on a payout", suspects.answer(payout, decision == Decision.DEPOSIT));
+        payout.suspects = Suspects.read(books, payout);
+    }
+
     private void pass(final List<Payout> portion, final Reader reader) {
         try {
             reader.onPayouts(stored.complete(portion));
@@ -142,13 +169,19 @@ public final class PayoutBook {
     }
 
     private void giveBack(final Payout payout, final Transfer posting, final List<Transfer> returns) {
-        final ReturnsByHand.Found byHand = ReturnsByHand.before(books, payout, posting);
-        payout.obstacle = byHand.doubt();
-        if (payout.obstacle == null) {
-            final Command refund = Command.refund(posting.id());
+        final Suspects known = Suspects.read(books, payout);
+        final ReturnsByHand.Found byHand = ReturnsByHand.before(books, payout, posting, known.deposits);
+        books.require("a note on a payout", known.ask(payout, byHand.suspects()));
+        if (byHand.used() != null) {
+            final long amount = ReturnsByHand.net(byHand.used());
             send(payout, Step.RETURN, returns,
-                byHand.amount() == 0 ? refund : refund.amount(posting.amount() - byHand.amount()).userData64(byHand.amount()));
+                Command.refund(posting.id()).amount(posting.amount() - amount).userData64(amount).userData128(byHand.used().id()));
+        } else if (byHand.suspects().isEmpty()) {
+            send(payout, Step.RETURN, returns, Command.refund(posting.id()));
+        } else {
+            payout.obstacle = "a transfer may have given it back already";
         }
+        payout.suspects = Suspects.read(books, payout);
     }
 
     private static Command toBank(final Transfer hold, final long amount) {

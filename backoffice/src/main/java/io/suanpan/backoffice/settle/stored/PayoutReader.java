@@ -77,5 +77,8 @@ public final class PayoutReader {
             payout.catchUp(takings > 0, isOfFile ? Payout.Reach.WHOLE_FILE : Payout.Reach.EXCEPTION);
         }
         payout.isFeeBooked = payout.fee() > 0 && !done(payout, Step.RETURN_FEE).isEmpty();
+        if (payout.state().freesMoney() && takings > 0) {
+            payout.suspects = Suspects.read(books, payout);
+        }
     }
 }

@@ -1,14 +1,18 @@
 package io.suanpan.backoffice.settle.stored;
 
+import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import io.suanpan.client.Transfer;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -18,51 +22,71 @@ import java.util.stream.Stream;
 public final class ReturnsByHand {
     /** Runs, and days of any plan, whose payouts a transfer is compared with. */
     private static final int RUNS = 45;
-    /** Most transfers in a message. */
-    private static final int NAMED = 5;
 
     private ReturnsByHand() {}
 
     /**
      * Result of the search before settlement books a return.
      *
-     * @param amount part that a person has given back, whole or less the bank's fee; 0 = nobody has
-     * @param doubt  reason why that is not known; null = it is
+     * @param used     transfer that counts as the return, whole or less the bank's fee; null = none does
+     * @param suspects transfers that a person must decide. The return waits for that, unless one of them is used
      */
-    record Found(long amount, String doubt) {}
+    record Found(Transfer used, List<Transfer> suspects) {}
 
-    /** Whether a row of a merchant's statement has the form of such a transfer, or of its reversal. */
+    /** Returns true if a row of a merchant's statement has the form of such a transfer, or of its reversal. */
     public static boolean mayConcern(final StatementRow row, final long bank, final long merchant) {
         return mayBeOne(row, bank, merchant) || (row.creditAccountId() == bank && isUndoing(row));
     }
 
-    /** Searches the transfers since a payout. One with the payout's amount is its return, whatever code a script has given it. */
-    static Found before(final Books books, final Payout payout, final Transfer posting) {
+    /**
+     * Searches the transfers since a payout. One with the payout's amount counts as its return, whatever code a script has given it. But
+     * only the code of payouts shows that it is no deposit.
+     */
+    static Found before(final Books books, final Payout payout, final Transfer posting, final Set<UUID> deposits) {
         final List<Transfer> unused = new ArrayList<>();
         if (!match(books, payout.hold, unused, new ArrayList<>())
             && !books.walk(Statement.of(payout.number.account()).creditsOnly().fromNs(posting.timestampNs()), row -> {})) {
             throw new SettleException("the node lacks postings of account " + payout.number.account() + ", so it cannot tell if payout "
                 + payout.number + " was given back already. Run suanpan history rebuild, and then this command again");
         }
-        for (final Transfer row : unused) {
-            if (posting.refunded() == 0 && (net(row) == posting.amount() || net(row) == posting.amount() - payout.fee())) {
-                return new Found(net(row), null);
-            }
+        unused.removeIf(row -> deposits.contains(row.id()));
+        final Transfer used = unused.stream()
+            .filter(row -> posting.refunded() == 0 && (net(row) == posting.amount() || net(row) == posting.amount() - payout.fee()))
+            .min(Comparator.comparing(row -> row.code() != payout.hold.code())).orElse(null);
+        if (used != null) {
+            return new Found(used, used.code() == payout.hold.code() ? List.of() : List.of(used));
         }
-        final String suspects = posting.refunded() == posting.amount() ? null : suspects(unused, payout.hold);
-        return new Found(0, suspects == null ? null
-            : suspects + " from the bank account may have given it back already. If so, reverse that, or keep it and run settle --decide "
-                + payout.number + " --as paid. If it is other money, book the return as one transfer of the payout's amount with code "
-                + payout.hold.code());
+        return new Found(null, posting.refunded() == posting.amount() ? List.of() : suspects(unused, payout.hold));
     }
 
-    /** Finds a transfer that may repeat a booked return, or a reversal that undoes one. Returns the problem; null = there is none. */
-    public static String after(final Books books, final Runs runs, final LocalDate date, final long merchant,
-        final List<StatementRow> rows) {
+    /** Book dates of the payouts that a transfer is compared with: those of a plan's newest runs, and the days up to a date. */
+    public static List<LocalDate> dates(final Runs runs, final LocalDate last) {
         final List<Run> all = runs.all();
-        final List<LocalDate> dates = Stream.concat(all.subList(Math.max(0, all.size() - RUNS), all.size()).stream().map(Run::bookDate),
-            date.minusDays(RUNS).datesUntil(date)).distinct().toList();
+        return Stream.concat(all.subList(Math.max(0, all.size() - RUNS), all.size()).stream().map(Run::bookDate),
+            last.minusDays(RUNS).datesUntil(last.plusDays(1))).distinct().toList();
+    }
+
+    /** Reads the rows that may concern the returns of some dates, from a time on. Null = the node lacks some. */
+    public static List<StatementRow> rows(final Books books, final List<LocalDate> dates, final long merchant, final long fromNs) {
         final List<Transfer> returns = records(books, Step.RETURN, dates, merchant);
+        final List<StatementRow> rows = new ArrayList<>();
+        return returns.isEmpty() || books.walk(Statement.of(merchant).fromNs(fromNs), row -> {
+            if (rows.size() < Books.PORTION && returns.stream().anyMatch(booked -> mayConcern(row, booked.debitAccountId(), merchant))) {
+                rows.add(row);
+            }
+        }) ? rows : null;
+    }
+
+    /**
+     * Finds the transfers that may repeat a booked return, and a reversal that undoes one.
+     *
+     * @param plan  null = nothing is noted
+     * @param asked receives the payouts for which transfers are in question
+     * @return any other problem; null = there is none
+     */
+    public static String after(final Books books, final Plan plan, final List<LocalDate> dates, final long merchant,
+        final List<StatementRow> rows, final Consumer<Payout> asked) {
+        final List<Transfer> returns = rows.isEmpty() ? List.of() : records(books, Step.RETURN, dates, merchant);
         if (returns.isEmpty()) {
             return null;
         }
@@ -74,24 +98,47 @@ public final class ReturnsByHand {
             .toList();
         for (final Transfer booked : returns) {
             final Transfer hold = books.record(Step.PAYOUT.id(Step.date(booked.id()), merchant));
-            final PayoutNumber number = PayoutNumber.ofStep(booked.id(), merchant);
-            if (booked.userData64() == 0) {
-                final String suspects = suspects(unused.stream().filter(row -> row.timestampNs() > booked.timestampNs()
-                    && (net(row) == hold.amount() || !isOfAnother(row, holds, returns))).toList(), hold);
-                if (suspects != null) {
-                    return suspects + " may give back payout " + number + ", which was given back already. Reverse that. "
-                        + "If it is other money, book it again through a clearing account";
+            final Payout payout = new Payout(PayoutNumber.ofStep(booked.id(), merchant), hold);
+            if (booked.userData64() == 0 || net(books.record(booked.otherId())) == 0) {
+                final List<Transfer> later = unused.stream().filter(row -> row.timestampNs() > booked.timestampNs()
+                    && (net(row) == hold.amount() || !isOfAnother(row, holds, returns))).toList();
+                if (!suspects(later, hold).isEmpty()) {
+                    ask(books, plan, payout, booked, later, asked);
                 }
             } else if (rows.stream().anyMatch(row -> isUndoing(row) && row.timestampNs() > booked.timestampNs())) {
                 final List<Transfer> lacking = new ArrayList<>();
                 match(books, hold, new ArrayList<>(), lacking);
                 if (lacking.stream().anyMatch(each -> each.id().equals(booked.id()))) {
-                    return "the transfer that gave back payout " + number + " was reversed, so the merchant lacks that money. "
+                    return "the transfer that gave back payout " + payout.number + " was reversed, so the merchant lacks that money. "
                         + "Book the same amount again from the bank account, with code " + hold.code();
                 }
             }
         }
         return null;
+    }
+
+    /** Amount of a transfer that is not refunded. */
+    static long net(final Transfer row) {
+        return row.amount() - row.refunded();
+    }
+
+    /** The next run does not read these rows again, so the notes and a mark on the payout's run keep the question. */
+    private static void ask(final Books books, final Plan plan, final Payout payout, final Transfer booked, final List<Transfer> later,
+        final Consumer<Payout> asked) {
+        new PayoutReader(books).complete(List.of(payout));
+        final List<Transfer> suspects = suspects(later.stream().filter(row -> !payout.suspects.deposits.contains(row.id())).toList(),
+            payout.hold);
+        if (suspects.isEmpty() || payout.money != Payout.Money.WITH_MERCHANT) {
+            return;
+        }
+        if (plan != null) {
+            final Runs runs = new Runs(books, payout.hold.userData64());
+            final Run run = runs.of(payout.number.bookDate());
+            books.require("a note on a payout", payout.suspects.ask(payout, suspects));
+            books.require("a mark", run == null ? List.of() : List.of(runs.remark(plan, run, Remark.WATCHED, 0)));
+        }
+        payout.suspects = payout.suspects.with(suspects, booked);
+        asked.accept(payout);
     }
 
     /**
@@ -121,17 +168,16 @@ public final class ReturnsByHand {
     }
 
     /**
-     * Names the transfers that can be a payout's return; null = none can. Those with another code are evidently other money if each is
+     * Finds the transfers that can be a payout's return. Those with another code are evidently other money if each is
      * larger than the payout, or if together they are less than half of it.
      */
-    private static String suspects(final List<Transfer> rows, final Transfer hold) {
+    private static List<Transfer> suspects(final List<Transfer> rows, final Transfer hold) {
         final List<Transfer> possible = rows.stream().filter(row -> row.code() == hold.code() || net(row) <= hold.amount()).toList();
         final long sum = possible.stream().mapToLong(ReturnsByHand::net).sum();
-        return sum < hold.amount() - sum && possible.stream().noneMatch(row -> row.code() == hold.code()) ? null
-            : possible.stream().limit(NAMED).map(row -> "transfer " + row.id()).collect(Collectors.joining(" and "));
+        return sum < hold.amount() - sum && possible.stream().noneMatch(row -> row.code() == hold.code()) ? List.of() : possible;
     }
 
-    /** Whether a transfer has the very amount of an earlier payout that settlement has not given back. */
+    /** Returns true if a transfer has the very amount of an earlier payout that settlement has not given back. */
     private static boolean isOfAnother(final Transfer row, final List<Transfer> holds, final List<Transfer> returns) {
         return holds.stream().anyMatch(hold -> hold.amount() == net(row) && hold.timestampNs() < row.timestampNs()
             && returns.stream().noneMatch(booked -> Step.date(booked.id()).equals(Step.date(hold.id()))));
@@ -149,9 +195,5 @@ public final class ReturnsByHand {
 
     private static boolean isUndoing(final Transfer row) {
         return row.kind().equals("reverse") || row.kind().equals("refund");
-    }
-
-    private static long net(final Transfer row) {
-        return row.amount() - row.refunded();
     }
 }

@@ -53,7 +53,8 @@ public final class SettleVerb extends Verb {
         description = "Resolve this payout whose status is unclear, or the unclear payouts of this bank file. Ask the bank first.")
     private String decided;
 
-    @Option(names = "--as", paramLabel = "paid|rejected|returned", description = "With --decide: the actual outcome of the payout.")
+    @Option(names = "--as", paramLabel = "STATE",
+        description = "With --decide: paid, rejected or returned. For transfers that can be its return: booked or deposit.")
     private Decision decision;
 
     @Option(names = "--status", description = "List the settled book dates, and the payouts that wait for the bank.")
