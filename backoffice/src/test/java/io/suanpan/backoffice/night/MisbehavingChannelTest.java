@@ -69,9 +69,9 @@ class MisbehavingChannelTest {
         CART_FAILS, CART_TAKEN_BACK, CART_CHARGEBACK, CART_PORTAL_REFUND
     }
 
-    /** Versions of a bill that have a row. */
+    /** Versions of a bill that have a row. Both have a pending one. */
     private enum Version {
-        BOTH, WRONG, RIGHT
+        BOTH, WRONG, RIGHT, PENDING
     }
 
     /** The day is that of its booking. */
@@ -90,7 +90,8 @@ class MisbehavingChannelTest {
     /** Row of a bill, with the money that it says has moved. Only sales and refunds move the commission. */
     private record Row(Sale sale, int day, String kind, String step, long amount, boolean isFailed, long money, Version version) {
         String line() {
-            return String.join(",", kind, sale.number, step, Long.toString(amount), isFailed ? "no\n" : "ok\n");
+            return String.join(",", kind, sale.number, step, Long.toString(amount),
+                isFailed ? "no\n" : version == Version.PENDING ? "later\n" : "ok\n");
         }
 
         long share(final long account) {
@@ -127,7 +128,7 @@ class MisbehavingChannelTest {
         shop.merchants(SLOW + ",Slow,2,slow,", MARKET + ",Market,3,default,");
         shop.write("map.conf", """
             columns { merchant-no = no, refund-no = step, dispute-no = step, amount = amount, kind = kind, status = state }
-            unit = minor, refunds = negative, statuses { ok = success, no = failed }
+            unit = minor, refunds = negative, statuses { ok = success, later = pending, no = failed }
             kinds { P = payment, R = refund, C = chargeback, O = other }
             """);
         plan = Shop.SETTLES + "channels.pay { key = user_data_128, stop-above = 1000000, bill = \"bill-{date}\" }\n"
@@ -196,6 +197,11 @@ class MisbehavingChannelTest {
             }
         }
         final Sale last = sale.of(sale.sellers.size() - 1);
+        if (trouble.name().matches("(OUR|PORTAL)_REFUND.*|REFUND_NEVER_MADE|(WON_)?CHARGEBACK") && random.nextBoolean()) {
+            final String kind = trouble.name().endsWith("CHARGEBACK") ? "C" : "R";
+            tell("pending first");
+            rows.add(new Row(sale, today, kind, kind + sale.number, -PART, false, 0, Version.PENDING));
+        }
         switch (trouble) {
             case OUR_REFUND, OUR_REFUND_FAILS, PORTAL_REFUND, PORTAL_REFUND_FAILS, CART_PORTAL_REFUND -> row(last, later, "R", -PART);
             case CHARGEBACK, WON_CHARGEBACK, REFUND_AND_CHARGEBACK, CART_CHARGEBACK -> row(last, later, "C", -PART);
@@ -381,7 +387,7 @@ class MisbehavingChannelTest {
             try {
                 shop.breaks().decide(each.id().toString(), choice);
             } catch (final BadInputException e) { // the sale is not booked yet, or another break has ended it or comes first
-                assertTrue(e.getMessage().matches(".*(no merchant is known|is not the id of an open break|counts for no break).*"),
+                assertTrue(e.getMessage().matches(".*(no merchant is known|is not the id of an open break|counts for no break|pending).*"),
                     () -> e + " " + story);
             }
         }

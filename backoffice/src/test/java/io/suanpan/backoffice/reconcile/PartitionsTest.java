@@ -55,7 +55,7 @@ class PartitionsTest {
 
             final List<Match> found = new ArrayList<>();
             final Partitions.Counts counts = rows.match(compared, new OrderControls(), ReconcileProgress.NONE, found::add);
-            assertIterableEquals(all.stream().filter(match -> !match.isPlain()).toList(), found);
+            assertIterableEquals(all.stream().map(new PendingRows.SameBill()::filter).filter(match -> !match.isPlain()).toList(), found);
             assertEquals(all.stream().collect(
                 Collectors.toMap(match -> new Summary.Group(match.outcome(), match.kind()), Summary.Tally::of, Summary.Tally::plus)),
                 counts.tallies);

@@ -186,7 +186,7 @@ public final class Books implements Records {
         }
     }
 
-    /** Whether an account is known to have moved no money from the beginning of a book date until a time. Needs no row before that. */
+    /** Returns true if an account has moved no money from the beginning of a book date until a time. Needs no row before that. */
     public boolean hasRested(final long account, final LocalDate since, final long untilNs) {
         final Balances closing = closing(account, since.minusDays(1));
         final Standing later = closing == null ? null : Standing.before(this, account, untilNs);
