@@ -143,7 +143,9 @@ public final class Breaks {
             && review.book(risk.item)) {
             return "it is booked on its order";
         }
-        final boolean canBook = review != null && review.channel().suspense() != 0 && (risk == null || risk.item.isCorrectable());
+        // After a lost directory, a correction ends its item at the pending row already.
+        final boolean canBook = review != null && review.channel().suspense() != 0
+            && (risk == null || risk.item.isCorrectable() || risk.state == Break.State.IN_SUSPENSE);
         if (choice == Choice.US && !canBook) {
             return "nothing is withheld for it any more. Nothing is booked: " + obstacle(review, risk);
         }

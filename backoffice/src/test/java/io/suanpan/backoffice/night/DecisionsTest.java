@@ -98,6 +98,7 @@ class DecisionsTest {
         pay; refund; bill P1000 R-300 R-300!                                                        |  700 |   0 | 300
         pay; refund; bill P1000; bill; correct; decide; bill R-300!                                 |  700 |   0 | 300
         pay; bill P1000; bill C-300; bill C300; decide; replace 2                                   |  400 |   0 | 300
+        pay; refund; bill P1000 R-300?; bill R-300!; correct; lose                                  |  700 |   0 | 300
         # Replaced bills
         pay; bill P1300; decide; replace 0 P1000                                                    |  700 |   0 | 300
         pay; bill P1300; decide; replace 0 P1100                                                    |  770 |   0 | 330
