@@ -34,6 +34,17 @@ class DirectoryTest {
         }
     }
 
+    @Test
+    void shouldFreeTheDirectoryAfterAnInterruptHasClosedItsLock() {
+        try (DirectoryLock lock = DirectoryLock.take(directory)) {
+            Thread.currentThread().interrupt();
+            assertThrows(RuntimeException.class, () -> lock.cleanlyClosed("boot"));
+        } finally {
+            Thread.interrupted();
+        }
+        DirectoryLock.take(directory).close();
+    }
+
     /** Looking at a lock, or being refused, must not lose the one that the process has. */
     @Test
     void shouldStillHaveTheDirectoryAfterASecondOpeningWasRefused() throws Exception {

@@ -36,6 +36,7 @@ public final class DirectoryLock implements AutoCloseable {
 
     private final Path taken;
     private final FileChannel channel;
+    private boolean isClosed;
     private final String lastBoot;
     private final String lastState;
     private long forcedSequence;
@@ -224,7 +225,8 @@ public final class DirectoryLock implements AutoCloseable {
     @Override
     public void close() {
         synchronized (TAKEN) {
-            if (channel.isOpen()) {
+            if (!isClosed) { // the channel may be closed already, by an interrupt
+                isClosed = true;
                 closeQuietly(channel);
                 TAKEN.remove(taken);
             }
