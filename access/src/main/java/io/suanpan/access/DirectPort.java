@@ -6,6 +6,7 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.host.AnswerTime;
 import io.suanpan.engine.host.StackRoom;
 import io.suanpan.engine.host.StageGuest;
+import io.suanpan.engine.ring.Submission;
 import java.nio.ByteOrder;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -65,7 +66,9 @@ public final class DirectPort {
             return;
         }
         final Protocol.Denial denial = protocol.check(batch, options, key);
-        if (denial != null) {
+        if (!node.status().isRunning()) {
+            answer.onRefused(Submission.STOPPED, batch);
+        } else if (denial != null) {
             answer.refuse(denial.status(), denial.text());
         } else if ((options & Wire.LOCAL) != 0) {
             protocol.answerLocally(batch, options, key, bytes.getLong(Wire.HEADER_BYTES, ORDER), answer);

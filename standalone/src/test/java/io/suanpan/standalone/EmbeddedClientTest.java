@@ -19,6 +19,7 @@ import io.suanpan.engine.host.ThreadEnd;
 import io.suanpan.engine.ring.Await;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -95,6 +96,23 @@ class EmbeddedClientTest {
     }
 
     @Test
+    void shouldKeepTheOrderOfCallsWhileTheRingIsFull() {
+        hang();
+        final List<CompletableFuture<Outcome>> paid = new ArrayList<>();
+        while (node.engine().status().overloaded() == 0) {
+            paid.add(client.submit(order("N" + paid.size())));
+        }
+        paid.add(client.submit(order("N" + paid.size())));
+        released.countDown();
+        paid.get(0).join();
+        paid.add(client.submit(order("N" + paid.size())));
+
+        assertEquals(10L * paid.size(), client.execute(Account.read(2)).creditsPosted());
+        final List<Long> sequences = paid.stream().map(future -> future.join().sequence()).toList();
+        assertTrue(sequences.stream().sorted().toList().equals(sequences));
+    }
+
+    @Test
     void shouldEndCallsAsUnknownAtTheirDeadline() {
         hang();
         final SuanpanClient hasty = client.within(Duration.ofMillis(30));
@@ -125,6 +143,7 @@ class EmbeddedClientTest {
 
         assertEquals(Outcome.Status.NOT_APPLIED, client.execute(order("A")).status());
         assertEquals(Outcome.Status.NOT_APPLIED, client.submit(order("A")).join().status());
+        assertThrows(UnansweredException.class, () -> client.execute(Transfer.search("A")));
     }
 
     @Test

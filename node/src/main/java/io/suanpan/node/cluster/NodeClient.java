@@ -154,7 +154,7 @@ public final class NodeClient {
         if (cause instanceof SSLException) {
             return "cannot be trusted: " + cause.getMessage() + ". Name its certificate in SUANPAN_CERTIFICATE";
         }
-        return cause instanceof IOException 
+        return cause instanceof IOException
             ? "closed the connection: it needs https:// because it has TLS, or it is starting or stopping" : "cannot be asked: " + cause;
     }
 }

@@ -2,6 +2,7 @@ package io.suanpan.client.link;
 
 import io.suanpan.client.wire.Answer;
 import io.suanpan.client.wire.Layout;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.Queue;
 import java.util.Set;
@@ -27,6 +28,10 @@ public final class DirectLink implements Link {
     private final AtomicLong openBytes = new AtomicLong();
     /** Futures that were sent or answered since the client's thread last looked. */
     private final Queue<Exchange> news = new ConcurrentLinkedQueue<>();
+    /** Futures that wait for room in the node, in their order. No later call passes them. */
+    private final Queue<Exchange> backlog = new ConcurrentLinkedQueue<>();
+    private final AtomicLong backlogAdded = new AtomicLong();
+    private final AtomicLong backlogRemoved = new AtomicLong();
     /** Null = there was no future yet. */
     private Thread thread;
     private volatile boolean isClosed;
@@ -64,7 +69,7 @@ public final class DirectLink implements Link {
     }
 
     private void await(final Exchange exchange) {
-        exchange.send();
+        exchange.sendAfterBacklog();
         boolean wasInterrupted = false;
         while (!exchange.advance()) {
             exchange.sleep();
@@ -76,15 +81,32 @@ public final class DirectLink implements Link {
     }
 
     private void begin(final Exchange exchange) {
-        exchange.send();
+        final boolean isTaken = backlog.isEmpty() && exchange.offer();
         openBytes.addAndGet(exchange.call.message.length());
-        exchange.isBegun = true;
-        news.add(exchange);
+        if (isTaken) {
+            exchange.handOver();
+        } else {
+            backlogAdded.incrementAndGet();
+            backlog.add(exchange);
+        }
         if (isClosed) { // the client's thread may have ended
-            endNews();
-        } else if (exchange.answer != null) {
+            endFutures();
+        } else if (!isTaken || exchange.answer != null) {
             LockSupport.unpark(exchange.owner);
         }
+    }
+
+    /** Sends the oldest future of the backlog. Returns false if there is none, or the node has no room. */
+    private boolean sendBacklog() {
+        final Exchange first = backlog.peek();
+        if (first == null || !(first.isOver() || first.offer())) {
+            return false;
+        }
+        if (backlog.remove(first)) {
+            first.handOver();
+        }
+        backlogRemoved.incrementAndGet();
+        return true;
     }
 
     private synchronized Thread thread() {
@@ -101,25 +123,28 @@ public final class DirectLink implements Link {
         long lookNs = System.nanoTime();
         while (!isClosed) {
             final Exchange next = news.poll();
-            if (next == null) {
-                LockSupport.parkNanos(this, TICK_NS);
-            } else if (next.advanceFuture()) {
+            if (next != null && next.advanceFuture()) {
                 open.remove(next);
-            } else {
+            } else if (next != null) {
                 open.add(next);
+            } else if (!sendBacklog()) {
+                LockSupport.parkNanos(this, TICK_NS);
             }
             if (System.nanoTime() - lookNs >= TICK_NS) {
                 open.removeIf(Exchange::advanceFuture);
+                backlog.stream().filter(Exchange::isOver).forEach(Exchange::advanceFuture);
                 lookNs = System.nanoTime();
             }
         }
         open.forEach(Exchange::advanceFuture);
-        endNews();
+        endFutures();
     }
 
-    private void endNews() {
-        for (Exchange next = news.poll(); next != null; next = news.poll()) {
-            next.advanceFuture();
+    private void endFutures() {
+        for (final Queue<Exchange> waiting : Arrays.asList(news, backlog)) {
+            for (Exchange next = waiting.poll(); next != null; next = waiting.poll()) {
+                next.advanceFuture();
+            }
         }
     }
 
@@ -179,6 +204,8 @@ public final class DirectLink implements Link {
         private volatile byte[] answer;
         /** True = the owner has taken the call over, and must be told of answers. */
         private volatile boolean isBegun;
+        /** Number of futures that must have left the backlog before it is sent. */
+        private long behind;
         private boolean hasEnded;
         private String trouble = "the node does not answer";
 
@@ -187,7 +214,40 @@ public final class DirectLink implements Link {
             this.owner = owner;
         }
 
-        void send() {
+        /** Sends a call that is awaited, or lets {@link #advance} do so when the earlier futures have left. */
+        void sendAfterBacklog() {
+            behind = backlogAdded.get();
+            if (backlogRemoved.get() >= behind) {
+                send();
+            } else {
+                call.retryNs = System.nanoTime();
+            }
+        }
+
+        /** Sends a future, unless it has ended. Returns false if the node has no room for it. */
+        synchronized boolean offer() {
+            if (!hasEnded) {
+                send();
+            }
+            final byte[] bytes = answer;
+            if (bytes == null || wrap(bytes).status() != Answer.OVERLOADED) {
+                return true;
+            }
+            read(wrap(bytes));
+            return false;
+        }
+
+        /** Lets the client's thread watch a future. */
+        void handOver() {
+            isBegun = true;
+            news.add(this);
+        }
+
+        boolean isOver() {
+            return isClosed || System.nanoTime() - call.deadlineNs >= 0;
+        }
+
+        private void send() {
             call.isSent = true;
             port.send(call.message.bytes(1, true), call.isAwaited(), this);
         }
@@ -234,12 +294,11 @@ public final class DirectLink implements Link {
             if (bytes != null && read(wrap(bytes))) {
                 return true;
             }
-            final long nowNs = System.nanoTime();
-            if (isClosed || nowNs - call.deadlineNs >= 0) {
+            if (isOver()) {
                 call.unanswered((isClosed ? "the client was closed" : "no answer before the deadline") + "; last trouble: " + trouble);
                 return true;
             }
-            if (!call.isSent && nowNs - call.retryNs >= 0) {
+            if (!call.isSent && System.nanoTime() - call.retryNs >= 0 && backlogRemoved.get() >= behind) {
                 send();
             }
             return false;
