@@ -23,7 +23,7 @@ final class ChannelCaptures {
     static OrderCommand call(final Books books, final OpenItem item, final BillOrders.Found found) {
         final OrderRecord order = found.order();
         final boolean hasKnownShares = order.payees().size() == 1 || (order.captured() == 0 && item.owed() == order.amount());
-        if (!hasKnownShares || !(isLate(order) || isLarger(item, found))) {
+        if (!hasKnownShares || ChannelPayments.isOvertaken(order) || !(isLate(order) || isLarger(item, found))) {
             return null;
         }
         return movesItsAmount(books, capture(item, found).scope(found.scope())) ? capture(item, found) : null;

@@ -36,6 +36,7 @@ final class Facts {
     private final Books books;
     private final Channel channel;
     private final BillOrders orders;
+    private final ChannelPayments payments;
     private final ChannelNights nights;
     private final NightReport report;
     /** Steps that stand for an item already. */
@@ -78,16 +79,24 @@ final class Facts {
         this.books = books;
         this.channel = nights.channel();
         this.orders = nights.orders();
+        this.payments = new ChannelPayments(books, nights, report);
         this.nights = nights;
         this.report = report;
     }
 
-    /** Finds the step that the books have for an item already. Returns its book date; null = they lack it. */
+    /**
+     * Finds the step that the books have for an item already. Returns its book date; null = they lack it. The report then gets the call
+     * for a payment that no rule can book.
+     */
     LocalDate find(final OpenItem item) {
         final Fact fact = Fact.of(item);
         final boolean isSought = fact != null && (fact != Fact.CAPTURE || ++sales <= MOST_SALES);
         final BillOrders.Found found = isSought ? orders.order(item.parts(), item.saleNo()) : null;
-        return found == null ? null : claim(item, fact, found);
+        final LocalDate date = found == null ? null : claim(item, fact, found);
+        if (date == null && isSought && fact == Fact.CAPTURE && item.since().plusDays(channel.carryDays()).isBefore(nights.next())) {
+            payments.advise(item);
+        }
+        return date;
     }
 
     /**
@@ -109,14 +118,15 @@ final class Facts {
     /** Books an item on its order, if nothing is in doubt. Returns the book date of its step; null = it is not booked. */
     LocalDate book(final OpenItem item) {
         final Fact fact = Fact.of(item);
-        final BillOrders.Found found = fact == null ? null
+        final BillOrders.Found declined = fact == Fact.CAPTURE ? payments.declined(item) : null;
+        final BillOrders.Found found = fact == null || declined != null ? declined
             : (fact == Fact.CAPTURE ? orders.withUnpaid() : orders).order(item.parts(), item.saleNo());
         final OrderCommand call = found == null ? null : switch (fact) {
             case CHARGEBACK, CHARGEBACK_REVERSAL -> dispute(item, found);
             case FAILED_REFUND -> failure(item, found);
             case REFUND -> refund(item, found);
             case FAILED_SALE -> failedSale(item, found);
-            case CAPTURE -> ChannelCaptures.call(books, item, found);
+            case CAPTURE -> declined != null ? payments.call(item, found) : ChannelCaptures.call(books, item, found);
         };
         if (call == null) {
             return null;

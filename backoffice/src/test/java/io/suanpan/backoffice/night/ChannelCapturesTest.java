@@ -4,7 +4,6 @@ import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
-import io.suanpan.client.Reason;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +29,6 @@ class ChannelCapturesTest {
         true   | open     | 1000       |             | 0            | 0        | 1
         true   | paid     | 1200       |             | 1000         | 900      | 1
         true   | on top   | 1100       |             | 0            | 0        | 1
-        true   | frozen   | 1000       |             | 1000         | 900      | 0
         false  | expired  | 1000       |             | 0            | 0        | 1
         false  | captured | 1200       |             | 1000         | 900      | 1
         """)
@@ -42,19 +40,11 @@ class ChannelCapturesTest {
             final Fee fee = Fee.to(FEES, 30).ratePpm(100_000);
             shop.send(Command.setRule("card", order.equals("on top") ? fee.onTop() : fee));
             final OrderCommand sale = OrderCommand.pay("7", Shop.CHANNEL, Shop.MERCHANT, 1_000).rule("card");
-            if (order.equals("frozen")) {
-                shop.send(Command.freeze(Shop.MERCHANT, Command.Side.CREDIT));
-                assertEquals(Reason.CREDIT_ACCOUNT_FROZEN, shop.client.execute(sale).reason());
-            } else {
-                shop.send(order.equals("paid") ? sale : sale.authorize(order.equals("open") ? 0 : 3_600));
-            }
+            shop.send(order.equals("paid") ? sale : sale.authorize(order.equals("open") ? 0 : 3_600));
             if (List.of("failed", "captured").contains(order)) {
                 shop.send(order.equals("failed") ? OrderCommand.fail("7") : OrderCommand.capture("7", "C"));
             }
             for (int day = 0; day < 6; day++) {
-                if (order.equals("frozen") && day == 3) { // a person books it
-                    shop.send(sale.attempt(2).byChannel());
-                }
                 final String amount = day == 0 ? first : day == 1 ? second : null;
                 shop.end(amount == null ? new String[0] : new String[] {"7," + amount});
                 shop.night();

@@ -203,6 +203,8 @@ public enum ResultCode {
     OUTCOME_CHANGED(144, false),
     /** The order has no such payer or payee. */
     PARTY_NOT_FOUND(145, false),
+    /** The channel has captured an authorization that a later attempt has replaced; book it by {@code pay_order} with a new number. */
+    CAPTURE_NEEDS_NEW_ORDER(146, false),
     /** The requested record does not exist. */
     NOT_FOUND(200, false),
     /** The table of accounts is full. Nothing was changed, and the id can be used again. */

@@ -127,6 +127,8 @@ public enum RuleChange {
     PAYEES_SHARE_DISPUTE_FEE(7, "the first payee of an order pays the whole fee of a dispute"),
     /** A payment and a capture can be facts of the channel. */
     CHANNEL_TAKES_MONEY(7, "a capture after the expiry or above the authorization, or a payment to a frozen account, cannot be booked"),
+    /** A payment that a freeze of credits has declined keeps its fee rule, if it has one payer and one payee. */
+    DECLINE_KEEPS_TERMS(7, null),
     /** A refund of an order leaves a note for each further posting that it takes from, which a command with its number finds. */
     REFUND_GUARDS_ITS_PARTS(7, "a refund by id can repeat a refund of an order with several captures or parts"),
     /** No closed account stops a fact of the channel. */

@@ -84,6 +84,7 @@ final class OrderLawsTest {
     private RulesVersion last;
     /** Whether the last attempt that was made is an authorization. */
     private boolean isAuthorized;
+    private int attemptsMade;
     private long first;
     private long ids;
 
@@ -134,6 +135,7 @@ final class OrderLawsTest {
         moved.clear();
         possibleFailures.clear();
         isAuthorized = false;
+        attemptsMade = 0;
         if (!rig.ledger().rules().has(RuleChange.ORDER_CALLS)) {
             payWithAnId();
         }
@@ -265,7 +267,9 @@ final class OrderLawsTest {
         if (operation == Operation.CAPTURE_ORDER && !isDecision && call.amount() > 0 && isRefused && !result.replayed()) {
             require(!isAuthorized, Law.FACT_MOVES_ITS_AMOUNT);
         }
+        require(result.code() != ResultCode.CAPTURE_NEEDS_NEW_ORDER || attemptsMade > 1, Law.FACT_MOVES_ITS_AMOUNT);
         if (operation == Operation.PAY_ORDER && result.code() == ResultCode.OK) {
+            attemptsMade++;
             isAuthorized = (call.flags() & OrderFrames.AUTHORIZE) != 0;
         }
         final boolean isRefund = operation == Operation.REFUND_ORDER && !isDecision

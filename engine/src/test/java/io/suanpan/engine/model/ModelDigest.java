@@ -133,6 +133,7 @@ final class ModelDigest {
             pack(content.ledger(), content.code(), content.flags()),
             how, record.timestamp(), record.sequence(),
             isBurnt ? record.reason().number() + ((long) record.declined().details().leg() << 32) + (record.settled() << 40)
+                + ((long) record.keptTerms() << 41)
                 : state.expiryDate(record) == 0 ? record.settled()
                 : Long.MIN_VALUE + ((long) state.expiryDate(record) << 41) + record.settled() - content.amount());
     }

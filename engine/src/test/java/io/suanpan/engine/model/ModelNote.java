@@ -44,7 +44,8 @@ record ModelNote(OrderEvent event, Command call, Figures figures, int ledger, lo
     static ModelNote of(final OrderEvent.Kind kind, final ModelRecord record, final int attempt, final long amount) {
         final boolean isBurnt = record.has(ModelRecord.BURNT);
         return new ModelNote(new OrderEvent(kind, isBurnt ? record.reason() : ResultCode.OK, "", attempt, amount, 0, record.id(),
-            record.timestamp(), record.bookDate(), 0, 0, 0, false, 0, Map.of(),
+            record.timestamp(), record.bookDate(), record.keptTerms() == 0 ? 0 : record.content().debitAccountId(),
+            record.keptTerms() == 0 ? 0 : record.content().creditAccountId(), 0, false, 0, Map.of(),
             record.role() != 0 && record.hasFlag(OrderFrames.BY_CHANNEL)),
             null, isBurnt ? record.declined().figures() : null);
     }
@@ -114,7 +115,8 @@ record ModelNote(OrderEvent event, Command call, Figures figures, int ledger, lo
         final boolean isByChannel = call == null ? event.byChannel() : isDone() && takes(event.kind()) && has(OrderFrames.BY_CHANNEL);
         if (isAttemptToPay()) {
             return new OrderEvent(event.kind(), event.result(), event.number(), event.attempt(), event.amount(), event.fee(), event.id(),
-                event.timestamp(), event.bookDate(), 0, 0, 0, false, 0, Map.of(), isByChannel);
+                event.timestamp(), event.bookDate(), call == null ? event.payer() : 0, call == null ? event.payee() : 0, 0, false, 0,
+                Map.of(), isByChannel);
         }
         return new OrderEvent(event.kind(), event.result(), event.number(), isOutcome() ? 1 : event.attempt(), event.amount(), event.fee(),
             event.id(), event.timestamp(), event.bookDate(), call.debitAccountId(), call.order().stepPayee(),

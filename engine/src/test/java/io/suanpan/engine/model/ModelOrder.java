@@ -351,6 +351,10 @@ final class ModelOrder {
         return opening;
     }
 
+    ModelFeeRules.Version shownRule() {
+        return isMade() || isRetried || first == null || first.keptTerms() == 0 ? rule() : state.feeRules().at(first.keptTerms() - 1);
+    }
+
     ModelFeeRules.Version rule() {
         return isMade() ? state.feeRules().at(first.rule() + first.heldRule() + adoptedRule) : null;
     }

@@ -77,7 +77,7 @@ final class ModelOrderAnswers {
     }
 
     private static OrderRecord record(final ModelOrder order, final boolean isRead, final int nextAttempt) {
-        final ModelFeeRules.Version rule = order.rule();
+        final ModelFeeRules.Version rule = order.shownRule();
         final List<Party> payers = order.parties(ModelMove::debit, true);
         final List<Party> payees = order.parties(ModelMove::credit, true);
         long fees = 0;

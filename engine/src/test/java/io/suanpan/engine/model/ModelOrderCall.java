@@ -88,6 +88,9 @@ final class ModelOrderCall {
         if (isRepeat(last, ofState)) {
             return repeat(last, endsChain);
         }
+        if (isAfterSecondSale() && !order.wasAuthorized()) {
+            return refuse(ResultCode.CAPTURE_NEEDS_NEW_ORDER);
+        }
         if (ofState == ResultCode.ORDER_CANCELLED || order.needsIds()) {
             return refuse(ofState == ResultCode.ORDER_CANCELLED ? ofState : ResultCode.ORDER_NEEDS_IDS);
         }
@@ -119,6 +122,12 @@ final class ModelOrderCall {
             searchAvailable();
         }
         return endsChain && code != null ? refuse(code) : write(code != null ? code : judgeRoom(legs));
+    }
+
+    /** Returns true for the channel's capture of an order of which several attempts were made. */
+    private boolean isAfterSecondSale() {
+        return kind() == Kind.CAPTURE && isFact() && !order.needsIds()
+            && order.events().stream().filter(event -> event.isAttemptToPay() && event.isDone()).count() > 1;
     }
 
     // Repeats
@@ -232,7 +241,7 @@ final class ModelOrderCall {
     private ResultCode plan() {
         final ModelOrderMoves planner = new ModelOrderMoves(state, rule, isFact());
         if (!isPayment && !hasNamedParties()) {
-            return ResultCode.PARTY_NOT_FOUND;
+            return isAfterSecondSale() ? ResultCode.CAPTURE_NEEDS_NEW_ORDER : ResultCode.PARTY_NOT_FOUND;
         }
         return switch (command.operation()) {
             case PAY_ORDER -> planPayment(planner);
@@ -469,8 +478,11 @@ final class ModelOrderCall {
         if (!isFirstAttempt()) {
             records.step(note, moves, timeoutS);
         } else if (isKept) {
+            final boolean keepsTerms = state.rules() >= 7 && code == ResultCode.CREDIT_ACCOUNT_FROZEN
+                && payers().size() + payees().size() == 2;
             records.decline(Command.of(paymentKind()).id(id()).debitAccountId(payers().get(0).account())
-                .creditAccountId(payees().get(0).account()).amount(amount).ledger(ledger()).code(Math.max(1, command.code())),
+                .creditAccountId(payees().get(0).account()).amount(amount).ledger(ledger()).code(Math.max(1, command.code()))
+                .ruleVersion(keepsTerms ? 1 + (rule == null ? 0 : rule.row()) : 0),
                 declined == null ? stamped.decline(code) : declined);
         } else {
             records.pay(id(), moves);

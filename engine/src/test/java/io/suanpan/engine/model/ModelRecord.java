@@ -103,6 +103,11 @@ record ModelRecord(
         return content.ruleVersion();
     }
 
+    /** Of a declined order that has kept its terms, 1 + the row of its rule; otherwise 0. */
+    int keptTerms() {
+        return has(BURNT) && marks >> STEP_SHIFT != 0 ? content.ruleVersion() : 0;
+    }
+
     /** Role in an order; 0 = no call on an order has made it. */
     int role() {
         return marks >> ROLE_SHIFT & 0x1F;

@@ -106,6 +106,7 @@ public enum Reason {
     ATTEMPT_MUST_BE_NAMED(143, true),
     OUTCOME_CHANGED(144, false),
     PARTY_NOT_FOUND(145, false),
+    CAPTURE_NEEDS_NEW_ORDER(146, false),
     NOT_FOUND(200, false),
     ACCOUNTS_EXHAUSTED(201, false),
     HOLDS_EXHAUSTED(202, false),

@@ -18,6 +18,8 @@ public final class RecordRows {
     /** Bit of {@link RecordTable#REASON}: the next attempt has left a record. */
     public static final long FOLLOWED = 1L << 40;
 
+    /** Place in {@link RecordTable#REASON} of 1 + the fee rule of a declined order; 0 = it has not kept its terms. */
+    private static final int TERMS_SHIFT = 41;
     private static final int TRANSFER = Operation.TRANSFER.number();
     private static final int HOLD = Operation.HOLD.number();
     private static final int CAPTURE = Operation.CAPTURE.number();
@@ -55,6 +57,16 @@ public final class RecordRows {
     /** Leg at which the payment of a burnt id was declined; 0 = it had only one. */
     public static int declinedLeg(final long[] words, final int at) {
         return (int) (words[at + RecordTable.REASON] >>> Integer.SIZE) & 0xFF;
+    }
+
+    /** Bits of {@link RecordTable#REASON} for a declined order that has only the two accounts of its record, and a fee rule or none. */
+    public static long keptTerms(final int rule) {
+        return (rule + 1L) << TERMS_SHIFT;
+    }
+
+    /** Fee rule in those bits of a burnt id, or {@link FeeRules#NONE}; negative = it has not kept its terms. */
+    public static int keptRule(final long[] words, final int at) {
+        return (int) (words[at + RecordTable.REASON] >>> TERMS_SHIFT) - 1;
     }
 
     /** Returns true if a row has a mark, such as {@link RecordTable#BURNT}. */

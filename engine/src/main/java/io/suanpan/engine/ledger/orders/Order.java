@@ -229,6 +229,11 @@ final class Order {
         return !needsIds && (holds.count() > 0 || hidesAuthorization());
     }
 
+    /** Returns true if a later attempt that was made has replaced an authorization. */
+    boolean hasOvertakenAuthorization() {
+        return !needsIds && isMade() && !firstMade().equals(opening);
+    }
+
     /** Index of its first event of a kind that was done; -1 = there is none. */
     int firstDone(final OrderEvent.Kind kind) {
         for (int i = 0; i < stepCount; i++) {

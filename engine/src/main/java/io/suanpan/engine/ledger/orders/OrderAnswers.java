@@ -64,7 +64,7 @@ final class OrderAnswers {
             .sequence(call.sequence).timestamp(call.now).idLo(step.idLo).idHi(step.idHi).stepAmount(step.amount).available(step.available)
             .state((short) state.number()).reason(state == OrderState.DECLINED ? reason().number() : 0)
             .attempt(order.attempt()).ledger(Integer.toUnsignedLong(order.ledger)).code(order.code)
-            .ruleVersion(order.rule == FeeRules.NONE ? 0 : books.feeRules.version(order.rule))
+            .ruleVersion(rule() == FeeRules.NONE ? 0 : books.feeRules.version(rule()))
             .amount(order.amount()).reserved(order.holds.left(Roles.SALE)).captured(order.captured())
             .refunded(order.refunded()).disputed(order.disputed).chargedBack(order.chargedBack);
         if (order.payers.count > 0) {
@@ -107,8 +107,8 @@ final class OrderAnswers {
         rowCount = 0;
         for (int at = 0; at == 0 || (at < OrderFrames.METADATA_BYTES && byteAt(order.metadata, at) != 0); at += PART) {
             final int body = terms.wrapAndApplyHeader(rows.buffer(), nextRow(rows), header).kept(kept()).offset();
-            if (order.rule != FeeRules.NONE) {
-                books.feeRules.name(order.rule, rows.buffer(), body + OrderTermsRowEncoder.ruleEncodingOffset());
+            if (rule() != FeeRules.NONE) {
+                books.feeRules.name(rule(), rows.buffer(), body + OrderTermsRowEncoder.ruleEncodingOffset());
             }
             putText(order.metadata, at, rows.buffer(), body + OrderTermsRowEncoder.textEncodingOffset());
         }
@@ -135,6 +135,10 @@ final class OrderAnswers {
     /** These are few, and only their numbers let a caller close a dispute. So a timeline has them all. */
     private static boolean isOfDispute(final Step step) {
         return step.kind == OrderEvent.Kind.DISPUTE || step.isOutcome();
+    }
+
+    private int rule() {
+        return order.opening != null && order.opening.keptRule >= 0 ? order.opening.keptRule : order.rule;
     }
 
     private ResultCode reason() {
@@ -198,7 +202,7 @@ final class OrderAnswers {
         putText(step.number, 0, rows.buffer(), event.offset() + OrderEventRowEncoder.textEncodingOffset());
         if (step.isOutcome() && books.rules().has(RuleChange.CHANNEL_FACTS)) {
             event.round((short) step.attempt).feeReturned((short) ((step.flags & OrderFrames.RETURN_FEE) == 0 ? 0 : 1));
-        } else if (!step.isAttemptToPay()) {
+        } else if (!step.isAttemptToPay() || step.keptRule >= 0) {
             event.payer(step.payer).payee(step.payee);
         }
         for (int part = 0; part < rowsOf(step) - 1; part++) {

@@ -253,6 +253,11 @@ final class OrderReader implements NamedRecords.Visitor {
                 order.payers.add(records.words[at + RecordTable.ASKED_DEBIT], order.opening.amount);
                 order.payees.add(records.words[at + RecordTable.ASKED_CREDIT], order.opening.amount);
             }
+            order.opening.keptRule = RecordRows.keptRule(records.words, at);
+            if (order.opening.keptRule >= 0) {
+                order.opening.payer = order.payers.accounts[0];
+                order.opening.payee = order.payees.accounts[0];
+            }
         }
         return firstLead;
     }

@@ -4,6 +4,7 @@ import io.suanpan.engine.command.HoldStatus;
 import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderEvent;
+import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ids.OrderIds;
@@ -15,6 +16,7 @@ import io.suanpan.engine.ledger.books.Mixing;
 import io.suanpan.engine.ledger.books.OrderMarks;
 import io.suanpan.engine.ledger.books.OrderNotes;
 import io.suanpan.engine.ledger.books.RecordKeys;
+import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.Roles;
 import io.suanpan.engine.ledger.rules.FeeAmounts;
@@ -113,10 +115,16 @@ final class OrderWriter {
         records.words[at + RecordTable.ASKED_DEBIT] = call.payers.accounts[0];
         records.words[at + RecordTable.ASKED_CREDIT] = call.payees.accounts[0];
         records.words[at + RecordTable.TERMS] = RecordTable.terms(order.ledger, call.code(), TransferFlags.HAS_REFERENCE);
-        records.words[at + RecordTable.REASON] = step.result.number();
+        records.words[at + RecordTable.REASON] = step.result.number() | (keepsTerms() ? RecordRows.keptTerms(order.rule) : 0);
         OrderMarks.put(records, at, step.kind, call.scope);
         figures.store(records, records.rowAt(at));
         enter(at);
+    }
+
+    /** Returns true if the record of a decline can tell all that a later fact of the channel needs. */
+    private boolean keepsTerms() {
+        return call.step.result == ResultCode.CREDIT_ACCOUNT_FROZEN && call.payers.count == 1 && call.payees.count == 1
+            && books.rules().has(RuleChange.DECLINE_KEEPS_TERMS);
     }
 
     /** Writes a later event, with its postings if it was done. */

@@ -269,6 +269,9 @@ public final class Orders {
         if (last != null && isRepeat(last) && !(isPayment && (state == OrderState.CANCELLED || order.needsIds))) {
             return judgeRepeat(last);
         }
+        if (isCaptureByChannel() && order.hasOvertakenAuthorization() && !order.wasAuthorized()) {
+            return ResultCode.CAPTURE_NEEDS_NEW_ORDER;
+        }
         if (state == OrderState.CANCELLED && !isCancellation && !mayReopen()) {
             return ResultCode.ORDER_CANCELLED;
         }
@@ -428,6 +431,10 @@ public final class Orders {
         };
     }
 
+    private boolean isCaptureByChannel() {
+        return call.step.kind == OrderEvent.Kind.CAPTURE && call.step.isTakenByChannel();
+    }
+
     private boolean isFailure() {
         return call.operation == Operation.FAIL_ORDER || call.operation == Operation.FAIL_REFUND;
     }
@@ -474,7 +481,7 @@ public final class Orders {
         final Step step = call.step;
         final boolean isFirstAttempt = step.isAttemptToPay() && !order.isMade() && !order.isRetried;
         final boolean isCancelled = order.state() == OrderState.CANCELLED;
-        if (step.kind == OrderEvent.Kind.CAPTURE && step.isTakenByChannel() && order.hidesAuthorization()) {
+        if (isCaptureByChannel() && order.hidesAuthorization()) {
             reader.resumeAuthorization();
         }
         step.result = judge();

@@ -6,6 +6,7 @@ import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.OrderNotes;
 import io.suanpan.engine.ledger.books.RecordKeys;
+import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.wire.OrderFrames;
 import java.util.Arrays;
@@ -50,6 +51,8 @@ final class Step {
     /** Terms of a declined attempt. */
     int ledger;
     int code;
+    /** See {@link RecordRows#keptRule}. */
+    int keptRule;
     boolean isOfOperator;
     /** Of an authorization or a note: true if it is from rules that answered a higher attempt with {@code exists}, and kept no note. */
     boolean isOld;
@@ -84,6 +87,7 @@ final class Step {
         dueNs = 0;
         ledger = 0;
         code = 0;
+        keptRule = -1;
         isOfOperator = false;
         isOld = false;
         leadsToPostings = false;

@@ -114,7 +114,7 @@ final class StepRules {
             return ResultCode.ORDER_NOT_AUTHORIZED;
         }
         if (!parts.exist()) {
-            return ResultCode.PARTY_NOT_FOUND;
+            return order.hasOvertakenAuthorization() ? ResultCode.CAPTURE_NEEDS_NEW_ORDER : ResultCode.PARTY_NOT_FOUND;
         }
         final boolean isOpen = parts.firstOpenHold() != null;
         final long freed = parts.weighFreed();
