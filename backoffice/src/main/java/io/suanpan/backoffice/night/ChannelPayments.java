@@ -12,6 +12,8 @@ import io.suanpan.client.Reason;
 import io.suanpan.client.Rule;
 import io.suanpan.client.Transfer;
 import io.suanpan.text.JsonBytes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
@@ -26,6 +28,7 @@ final class ChannelPayments {
     private final Books books;
     private final Channel channel;
     private final BillOrders orders;
+    private final Bearings bearings;
     private final NightReport report;
     private int tasks;
 
@@ -33,6 +36,7 @@ final class ChannelPayments {
         this.books = books;
         this.channel = nights.channel();
         this.orders = nights.orders().withUnpaid();
+        this.bearings = new Bearings(books, nights);
         this.report = report;
     }
 
@@ -50,7 +54,8 @@ final class ChannelPayments {
     /** Call that books the row of a {@link #declined} order; null = a person must decide. */
     OrderCommand call(final OpenItem item, final BillOrders.Found found) {
         final OrderRecord order = found.order();
-        if (!hasTerms(order) || order.nextAttempt() == 0 || item.ourAmount() != 0 || item.owed() != order.amount() || !hasSameFees(order)) {
+        if (!hasTerms(order) || order.nextAttempt() == 0 || item.ourAmount() != 0 || item.owed() != order.amount() || !hasSameFees(order)
+            || mayBePaidByHand(item, order)) {
             return null;
         }
         return OrderCommand.pay(found.number(), order.payer(), order.payee(), order.amount()).attempt(order.nextAttempt())
@@ -71,6 +76,16 @@ final class ChannelPayments {
                 task(item, "has an authorization that a later attempt has replaced. It can be a second sale",
                     command(null, scope, 1, item.owed(), null));
             }
+        }
+    }
+
+    /** Returns true if a person may have given a payee the row's money. An unpaid order has no owner, so no other check sees that. */
+    boolean mayBePaidByHand(final OpenItem item, final OrderRecord order) {
+        try {
+            return order.captured() == 0 && bearings.unused(item.since().minusDays(Corrections.WATCHED_DAYS)).stream()
+                .anyMatch(transfer -> order.payees().containsKey(transfer.creditAccountId()));
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -109,7 +124,7 @@ final class ChannelPayments {
     private void task(final OpenItem item, final String why, final String command) {
         tasks++;
         report.task(item.since() + " " + channel.name() + ": the bill has paid order " + item.saleNo() + ", which " + why
-            + ". Check it, and book it with this call. Its amount must be the sale without fees on top", command);
+            + ". If its payees have not got the money, book it with this call. The amount must be without fees on top", command);
     }
 
     /** The number is null for a new order, and so is the order that was declined. */

@@ -126,7 +126,7 @@ final class Facts {
             case FAILED_REFUND -> failure(item, found);
             case REFUND -> refund(item, found);
             case FAILED_SALE -> failedSale(item, found);
-            case CAPTURE -> declined != null ? payments.call(item, found) : ChannelCaptures.call(books, item, found);
+            case CAPTURE -> declined != null ? payments.call(item, found) : capture(item, found);
         };
         if (call == null) {
             return null;
@@ -208,6 +208,10 @@ final class Facts {
 
     private boolean isNew(final LocalDate bookDate) {
         return bookDate != null && !nights.hasRead(bookDate);
+    }
+
+    private OrderCommand capture(final OpenItem item, final BillOrders.Found found) {
+        return payments.mayBePaidByHand(item, found.order()) ? null : ChannelCaptures.call(books, item, found);
     }
 
     /** Null = a person must decide: the bill does not say which attempt has failed. */

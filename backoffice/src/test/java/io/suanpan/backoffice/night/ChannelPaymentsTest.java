@@ -83,6 +83,22 @@ class ChannelPaymentsTest {
 
     @ParameterizedTest
     @CsvSource({"true", "false"})
+    void shouldNotBookWhatAPersonMayHaveTransferred(final boolean isDeclined) throws IOException {
+        try (Shop shop = open(true)) {
+            shop.send(Command.setRule("card", FEE));
+            shop.move(Shop.SUSPENSE, Shop.MERCHANT, 900, 99);
+            if (isDeclined) {
+                shop.send(Command.freeze(Shop.MERCHANT, Command.Side.CREDIT));
+            }
+            shop.client.execute(sale("7").authorize(60));
+            runNights(shop, "7,1000");
+
+            assertEquals(0, figures(shop).get(0));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
     void shouldListTheRowOfAnOvertakenAuthorization(final boolean isPaidOtherwise) throws IOException {
         try (Shop shop = open(true)) {
             shop.send(Command.setRule("card", FEE));
