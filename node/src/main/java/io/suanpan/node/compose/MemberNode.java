@@ -41,6 +41,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
@@ -134,12 +135,18 @@ public final class MemberNode extends WatchedNode {
     /** As the other {@code open}, with a handler for the faults that must end the process unless the books are scratch. */
     public static MemberNode open(final NodeSettings settings, final Path directory, final Keys keys, final Consumer<Throwable> onFault,
         final FaultHandler onFatal) {
+        return open(settings, directory, keys, onFault, onFatal, null);
+    }
+
+    /** As the other {@code open}, with a condition for {@link ClusterMemberContext#mayConnect(BooleanSupplier)}. */
+    public static MemberNode open(final NodeSettings settings, final Path directory, final Keys keys, final Consumer<Throwable> onFault,
+        final FaultHandler onFatal, final BooleanSupplier mayConnect) {
         requireOwnKey(keys);
         try {
             final LedgerContext ledger = ledger(settings, directory);
             final ClusterMemberContext context = settings.cluster().member().directory(directory)
                 .onTermination(() -> onFault.accept(new IllegalStateException("the cluster has ended this member")))
-                .onOutOfReach(onFault::accept)
+                .onOutOfReach(onFault::accept).mayConnect(mayConnect)
                 .journal(settings.journal().durability(Durability.PROCESS).closeAfterMs(settings.archiveAfterMs()));
             final long reserveBytes = settings.disk().reserveBytes();
             final ClusterDurability byDefault = DefaultDurability.note(directory);

@@ -1,9 +1,7 @@
 package io.suanpan.node.roster;
 
 import io.suanpan.engine.host.ThreadEnd;
-import io.suanpan.engine.state.Lineage;
 import io.suanpan.http.RefusedActException;
-import io.suanpan.journal.file.LineageNote;
 import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.roster.Roster.State;
@@ -34,13 +32,15 @@ import org.slf4j.LoggerFactory;
 public final class RosterKeeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RosterKeeper.class);
     private static final long ASK_MS = 300;
-    private static final long ASK_FOR_CHANGE_MS = 1_500;
+    private static final long ASK_PATIENTLY_MS = 1_500;
     private static final long BUSY_MS = 100;
     private static final long CALM_MS = 1_000;
     /** Time for a member on this machine to open its port. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
     /** A reason for waiting is logged when it has lasted so long, because members never start at the same moment. */
     private static final long TELL_NS = TimeUnit.SECONDS.toNanos(2);
+    /** Time for which the answers of a majority count. A process that was paused must ask again. */
+    private static final long SHARED_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final NodeSettings settings;
     private final Path data;
@@ -53,6 +53,7 @@ public final class RosterKeeper implements AutoCloseable {
     private final Map<Long, Long> marks = new HashMap<>();
 
     private LogDirectory lock;
+    private OwnBooks books;
     private RosterPort port;
     private Probes probes;
     private Roster stored;
@@ -64,6 +65,7 @@ public final class RosterKeeper implements AutoCloseable {
     private Runnable restart;
     private volatile String reason = "";
     private volatile Roster roster;
+    private volatile long sharedUntilNs = startNs;
     private volatile boolean areDayCutsDifferent;
     private volatile ClusterMember member;
     private volatile Map<Integer, Standing> others = Map.of();
@@ -101,6 +103,7 @@ public final class RosterKeeper implements AutoCloseable {
             !files.exist() ? State.EMPTY : files.isCopy() ? State.SEEDED : State.VOTER, new SecureRandom().nextLong(),
             settings.cluster().members(), settings.cluster().httpAddresses());
         reached = files.reached();
+        books = new OwnBooks(data);
         stored = file.read();
         roster = isChecked ? Admission.atStart(stored, given) : given.voting(stored == null ? 0 : stored.generation(), List.of());
         if (!isChecked) {
@@ -118,20 +121,39 @@ public final class RosterKeeper implements AutoCloseable {
     public boolean mayVote() {
         others = askOthers();
         if (isChecked) {
-            keep(Admission.unlessReplaced(roster, others));
+            keep(Admission.unlessReplaced(roster, BooksQuorum.alike(standing(), others)));
         }
         if (!roster.votes()) {
             keep(Admission.whileWaiting(standing(), others, maySilentOnesRun()));
         }
-        if (roster.votes()) {
-            if (isChecked && Admission.continuesBooks(roster, others)) {
-                RestoreMark.remove(data);
-            }
-            lock.close(); // the member takes it
-            return true;
+        if (!roster.votes()) {
+            tell(Admission.reason(standing(), others));
+            return false;
         }
-        tell(Admission.reason(standing(), others));
-        return false;
+        if (!compareBooks(others).letsStart()) {
+            tell(BooksQuorum.reason(standing(), others));
+            return false;
+        }
+        if (isChecked && Admission.continuesBooks(roster, BooksQuorum.alike(standing(), others))) {
+            RestoreMark.remove(data);
+        }
+        lock.close(); // the member takes it
+        return true;
+    }
+
+    private BooksQuorum compareBooks(final Map<Integer, Standing> answers) {
+        final Standing self = standing();
+        final BooksQuorum quorum = isChecked ? BooksQuorum.of(self, answers) : BooksQuorum.SHARED;
+        if (quorum == BooksQuorum.SHARED) {
+            books.onShared(self, answers);
+        }
+        sharedUntilNs = System.nanoTime() + (quorum == BooksQuorum.SHARED ? SHARED_NS : 0);
+        return quorum;
+    }
+
+    /** Returns true if a majority has just answered with this member's books, so that it may connect to others. Any thread. */
+    public boolean mayConnect() {
+        return !isChecked || System.nanoTime() - sharedUntilNs < 0;
     }
 
     /** See {@link Admission#sources}. For an empty member, the answers of the last {@link #mayVote} count. */
@@ -164,7 +186,7 @@ public final class RosterKeeper implements AutoCloseable {
     public String fetchObstacle() {
         final Standing self = standing();
         final List<Standing> voters = others.values().stream().filter(Standing::votes).toList();
-        if (voters.stream().anyMatch(self::hasOtherBooksThan)) {
+        if (!voters.isEmpty() && voters.stream().allMatch(self::hasOtherBooksThan)) {
             return "they have the books of another ledger, or a restore lies between them";
         }
         return voters.isEmpty() ? "none of them answers at its port +5" : null;
@@ -184,7 +206,7 @@ public final class RosterKeeper implements AutoCloseable {
             isReasonTold = false;
         } else if (!now.isEmpty() && !isReasonTold && System.nanoTime() - reasonNs > TELL_NS) {
             isReasonTold = true;
-            LOG.warn("Member {} does not vote yet: {}", roster.member(), reason);
+            LOG.warn("Member {} {}: {}", roster.member(), member != null && mayConnect() ? "votes" : "does not vote yet", reason);
         }
     }
 
@@ -250,17 +272,25 @@ public final class RosterKeeper implements AutoCloseable {
     }
 
     private boolean isCalm() {
-        return roster.isComplete() && others.values().stream().allMatch(Standing::votes);
+        return mayConnect() && roster.isComplete() && others.values().stream().allMatch(Standing::votes);
     }
 
     private void look() {
         final Roster before = roster;
-        final Map<Integer, Standing> answers = askOthers();
+        final Map<Integer, Standing> all = askMajority();
+        final BooksQuorum quorum = compareBooks(all);
+        tell(isChecked ? BooksQuorum.reason(standing(), all) : "");
+        final Map<Integer, Standing> answers = BooksQuorum.alike(standing(), all);
         compareDayCuts(answers);
-        others = answers;
+        others = all;
         mark(answers);
         synchronized (this) {
             if (isRestarting || !before.equals(roster)) {
+                return;
+            }
+            if (quorum == BooksQuorum.OUTVOTED && !member.hasJoined()) {
+                LOG.warn("A majority of the members has other books. This member stops voting");
+                beginRestart();
                 return;
             }
             if (isChecked && !Admission.unlessReplaced(roster, answers).votes()) {
@@ -303,10 +333,20 @@ public final class RosterKeeper implements AutoCloseable {
         }
     }
 
+    /** Asks again with more patience if too few have answered, because a slow link must not keep a majority apart. */
+    private Map<Integer, Standing> askMajority() {
+        final Map<Integer, Standing> answers = askOthers();
+        return BooksQuorum.of(standing(), answers) == BooksQuorum.SHARED ? answers : askOthers(ASK_PATIENTLY_MS);
+    }
+
     private Map<Integer, Standing> askOthers() {
+        return askOthers(ASK_MS);
+    }
+
+    private Map<Integer, Standing> askOthers(final long forMs) {
         final Roster own = roster;
         final Map<Integer, Standing> answers = new HashMap<>();
-        port.ask(own.members().stream().filter(address -> !address.equals(own.address())).toList(), ASK_MS)
+        port.ask(own.members().stream().filter(address -> !address.equals(own.address())).toList(), forMs)
             .forEach((address, standing) -> answers.put(own.members().indexOf(address), standing));
         return answers;
     }
@@ -325,7 +365,7 @@ public final class RosterKeeper implements AutoCloseable {
         refuse(isRestarting ? "this member is restarting" : null);
         refuse(isChecked ? null : "this member has cluster.checks-members = false. Remove that setting, and restart it");
         refuse(ListChange.shapeObstacle(roster, target));
-        final Map<MemberAddress, Standing> answers = port.ask(ListChange.asked(roster, target), ASK_FOR_CHANGE_MS);
+        final Map<MemberAddress, Standing> answers = port.ask(ListChange.asked(roster, target), ASK_PATIENTLY_MS);
         final ListChange change = new ListChange(standing(), target, answers);
         refuse(change.obstacle());
         if (isCheck) {
@@ -366,20 +406,14 @@ public final class RosterKeeper implements AutoCloseable {
     Standing standing() {
         final ClusterMember running = member;
         if (running == null) {
-            return new Standing(roster, Place.OUTSIDE, reached.term(), reached.snapshot(), 0, books());
+            return new Standing(roster, Place.OUTSIDE, reached.term(), reached.snapshot(), 0, books.name());
         }
         final long term = running.term();
         final long position = running.commitPosition();
         final boolean leads = running.leads();
         final Place place = isRestarting || !running.hasJoined() || term != running.term() ? Place.OUTSIDE
             : leads ? Place.LEADER : Place.FOLLOWER;
-        return new Standing(roster, place, term, position, running.upkeep().logStart(), books(), dayCuts);
-    }
-
-    /** A copy from before a restore has the same identity, but can have commands that the cluster has lost. */
-    private String books() {
-        final Lineage lineage = LineageNote.ofData(data);
-        return lineage.identity() == 0 ? "" : lineage.identityText() + '/' + lineage.epoch();
+        return new Standing(roster, place, term, position, running.upkeep().logStart(), books.name(), dayCuts);
     }
 
     /** Last answers of the others, by their ids. Any thread. */

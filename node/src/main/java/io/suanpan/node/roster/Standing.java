@@ -11,7 +11,7 @@ import java.util.List;
  * @param term     newest term in its log; -1 = none
  * @param position end of the agreed log that it has. Of a member that waits: the position of its newest snapshot; 0 = none
  * @param logStart position at which the log of a voter begins
- * @param books    identity and epoch of its ledger; empty = unknown
+ * @param books    identity and epoch of its ledger; empty = unknown. It ends with the slash between them while the epoch is unknown
  * @param dayCuts  its schedule of day-cuts; empty = unknown
  */
 record Standing(Roster roster, Place place, long term, long position, long logStart, String books, String dayCuts) {
@@ -47,6 +47,14 @@ record Standing(Roster roster, Place place, long term, long position, long logSt
     }
 
     boolean hasOtherBooksThan(final Standing other) {
-        return !books.isEmpty() && !other.books.isEmpty() && !books.equals(other.books);
+        return !mayHave(other.books) && !other.mayHave(books);
+    }
+
+    boolean knowsBooks() {
+        return !books.isEmpty() && !books.endsWith("/");
+    }
+
+    private boolean mayHave(final String name) {
+        return knowsBooks() ? name.equals(books) : name.startsWith(books);
     }
 }

@@ -27,6 +27,7 @@ import io.suanpan.node.snapshots.SnapshotMeters;
 import io.suanpan.replication.member.ClusterMember;
 import io.suanpan.replication.member.ClusterMemberContext;
 import io.suanpan.replication.member.MemberParts;
+import io.suanpan.replication.service.FaultHandler;
 import io.suanpan.replication.upkeep.OutOfReachException;
 import io.suanpan.standalone.notes.TaskNotes;
 import io.suanpan.standalone.watch.StandstillWatch;
@@ -136,7 +137,7 @@ public final class MemberRole extends NodeRole {
     @Override
     void open(final Run begun, final Consumer<WatchedNode> opened) {
         ChronicleFiles.loadBeforeShutdown();
-        node = MemberNode.open(roster.settings(), run.data(), run.http().keys(), this::onFault);
+        node = MemberNode.open(roster.settings(), run.data(), run.http().keys(), this::onFault, FaultHandler.HALT, roster::mayConnect);
         opened.accept(node);
         roster.watch(node.member(), () -> awayMs = 0);
         roster.probe(node.context().timeouts().heartbeatTimeoutNs(), node.context().network().mtuBytes());

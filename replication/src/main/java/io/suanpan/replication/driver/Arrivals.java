@@ -4,6 +4,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.SetupFlyweight;
 import java.net.InetSocketAddress;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -21,8 +22,8 @@ final class Arrivals {
 
     private final AtomicInteger kinds = new AtomicInteger();
 
-    /** Lets a driver report here. */
-    void listenTo(final MediaDriver.Context driver) {
+    /** Lets a driver report here, and ask a gate before it accepts a stream. */
+    void listenTo(final MediaDriver.Context driver, final ConsensusGate gate) {
         driver.receiveChannelEndpointSupplier((channel, dispatcher, status, context) -> new ReceiveChannelEndpoint(channel, dispatcher,
             status, context) {
             @Override
@@ -31,6 +32,14 @@ final class Arrivals {
                 final int bytes = super.onDataPacket(header, buffer, length, source, transport);
                 onData(header.streamId());
                 return bytes;
+            }
+
+            @Override
+            public void onSetupMessage(final SetupFlyweight header, final UnsafeBuffer buffer, final int length,
+                final InetSocketAddress source, final int transport) {
+                if (!gate.refusesSetup(header.streamId())) {
+                    super.onSetupMessage(header, buffer, length, source, transport);
+                }
             }
         });
     }

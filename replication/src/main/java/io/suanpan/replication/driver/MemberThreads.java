@@ -67,8 +67,16 @@ public final class MemberThreads {
     /** Lets the media driver tell what it has received. Call it before the driver starts. */
     public MediaDriver.Context listenTo(final MediaDriver.Context driver) {
         if (leads != null) {
-            arrivals.listenTo(driver);
+            arrivals.listenTo(driver, ConsensusGate.OPEN);
         }
+        return driver;
+    }
+
+    /** As the other {@code listenTo}, for a member whose consensus module connects to others only while a condition holds. */
+    public MediaDriver.Context listenTo(final MediaDriver.Context driver, final BooleanSupplier mayConnect) {
+        final ConsensusGate gate = new ConsensusGate(mayConnect);
+        gate.guardSending(driver);
+        arrivals.listenTo(driver, gate);
         return driver;
     }
 

@@ -1,9 +1,11 @@
 package io.suanpan.replication.member;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.replication.service.LedgerServiceContext;
 import io.suanpan.replication.upkeep.OutOfReachException;
 import io.suanpan.replication.wire.LogVersion;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -26,6 +28,7 @@ public final class ClusterMemberContext extends LogContext<ClusterMemberContext>
     private JournalContext journal;
     private Runnable onTermination = () -> {};
     private Consumer<OutOfReachException> onOutOfReach = fault -> {};
+    private BooleanSupplier mayConnect;
 
     /**
      * Sets the id of this member.
@@ -145,6 +148,21 @@ public final class ClusterMemberContext extends LogContext<ClusterMemberContext>
 
     public Runnable onTermination() {
         return onTermination;
+    }
+
+    /**
+     * Sets the condition for new connections to the other members' consensus modules. A media driver in another process ignores it.
+     *
+     * @param value called on the driver's threads, so it must not block; null = always
+     */
+    @Internal
+    public ClusterMemberContext mayConnect(final BooleanSupplier value) {
+        mayConnect = value;
+        return this;
+    }
+
+    BooleanSupplier mayConnect() {
+        return mayConnect;
     }
 
     @Override

@@ -123,7 +123,8 @@ public final class MemberParts {
         }
         LastAddresses.OF_THIS_PROCESS
             .learn(Stream.concat(Stream.of(context.address()), members.stream()).map(MemberAddress::host).toList());
-        return MediaDriver.launch(threads.listenTo(driver()));
+        return MediaDriver
+            .launch(context.mayConnect() == null ? threads.listenTo(driver()) : threads.listenTo(driver(), context.mayConnect()));
     }
 
     /** Settings of the media driver. Launch it first if it runs in this process. */

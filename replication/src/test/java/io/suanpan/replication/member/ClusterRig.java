@@ -182,6 +182,10 @@ final class ClusterRig implements AutoCloseable {
         members[id] = ClusterMember.launch(context(id));
     }
 
+    void start(final int id, final BooleanSupplier mayConnect) {
+        members[id] = ClusterMember.launch(context(id).mayConnect(mayConnect));
+    }
+
     ClusterMemberContext context(final int id) {
         final FaultHandler faultHandler = (where, cause) -> faults.add(id + ": " + where + ": " + cause);
         return new ClusterMemberContext().memberId(id).members(addresses).directory(memberDirectory(id)).timeouts(TIMEOUTS)
