@@ -399,6 +399,12 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
+    @Internal
+    public boolean lacksCopy() {
+        return store.files().lacksCopy();
+    }
+
+    @Override
     public void beginAfter(final long ordinal) {
         indexer.stop();
         store.beginAfter(ordinal);

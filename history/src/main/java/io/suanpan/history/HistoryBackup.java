@@ -1,5 +1,6 @@
 package io.suanpan.history;
 
+import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.file.BackupFiles;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.IndexFiles;
@@ -182,16 +183,46 @@ public final class HistoryBackup implements AutoCloseable {
     /** Keeps the copy of a table if it is whole. */
     private void take(final String name, final boolean needsCheck) throws IOException {
         if (needsCheck) {
-            try (Options options = new Options(); SstFileReader reader = new SstFileReader(options)) {
-                reader.open(to.resolve(name).toString());
-                reader.verifyChecksum();
-            } catch (final RocksDBException e) {
-                faults.put(name, e.getMessage());
+            final String fault = faultOfFile(to.resolve(name));
+            if (fault != null) {
+                faults.put(name, fault);
                 backup.remove(to.resolve(name));
                 return;
             }
         }
         tables.add(name);
+    }
+
+    /** Reads a table, and returns its damage; null = none. Files of the index need no check: a node checks and repairs them itself. */
+    @Internal
+    public static String faultOfFile(final Path file) {
+        if (!file.toString().endsWith(TABLE)) {
+            return null;
+        }
+        RocksLibrary.load();
+        try (Options options = new Options(); SstFileReader reader = new SstFileReader(options)) {
+            reader.open(file.toString());
+            reader.verifyChecksum();
+            return null;
+        } catch (final RocksDBException e) {
+            return String.valueOf(e.getMessage());
+        }
+    }
+
+    /** Returns the damage of a copy's manifest or catalog, or a table that it lacks; null = none. It changes no file. */
+    @Internal
+    public static String faultOfList(final Path copy) {
+        try (HistoryBackup database = new HistoryBackup(copy, copy, null)) {
+            for (final LiveFileMetaData table : database.neededTables(copy.toString())) {
+                final Path file = copy.resolve(Path.of(table.fileName()).getFileName());
+                if (Files.size(file) != table.size()) {
+                    return file + " has another length";
+                }
+            }
+            return null;
+        } catch (final IOException e) {
+            return "its manifest or a file that it lists cannot be read: " + (e.getCause() == null ? e : e.getCause().getMessage());
+        }
     }
 
     /** Copies the open files. */

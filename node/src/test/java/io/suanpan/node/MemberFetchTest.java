@@ -75,6 +75,7 @@ class MemberFetchTest {
         machines.start(lost, THREE);
         awaitFetched(lost);
         assertFalse(Files.exists(machines.data(lost).resolve("behind-1")));
+        NightShift.until("it can pass the books on without a new snapshot", () -> machines.get(lost, "/v1/cluster/history") != null);
 
         load.requireEachPaymentOnce(lost, MORE_THAN_THE_MEMORY_HAS);
         assertEquals("exists", machines.send(lost, NightShift.payment(1)).get("result"));

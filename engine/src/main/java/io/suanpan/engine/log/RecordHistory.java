@@ -237,6 +237,12 @@ public interface RecordHistory extends AutoCloseable {
      */
     default void copy() {}
 
+    /** Returns true if {@link #copy} would make the first copy. Any thread. */
+    @Internal
+    default boolean lacksCopy() {
+        return false;
+    }
+
     /**
      * Begins anew, because rows are missing that the ledger no longer has in memory. Before the first {@link #append}.
      *

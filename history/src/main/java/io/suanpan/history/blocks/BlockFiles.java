@@ -3,6 +3,7 @@ package io.suanpan.history.blocks;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.history.pace.Steps;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -429,6 +430,10 @@ public final class BlockFiles implements AutoCloseable {
         } catch (final IOException | UncheckedIOException | RocksDBException e) {
             throw unusable("cannot be copied to " + copy.place + ": " + e.getMessage(), e);
         }
+    }
+
+    public boolean lacksCopy() {
+        return !FileLookup.exists(copy.place);
     }
 
     /** The catalog waits meanwhile. Otherwise the files could lack one that their catalog names. */

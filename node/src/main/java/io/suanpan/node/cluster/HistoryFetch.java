@@ -9,17 +9,23 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Copies the history of a cluster over HTTP, for a backup or a new standby, in small steps. It fetches only missing
- * files. If a member renews its history meanwhile, it continues with the new one. Single thread.
+ * files. If a member renews its history meanwhile, it continues with the new one. It checks what arrives, and turns to
+ * another member if that is damaged. Single thread.
  */
 public final class HistoryFetch {
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryFetch.class);
     private static final Duration ATTEMPT = Duration.ofSeconds(10);
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
     /**
@@ -37,6 +43,8 @@ public final class HistoryFetch {
     private final List<URI> nodes;
     private final long patienceNs;
     private final HistoryPart part;
+    /** Last damage in the files of each member, by its id. */
+    private final Map<Integer, Damage> damages = new HashMap<>();
     /**
      * Log position of the snapshot to which the complete copy belongs; -1 = there is no copy; the largest value = the
      * cluster has no history.
@@ -54,6 +62,8 @@ public final class HistoryFetch {
     private BytePace pace = new BytePace(BytePace.UNLIMITED);
     private String obstacle;
     private String summary;
+
+    private record Damage(String reason, long foundNs) {}
 
     /**
      * Creates a fetch, or continues one that was interrupted.
@@ -124,7 +134,7 @@ public final class HistoryFetch {
         }
     }
 
-    /** Asks all members, and chooses the one from which the files here come. */
+    /** Asks all members, and chooses the one from which the files here come. One that has sent damage is the last choice. */
     private void choose(final long snapshot) throws IOException {
         final List<CompletableFuture<HttpResponse<byte[]>>> answers = nodes.stream()
             .map(node -> client.getBytes(node, HistoryCopy.PATH, ATTEMPT)).toList();
@@ -134,7 +144,10 @@ public final class HistoryFetch {
         for (int i = 0; i < nodes.size(); i++) {
             try {
                 final HistoryFiles found = read(answers.get(i).join(), snapshot);
-                if (files == null || found.member() == member) {
+                final Damage damage = damages.get(found.member());
+                if (damage != null && System.nanoTime() - damage.foundNs() < patienceNs) {
+                    reasons.add(damage.reason());
+                } else if (files == null || isBetter(found.member(), files.member())) {
                     chosen = nodes.get(i);
                     files = found;
                 }
@@ -147,7 +160,8 @@ public final class HistoryFetch {
         if (present == Long.MAX_VALUE) {
             return;
         }
-        if (files != null && files.member() != member && member >= 0 && System.nanoTime() - answeredNs < patienceNs) {
+        if (files != null && files.member() != member && member >= 0 && !damages.containsKey(member)
+            && System.nanoTime() - answeredNs < patienceNs) {
             reasons.add("waiting for member " + member + ", which has the rest of the files that are here");
             files = null;
         }
@@ -156,6 +170,12 @@ public final class HistoryFetch {
         } else {
             begin(chosen, files);
         }
+    }
+
+    private boolean isBetter(final int one, final int other) {
+        final Damage own = damages.get(one);
+        final Damage others = damages.get(other);
+        return others == null ? own == null && one == member : own == null || own.foundNs() - others.foundNs() < 0;
     }
 
     /** Reads the list in a member's answer. Throws the reason if there is no usable list. */
@@ -192,7 +212,10 @@ public final class HistoryFetch {
             next++;
         }
         if (next == list.files().size()) {
-            part.finish();
+            if (!isWhole(part.finish())) {
+                return;
+            }
+            damages.remove(member);
             present = list.snapshot();
             obstacle = null;
             summary = String.format(Locale.ROOT, "of the snapshot at %,d, from member %d, %,.1f MiB", present, member,
@@ -204,8 +227,7 @@ public final class HistoryFetch {
         final long from = part.length(file);
         try {
             final byte[] piece = file.bytes() == 0 ? new byte[0] : piece(file, from);
-            if (piece != null) {
-                part.append(file, piece);
+            if (piece != null && isWhole(part.append(file, piece))) {
                 bytes += piece.length;
                 pace.take(piece.length);
                 obstacle = null;
@@ -228,6 +250,17 @@ public final class HistoryFetch {
         }
         stop(source + (answer.statusCode() == HistoryCopy.RENEWED ? " renews its copy" : " answers " + answer.statusCode()));
         return null;
+    }
+
+    /** Leaves the source if a check has found a fault. */
+    private boolean isWhole(final String fault) {
+        if (fault != null) {
+            final String reason = "the history from member " + member + " at " + source + " is damaged: " + fault;
+            LOG.warn("Another member is asked, because {}. Check the disk of member {}, and replace its history", reason, member);
+            damages.put(member, new Damage(reason, System.nanoTime()));
+            stop(reason);
+        }
+        return fault == null;
     }
 
     private void stop(final String reason) {

@@ -4,6 +4,7 @@ import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.file.IndexFiles;
+import io.suanpan.history.HistoryBackup;
 import io.suanpan.node.cluster.HistoryFiles.HistoryFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -116,15 +117,32 @@ final class HistoryPart {
         return FileLookup.exists(path) ? Files.size(path) : 0;
     }
 
-    /** Adds the next part to a file, and forces it. */
-    void append(final HistoryFile file, final byte[] piece) throws IOException {
+    /**
+     * Adds the next part to a file, and forces it. A file counts as complete only after its check, also if the process is killed.
+     *
+     * @return damage of the complete file, which is deleted then; null = none
+     */
+    String append(final HistoryFile file, final byte[] piece) throws IOException {
         DurableFiles.write(part.resolve(APPENDING), file.name() + '\n' + length(file));
         DurableFiles.force(Files.write(part.resolve(file.name()), piece, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
+        final String fault = isComplete(file) ? HistoryBackup.faultOfFile(part.resolve(file.name())) : null;
+        if (fault != null) {
+            DurableFiles.delete(part.resolve(file.name()));
+        }
         Files.delete(part.resolve(APPENDING));
+        return fault;
     }
 
-    /** Replaces the last complete copy. Each file was forced when it was written, so only the names are left to force. */
-    void finish() throws IOException {
+    /**
+     * Replaces the last complete copy. Each file was forced when it was written, so only the names are left to force.
+     *
+     * @return damage that keeps this copy from being used; null = none
+     */
+    String finish() throws IOException {
+        final String fault = HistoryBackup.faultOfList(part);
+        if (fault != null) {
+            return fault;
+        }
         if (FileLookup.exists(part.resolve(IndexFiles.DIRECTORY))) {
             DurableFiles.force(part.resolve(IndexFiles.DIRECTORY));
         }
@@ -135,5 +153,6 @@ final class HistoryPart {
         }
         DurableFiles.rename(part, whole);
         IoUtil.delete(old.toFile(), true);
+        return null;
     }
 }

@@ -23,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -234,6 +235,31 @@ class HistoryFetchTest {
             finish(fetch, ROWS);
             requireRows(ROWS);
             assertTrue(fetch.bytes() > bytesIn(fetched()) + 3 * PIECE_BYTES, "it kept files of the first member: " + fetch.bytes());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".sst", "MANIFEST-", "CURRENT"})
+    void shouldUseNoDamagedFileAndNameItsMemberAndTurnToAnother(final String kind) throws IOException {
+        try (Member damaged = new Member(0); Member other = new Member(1)) {
+            damaged.snapshotAfter(ROWS);
+            try (Stream<Path> files = Files.list(damaged.directory.resolveSibling("history-copy"))) {
+                final Path file = files.filter(one -> one.getFileName().toString().contains(kind))
+                    .max(Comparator.comparingLong(one -> one.toFile().length())).orElseThrow();
+                final byte[] bytes = Files.readAllBytes(file);
+                bytes[bytes.length / 2] ^= 1;
+                Files.write(file, bytes);
+            }
+            final HistoryFetch fetch = fetch(damaged.uri(), other.uri());
+            Await.until("it names the member", () -> {
+                assertFalse(fetch.poll(ROWS));
+                return String.valueOf(fetch.obstacle()).contains("the history from member 0 at " + damaged.uri() + " is damaged");
+            });
+            assertFalse(Files.exists(fetched()));
+            other.snapshotAfter(ROWS);
+            finish(fetch, ROWS);
+            assertTrue(fetch.summary().contains("from member 1"), fetch.summary());
+            requireRows(ROWS);
         }
     }
 

@@ -64,6 +64,12 @@ final class MemberSnapshots {
         history = records;
         expiry = records == null ? null : new HistoryExpiry(records, started, logPosition);
         fitMemory();
+        if (records != null && started.sequence() > 0 && records.lacksCopy()) { // another member has taken this snapshot
+            final Thread thread = new Thread(this::copyHistory, "suanpan-history-copy");
+            thread.setDaemon(true);
+            thread.start();
+            writer = thread;
+        }
     }
 
     /** Takes the memory at the start, so that no snapshot waits for it, and again if the tables have become much larger. */
@@ -142,20 +148,22 @@ final class MemberSnapshots {
         }
     }
 
-    /**
-     * Forces the references, which the log after the snapshot does not have. Copies the history, so that operators can create another
-     * member from this snapshot while this one runs.
-     */
+    /** Forces the references, which the log after the snapshot does not have, and copies the history. */
     private void secureHistory() {
         if (history == null) {
             return;
         }
         history.references().force();
+        copyHistory();
+    }
+
+    /** Lets other members and backups begin with the newest snapshot while this member runs. Any thread; copies wait for each other. */
+    private void copyHistory() {
         try {
             history.copy();
         } catch (final RuntimeException e) {
             LOG.warn(
-                "The snapshot was taken, but the history was not copied: {}. To create another member from this one, stop this one first",
+                "The history was not copied: {}. To create another member from this one, stop this one first",
                 e.getMessage());
         }
     }
