@@ -1,11 +1,15 @@
 package io.suanpan.node.roster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.process.FreePorts;
+import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.state.Lineage;
 import io.suanpan.journal.file.LineageNote;
 import io.suanpan.journal.file.RestoreMark;
+import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.roster.Roster.State;
 import io.suanpan.node.roster.Standing.Place;
 import io.suanpan.replication.member.MemberAddress;
@@ -121,6 +125,33 @@ class OtherBooksTest {
         final OwnBooks books = new OwnBooks(data);
         books.onShared(standing(0, 3, Place.OUTSIDE, books.name()), Map.of(1, standing(1, 3, Place.LEADER, LEDGER + 7)));
         assertEquals(LEDGER + 0, books.name());
+    }
+
+    /** The odd member starts first and alone. It has seen more changes of its list, which must not make the others feel replaced. */
+    @ParameterizedTest
+    @CsvSource({"11, 7", "10, 0", "10, 8"})
+    void shouldLetAStoredVoterStartAloneButNotAgainstAMajority(final long identity, final long epoch) throws IOException {
+        final List<MemberAddress> list = MemberAddress.local(3, FreePorts.take(3 * MemberAddress.PORTS));
+        try (RosterKeeper odd = voter(list, 0, 5, identity, epoch)) {
+            assertTrue(odd.mayVote());
+            assertFalse(odd.mayConnect());
+            try (RosterKeeper second = voter(list, 1, 1, 0xa, 7); RosterKeeper third = voter(list, 2, 1, 0xa, 7)) {
+                for (final RosterKeeper good : List.of(second, third)) {
+                    Await.until("the majority connects", () -> good.mayVote() && good.mayConnect() && good.others().size() == 2);
+                }
+                Await.until("the odd one knows", () -> !odd.mayVote() && odd.reason().contains("other books than the majority"));
+                assertFalse(odd.mayConnect());
+            }
+        }
+    }
+
+    private RosterKeeper voter(final List<MemberAddress> list, final int id, final long generation, final long identity, final long epoch)
+        throws IOException {
+        final Path own = data.resolve("member-" + id);
+        Files.createDirectories(own.resolve(MemberParts.CLUSTER));
+        new RosterFile(own).write(Roster.first(id, State.VOTER, id, list, List.of()).voting(generation, List.of()));
+        LineageNote.writeAll(own, new Lineage(identity, epoch, 0, 0, false));
+        return RosterKeeper.open(NodeSettings.parse("cluster.member-id = " + id).withMembers(list, List.of()), own);
     }
 
     private void note(final long epoch) {
