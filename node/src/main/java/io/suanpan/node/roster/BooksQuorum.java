@@ -36,7 +36,7 @@ enum BooksQuorum {
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /** Returns true if a member may start its parts. It need not wait for silent members, because it does not connect before they answer. */
+    /** Returns true if a member may start its parts. It need not wait for silent members: it does not connect without them. */
     boolean letsStart() {
         return this == SHARED || this == SILENT;
     }
