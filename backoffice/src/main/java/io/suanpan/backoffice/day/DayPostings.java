@@ -71,8 +71,12 @@ public final class DayPostings {
      * @param directory place of the cache, which is made when it is needed; null = nothing is kept
      */
     public DayPostings(final Path directory, final ReconcileProgress progress) {
+        this(directory, progress, PartFiles.LEAST_FREE);
+    }
+
+    DayPostings(final Path directory, final ReconcileProgress progress, final double leastFree) {
         this.directory = directory == null ? Path.of(System.getProperty("java.io.tmpdir")) : directory;
-        this.files = directory == null ? null : new PartFiles(directory);
+        this.files = directory == null ? null : new PartFiles(directory, leastFree);
         this.progress = progress;
     }
 

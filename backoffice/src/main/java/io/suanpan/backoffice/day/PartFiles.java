@@ -22,13 +22,16 @@ import java.util.zip.CheckedOutputStream;
  * or unwritable only costs another read of the node, so nothing is synced. Thread-safe.
  */
 final class PartFiles {
+    /** Share of the disk that stays free. A node on the same disk must keep its room. */
+    static final double LEAST_FREE = 0.2;
+
     private static final String SUFFIX = ".postings";
-    /** A node on the same disk must keep its room. */
-    private static final double LEAST_FREE = 0.2;
 
     private final Path directory;
+    private final double leastFree;
 
-    PartFiles(final Path directory) {
+    PartFiles(final Path directory, final double leastFree) {
+        this.leastFree = leastFree;
         this.directory = directory;
     }
 
@@ -52,7 +55,7 @@ final class PartFiles {
     boolean write(final long part, final List<byte[]> pages) {
         try {
             final File disk = Files.createDirectories(directory).toFile();
-            if (disk.getUsableSpace() < LEAST_FREE * disk.getTotalSpace()) {
+            if (disk.getUsableSpace() < leastFree * disk.getTotalSpace()) {
                 return false;
             }
             try (CheckedOutputStream checked = new CheckedOutputStream(Files.newOutputStream(path(part)), new CRC32C())) {

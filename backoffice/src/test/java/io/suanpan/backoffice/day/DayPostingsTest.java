@@ -125,7 +125,7 @@ class DayPostingsTest {
         cut(1);
         final DayPostings.Range day = DayPostings.range(books, DAY, DAY);
         final List<String> right = rows(day, 7);
-        final PartFiles files = new PartFiles(cache);
+        final PartFiles files = new PartFiles(cache, 0);
         final List<byte[]> pages = new ArrayList<>(files.read(0));
         final long reads = history.reads();
         assertEquals(right, rows(day, 7));
@@ -142,7 +142,7 @@ class DayPostingsTest {
         assertThrows(DayPostings.Unserved.class, () -> rows(day, 7), "only the trial balance shows the gap");
         assertEquals(right, rows(day, 7));
 
-        final DayPostings days = new DayPostings(cache, ReconcileProgress.NONE);
+        final DayPostings days = new DayPostings(cache, ReconcileProgress.NONE, 0);
         days.forgetBefore(books, () -> DAY);
         assertFalse(files.read(0).isEmpty());
         days.forgetBefore(books, () -> DAY.plusDays(1));
@@ -157,7 +157,7 @@ class DayPostingsTest {
 
     private List<String> rows(final DayPostings.Range range, final long account) throws IOException {
         final List<String> all = new ArrayList<>();
-        new DayPostings(cache, ReconcileProgress.NONE).read(books, range, LEDGER, "", () -> new DayPostings.Reader() {
+        new DayPostings(cache, ReconcileProgress.NONE, 0).read(books, range, LEDGER, "", () -> new DayPostings.Reader() {
             private final List<String> own = new ArrayList<>();
 
             @Override
