@@ -141,7 +141,7 @@ class EmbeddedCallersTest {
         }
         try {
             if (depths < DEPTHS) {
-                pays.test(numbers[depths++]);
+                final var unused = pays.test(numbers[depths++]);
             }
         } catch (final StackOverflowError e) {
             // the caller's own problem; the test repeats the order

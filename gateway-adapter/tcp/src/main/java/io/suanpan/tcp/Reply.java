@@ -4,7 +4,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.suanpan.access.Admission;
-import io.suanpan.access.Refusal;
 import io.suanpan.access.Response;
 import io.suanpan.engine.Node;
 import java.nio.ByteBuffer;
