@@ -345,7 +345,7 @@ export interface OrderEvent {
     number?: string;
     attempt: number;
     amount: bigint;
-    /** Fee of a dispute, or the fees on top that a refund has returned, minor units. */
+    /** Fee of a dispute, or the fees on top that a refund has returned or its failure leaves overpaid, minor units. */
     fee?: bigint;
     /** Of its first posting, or of a declined payment. */
     id?: string;

@@ -465,7 +465,7 @@ class OrderEvent(_OrderEvent, total=False):
     number: str
     """Of a step."""
     fee: int
-    """Fee of a dispute, or the fees on top that a refund has returned, minor units."""
+    """Fee of a dispute, or the fees on top that a refund has returned or its failure leaves overpaid, minor units."""
     id: str
     """Of its first posting, or of a declined payment."""
     payer: int

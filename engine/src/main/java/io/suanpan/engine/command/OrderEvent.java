@@ -10,7 +10,7 @@ import java.util.Map;
  * @param number      of a step; otherwise empty
  * @param attempt     from 1; of a failure, the attempt that has failed
  * @param amount      minor units; of a won dispute, the part that is won
- * @param fee         fee of a dispute, or the fees on top that a refund has returned, minor units
+ * @param fee         fee of a dispute, or the fees on top that a refund has returned or its failure leaves overpaid, minor units
  * @param id          of its first posting, or of a declined payment; zero = it has none
  * @param timestamp   nanoseconds since 1970
  * @param bookDate    book date; an epoch day, or 0 before the first day-cut

@@ -135,9 +135,9 @@ public enum RuleChange {
     FACTS_PASS_CLOSED_ACCOUNTS(7, "a chargeback or another fact of the channel cannot be booked if one of its accounts is closed"),
     /** An order notes a higher attempt that has answered {@code exists}, so that it is never evaluated as new. */
     REPEAT_USES_ITS_ATTEMPT(7, "a higher attempt that has answered exists can move money after a failure or an expiry"),
-    /** A decision that can be the late copy of one that older rules have answered with {@code exists} is refused. */
+    /** A call that can be the late copy of one that older rules have answered with {@code exists} is refused. */
     OLD_STEP_HAS_NO_COPY(7, null),
-    /** Our capture takes again what a refund has returned too much of a fee on top. */
+    /** Our capture takes again what has gone back too much of a fee on top. A failure notes what it leaves overpaid. */
     FEE_ON_TOP_FOLLOWS_SUMS(7, "a fee on top depends on the order of captures and refunds");
 
     private final int since;

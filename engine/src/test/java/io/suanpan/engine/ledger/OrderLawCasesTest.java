@@ -6,6 +6,7 @@ import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Fee;
+import io.suanpan.engine.command.FeeBand;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderCall;
@@ -82,6 +83,43 @@ class OrderLawCasesTest {
         }
         assertEquals(code, oracle.apply(OrderCall.capture("A", "2")).code());
         assertEquals(List.of(code == ResultCode.OK ? 75L : 50L), balances(PLATFORM));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3500, 900, 600", "900, 600, 3500", "1400, 100, 3500"})
+    void shouldChargeABandedFeeOnTopInAnySequence(final long one, final long two, final long three) {
+        upgrade();
+        apply(Command.of(Operation.SET_RULE).rule("card").fees(List.of(
+            new Fee(PLATFORM, 2, 0, 100_000, 0, 0, Rounding.HALF_UP, 0, List.of(new FeeBand(1_500, 0, 20_000, 0, 0)), true, false, 0)))
+            .build());
+        done(OrderCall.pay("A", 1, 3, 5_000).rule("card").authorize(0));
+        LongStream.of(one, two, three).forEach(amount -> done(OrderCall.capture("A", "C" + amount).amount(amount).notFinal()));
+        assertEquals(List.of(-5_100L, 100L), balances(1, PLATFORM));
+    }
+
+    @Test
+    void shouldShowAndReturnTheFeeOnTopThatAFailureLeavesOverpaid() {
+        upgrade();
+        rule(100, 0, true, false);
+        done(OrderCall.pay("A", 1, 3, 1_000).rule("card").authorize(0), OrderCall.capture("A", "1").amount(500).notFinal(),
+            OrderCall.refund("A", "R").amount(500), OrderCall.capture("A", "2").notFinal(), OrderCall.failRefund("A", "R"));
+        assertEquals(ResultCode.EXISTS, oracle.apply(OrderCall.failRefund("A", "R")).code());
+        assertEquals(List.of(-1_150L, 150L), balances(1, PLATFORM));
+        assertEquals(50, oracle.apply(OrderCall.read("A")).order().timeline().get(4).fee());
+
+        done(OrderCall.refund("A", "S").amount(50).byChannel().includesFees());
+        assertEquals(List.of(-1_100L, 1_000L, 100L), balances(1, 3, PLATFORM));
+        done(OrderCall.capture("A", "3").amount(10).byChannel());
+        assertEquals(List.of(-1_110L, 1_010L, 100L), balances(1, 3, PLATFORM));
+    }
+
+    @Test
+    void shouldBookTheChargebackOfAFeeOnTopAfterAFullRefund() {
+        upgrade();
+        rule(100, 0, true, false);
+        done(OrderCall.pay("A", 1, 3, 1_000).rule("card"), OrderCall.refund("A", "R").keepFees(),
+            OrderCall.dispute("A", "D").amount(100).despiteRefunds());
+        assertEquals(List.of(0L, -100L, 100L), balances(1, 3, PLATFORM));
     }
 
     /** The chargeback takes 400 more than is left of the first capture. */

@@ -12,6 +12,7 @@ import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderCall;
+import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.Party;
 import io.suanpan.engine.command.ReferenceIds;
 import io.suanpan.engine.command.Result;
@@ -114,7 +115,8 @@ final class OrderLawsTest {
         random = new SplittableRandom(seed);
         last = to;
         for (final Runnable kind : List.<Runnable>of(this::liveThroughAnOrder, this::shipInTwoSequences, this::undoCaptures,
-            this::spendUnderALimit, this::reportInTwoSequences, this::refundInBothWays)) {
+            this::spendUnderALimit, this::reportInTwoSequences, this::refundInBothWays, this::surchargeInTwoSequences,
+            this::failARefundOrACancellation)) {
             rig = new OrderRig(OrderOracle.forgetting(1_024), posting -> {}, seed, 64);
             rig.ledger().rules(from);
             first = 1;
@@ -219,8 +221,7 @@ final class OrderLawsTest {
             done.add(call);
         }
         if (done.contains(call) || (code.isTransient() && WITH_ATTEMPTS.contains(operation))
-            || (code == ResultCode.EXISTS && (call.flags() & OrderFrames.BY_CHANNEL) == 0)
-            || ((code == ResultCode.EXISTS || copy.replayed()) && rig.ledger().rules() == last)) {
+            || code == ResultCode.EXISTS || (copy.replayed() && rig.ledger().rules() == last)) {
             answered.add(call);
         }
         if (code == ResultCode.OK || (code == ResultCode.EXISTS && isHigher(call))) {
@@ -378,7 +379,79 @@ final class OrderLawsTest {
         require(last != RulesVersion.NEWEST || before.equals(balances()), Law.REPEAT_MOVES_NOTHING);
     }
 
+    /** A refund and a cancellation share the order's number. A failure of either is refused, or moves what that one has moved. */
+    private void failARefundOrACancellation() {
+        if (!rig.ledger().rules().has(RuleChange.ALL_FACTS)) {
+            upgrade();
+        }
+        open(List.of());
+        done(OrderCall.pay("A", first, first + 1, SHARE));
+        final long part = 1 + random.nextLong(SHARE / 3);
+        final OrderCall refund = OrderCall.refund("A", "A").amount(part);
+        done(random.nextBoolean() ? refund.byChannel() : refund);
+        final boolean hasFailed = random.nextBoolean();
+        if (hasFailed) {
+            apply(refund.attempt(2).build());
+            upgrade();
+            done(OrderCall.failRefund("A", "A").attempt(1));
+            apply(refund.build());
+            require(net(balances().get(PAYER)) == -SHARE, Law.REPEAT_MOVES_NOTHING);
+        }
+        upgrade();
+        final long before = net(balances().get(PAYER));
+        done(OrderCall.cancel("A").attempt(1));
+        final boolean isOfRefund = !hasFailed && random.nextBoolean();
+        if (apply(OrderCall.failRefund("A", "A").attempt(1).build()).code() == ResultCode.ATTEMPT_MUST_BE_NAMED) {
+            apply((isOfRefund ? refund : OrderCall.cancel("A")).attempt(9).build());
+            done(OrderCall.failRefund("A", "A").attempt(9));
+        }
+        require(net(balances().get(PAYER)) == (isOfRefund ? -part : before), Law.FACT_MOVES_ITS_AMOUNT);
+    }
+
     // Law 4
+
+    /** A fee on top that is no mere rate. A failure moves all of its refund, and the channel then returns what it shows as overpaid. */
+    private void surchargeInTwoSequences() {
+        upgrade();
+        if (last != RulesVersion.NEWEST) {
+            return;
+        }
+        final long seed = random.nextLong();
+        final List<List<Balances>> ends = new ArrayList<>();
+        for (final String number : List.of("A", "B")) {
+            final RandomGenerator draw = new SplittableRandom(seed);
+            final int kind = draw.nextInt(4);
+            open(List.of(new Fee(first + PLATFORM, 2, kind == 0 ? 100 : 0, 100_000, kind == 1 ? 500 : 0, kind == 2 ? 240 : 0,
+                Rounding.HALF_UP, 0, kind == 3 ? List.of(new FeeBand(4_000, 0, 20_000, 0, 0)) : List.of(), true, false, 0)));
+            final List<List<OrderCall>> steps = new ArrayList<>();
+            IntStream.rangeClosed(1, SELLERS).forEach(seller -> steps.add(stepsOf(number, first + seller, draw)));
+            done(cart(number).authorize(0));
+            long overpaid = 0;
+            while (!steps.isEmpty()) {
+                final OrderCall step = steps.get(random.nextInt(steps.size())).remove(0);
+                steps.removeIf(List::isEmpty);
+                final long before = net(balances().get(PAYER));
+                done(step);
+                final long back = net(balances().get(PAYER)) - before;
+                final Long earlier = moved.put(step.build().order().stepNumber(), back);
+                if (step.build().operation() == Operation.FAIL_REFUND) {
+                    require(earlier == -back, Law.FACT_MOVES_ITS_AMOUNT);
+                    final List<OrderEvent> timeline = apply(OrderCall.read(number).build()).order().timeline();
+                    overpaid = timeline.get(timeline.size() - 1).fee();
+                } else if (hasNotice(step.build()) && (step.build().flags() & OrderFrames.KEEP_FEES) == 0) {
+                    overpaid = 0;
+                }
+            }
+            if (draw.nextBoolean()) {
+                IntStream.rangeClosed(1, SELLERS).forEach(i -> done(OrderCall.capture(number, "rest" + i).payee(first + i)));
+            } else if (overpaid > 0) {
+                done(OrderCall.refund(number, "overpaid").amount(overpaid).byChannel().includesFees());
+            }
+            ends.add(balances());
+            first += ACCOUNTS;
+        }
+        require(areAlike(ends.get(0), ends.get(1)), Law.FEES_IGNORE_THE_ORDER);
+    }
 
     /** Each seller has its own steps. Two carts get them all, mixed in different ways. Older rules can have made all but the last. */
     private void shipInTwoSequences() {

@@ -42,7 +42,12 @@ final class ModelFacts {
         if (!call.order().payees().isEmpty()) {
             return call.amount() - sales(call).stream().mapToLong(Party::amount).sum();
         }
-        return returnable(call).isEmpty() ? 0 : Math.max(shareOnTop(call, call.amount()), call.amount() - unrefunded(call));
+        final boolean isOwed = order.events().stream().anyMatch(note -> note.isDone(Kind.REFUND_FAILED) && note.event().fee() > 0);
+        final long first = !isOwed || inProportion(call).isEmpty() ? 0
+            : Math.min(call.amount(), new ModelOrderMoves(order.number().state(), order.rule(), true).overpaid(order, List.of(), 0));
+        final long part = Math.min(first + shareOnTop(call, call.amount() - first),
+            inProportion(call).stream().mapToLong(ModelMove::left).sum());
+        return returnable(call).isEmpty() ? 0 : Math.max(part, call.amount() - unrefunded(call));
     }
 
     /** Shares of a refund, without what the fees on top give. */

@@ -198,7 +198,7 @@ final class ModelOrder {
     /** Event that a failure with an attempt is about, or with 0 the first; null = there is none. */
     ModelNote failing(final String step, final Kind kind, final int attempt) {
         final List<ModelNote> using = made(step, kind).stream()
-            .filter(made -> made.event().attempt() < attempt && attempt <= lastAttempt(made)).toList();
+            .filter(made -> made.event().attempt() < attempt && attempt <= lastOwnAttempt(made)).toList();
         return made(step, kind).stream().filter(made -> attempt == 0 || made.event().attempt() == attempt).findFirst()
             .orElse(using.size() == 1 ? using.get(0) : null);
     }
@@ -215,8 +215,11 @@ final class ModelOrder {
             : events.stream().limit(events.indexOf(note)).filter(other -> other.event().number().equals(number.text()))
                 .filter(other -> other.event().kind() == Kind.REFUND || other.event().kind() == Kind.CANCELLATION)
                 .reduce(null, (earlier, later) -> later);
-        return Math.max(Math.max(note.event().attempt(), repeats.getOrDefault(note.event().timestamp(), 0)),
-            before == null ? 0 : lastAttempt(before));
+        return Math.max(lastOwnAttempt(note), before == null ? 0 : lastAttempt(before));
+    }
+
+    int lastOwnAttempt(final ModelNote note) {
+        return Math.max(note.event().attempt(), repeats.getOrDefault(note.event().timestamp(), 0));
     }
 
     /** Attempt with which it can be cancelled from version 7 on. */

@@ -43,6 +43,7 @@ final class ModelOrderCall {
     private ModelFeeRules.Version rule;
     private List<ModelMove> moves = List.of();
     private long amount;
+    private long overpaid;
     private int timeoutS;
     private int attempt;
     private boolean isForced;
@@ -79,7 +80,7 @@ final class ModelOrderCall {
         if (order.state() == null && state.records().isOutOfTime(order.number().id(ModelNumber.ENTRY, 1), stamped.timestamp())) {
             return refuse(ResultCode.ID_EXPIRED);
         }
-        if (isFailure() && terms.attempt() == 0 && order.made(terms.stepNumber(), subjectKind()).size() > 1) {
+        if (isFailure() && (terms.attempt() == 0 ? order.made(terms.stepNumber(), subjectKind()).size() > 1 : mayMeanCancellation())) {
             return refuse(ResultCode.ATTEMPT_MUST_BE_NAMED);
         }
         if (last != null && last.isOutcome() && attempt < last.event().attempt()) {
@@ -107,7 +108,7 @@ final class ModelOrderCall {
         if (isCounted && attempt > next) {
             return refuse(ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED);
         }
-        if (state.rules() >= 7 && !isFact() && mayBeOldCopy()) {
+        if (state.rules() >= 7 && (!isFact() || (kind() == Kind.REFUND && !stamped.has(OrderFrames.INCLUDES_FEES))) && mayBeOldCopy()) {
             final ResultCode code = ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED;
             return ModelOrderAnswers.of(stamped, order, code, note(code, Id128.ZERO), false, false);
         }
@@ -132,6 +133,14 @@ final class ModelOrderCall {
 
     // Repeats
 
+    private boolean mayMeanCancellation() {
+        final ModelNote named = subject();
+        return state.rules() >= 7 && named != null && named.isDone(Kind.REFUND)
+            && order.made(terms.stepNumber(), Kind.REFUND).stream().dropWhile(made -> !made.equals(named))
+                .filter(made -> made.isDone(Kind.CANCELLATION) && order.lastOwnAttempt(made) >= attempt)
+                .anyMatch(made -> !order.hasEnded(made) || !order.hasEnded(named));
+    }
+
     private boolean mayBeOldCopy() {
         return switch (kind()) {
             case AUTHORIZATION -> order.isLikeOldAuthorization(command);
@@ -154,7 +163,7 @@ final class ModelOrderCall {
 
     private Result replay(final ResultCode code, final ModelNote last, final boolean endsChain) {
         final Result answer = ModelOrderAnswers.of(stamped, order, code, last, true);
-        if (code == ResultCode.EXISTS && !endsChain && attempt > order.lastAttempt(last) && order.canEnd(last)) {
+        if (code == ResultCode.EXISTS && !endsChain && attempt > order.lastOwnAttempt(last) && order.canEnd(last)) {
             new ModelOrderRecords(order, stamped, rule).repeat(last, attempt);
         }
         return answer;
@@ -332,6 +341,7 @@ final class ModelOrderCall {
         if (kind() == Kind.REFUND_FAILED) {
             moves = new ModelFacts(order).failRefund(failed);
             amount = moves.stream().filter(ModelMove::isSale).mapToLong(ModelMove::amount).sum();
+            overpaid = new ModelOrderMoves(state, rule, true).overpaid(order, moves, failed.has(OrderFrames.KEEP_FEES) ? 0 : amount);
             final boolean isCountedOn = state.rules() >= 6 && !failed.has(OrderFrames.KEEP_FEES)
                 && (order.events().stream().skip(order.events().indexOf(failed)).anyMatch(note -> note.isDone(Kind.CAPTURE))
                     || (order.events().stream().filter(note -> note.isDone(Kind.CAPTURE)).count() > 1 && order.knowsFeesByPayee()))
@@ -498,7 +508,8 @@ final class ModelOrderCall {
         final boolean isRefund = kind() == Kind.REFUND && code == ResultCode.OK && state.rules() >= 7;
         final boolean isBack = isRefund || (kind() == Kind.CANCELLATION && code == ResultCode.OK && state.rules() >= 7);
         final long fee = isBack ? moves.stream().filter(move -> move.kind() != Operation.RELEASE)
-            .filter(new ModelFacts(order)::isOnTop).mapToLong(ModelMove::amount).sum() : terms.fee();
+            .filter(new ModelFacts(order)::isOnTop).mapToLong(ModelMove::amount).sum()
+            : kind() == Kind.REFUND_FAILED && code == ResultCode.OK ? overpaid : terms.fee();
         final boolean leads = moves.stream().anyMatch(move -> move.kind() == Operation.TRANSFER && move.isFee())
             || (isRefund && stamped.has(OrderFrames.KEEP_FEES) && terms.stepPayee() == 0 && order.hasFeesByPayee());
         return new ModelNote(new OrderEvent(kind(), code, terms.stepNumber(), attempt, amount, fee, id,

@@ -334,6 +334,22 @@ final class ModelOrderMoves {
         return moves;
     }
 
+    /** Sum that the fees on top have beyond what the order keeps, after some postings have undone an amount of its refunds. */
+    long overpaid(final ModelOrder order, final List<ModelMove> opposite, final long undone) {
+        return IntStream.rangeClosed(1, fees.size()).mapToLong(number -> overpaid(order, number, opposite, undone)).sum();
+    }
+
+    private long overpaid(final ModelOrder order, final int number, final List<ModelMove> opposite, final long undone) {
+        if (state.rules() < 7 || !fee(number).onTop() || rule.keeps(number)
+            || order.events().stream().filter(note -> note.isDone(Kind.CAPTURE)).count() < 2) {
+            return 0;
+        }
+        final long has = postingsOf(order, number).stream().mapToLong(ModelMove::left).sum()
+            + opposite.stream().filter(move -> move.role() == ModelMove.SALE + number).mapToLong(ModelMove::amount).sum();
+        final long over = has - keeps(number, order.captured(), Math.max(0, Math.min(order.captured(), refunded(order)) - undone));
+        return over < 2 ? 0 : over;
+    }
+
     /** The opposite of a refund, and the correction of the fees behind it. */
     List<ModelMove> failRefund(final ModelOrder order, final List<ModelMove> opposite, final long amount) {
         opposite.forEach(move -> restored.put(move.target().content().reference(), move.amount()));
@@ -377,13 +393,17 @@ final class ModelOrderMoves {
                 .sum();
             final boolean isOfBase = !fee.onTop() && (refunded == 0 || !fee.kept() || (fee.of() != 0 && rule.keeps(fee.of())));
             final Long change = moreRefunded == 0 ? changeOnTop(order, number, moreCaptured, changes) : null;
-            final boolean takesAgain = state.rules() >= 7 && change == null && refunded > 0 && order.hasMoreThanRates() && moreRefunded == 0
+            final boolean takesAgain = state.rules() >= 7 && change == null && order.hasMoreThanRates() && moreRefunded == 0
                 && order.openHolds().stream().anyMatch(leg -> leg.role() == role)
                 && keeps(number, captured, refunded) - paid - reserved > 1;
-            final long again = takesAgain ? Math.max(0, postingsOf(order, number).stream().mapToLong(ModelMove::given).sum()) : 0;
+            final long authorized = order.openHolds().stream().filter(leg -> leg.role() == role)
+                .mapToLong(hold -> hold.amount() + order.raised(hold)).sum();
+            final long again = !takesAgain ? 0 : Math.max(Math.max(0, authorized - paid - reserved),
+                postingsOf(order, number).stream().mapToLong(ModelMove::amount).sum() - paid);
             final long most = isOfBase ? leftOfBases.get(fee.of())
                 : fee.onTop() && !isToPayer(order, fee) && !isByChannel ? paid + reserved + again : Long.MAX_VALUE;
-            final long total = Math.min(most, change == null ? keeps(number, captured, refunded) : Math.max(0, paid + change));
+            final long bySums = keeps(number, captured, refunded);
+            final long total = Math.min(most, change == null ? bySums : Math.max(Math.min(paid, bySums), paid + change));
             leftOfBases.set(fee.of(), leftOfBases.get(fee.of()) - (isOfBase ? total : 0));
             leftOfBases.add(total);
             changes.add(total - paid);

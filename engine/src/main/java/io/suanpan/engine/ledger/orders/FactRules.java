@@ -54,10 +54,13 @@ final class FactRules {
         return made != null ? made : order.findUsing(subjectKind(), step.number, call.namedAttempt);
     }
 
-    /** Returns true if a failure names no attempt, although several were made. */
+    /** Returns true if a failure names no attempt although several were made, or one that a cancellation has had too. */
     boolean isAmbiguous() {
         final Step first = subject();
-        return call.namedAttempt == 0 && first != null && !first.equals(order.findMade(subjectKind(), step.number, 0, true));
+        if (first == null || call.namedAttempt == 0) {
+            return first != null && !first.equals(order.findMade(subjectKind(), step.number, 0, true));
+        }
+        return books.rules().has(RuleChange.CANCELLATION_HAS_ATTEMPTS) && order.isSharedWithCancellation(first, call.namedAttempt);
     }
 
     ResultCode dispute() {
@@ -132,6 +135,9 @@ final class FactRules {
             return ResultCode.ORDER_NEEDS_IDS;
         }
         undo();
+        if (books.rules().has(RuleChange.FEE_ON_TOP_FOLLOWS_SUMS) && order.countStanding(OrderEvent.Kind.CAPTURE, 0) > 1) {
+            step.fee = fees.overpaid((refund.flags & OrderFrames.KEEP_FEES) == 0 ? step.amount : 0);
+        }
         if (books.rules().has(RuleChange.FEES_FOLLOW_SUMS) && (refund.flags & OrderFrames.KEEP_FEES) == 0
             && (order.countStanding(OrderEvent.Kind.CAPTURE, refund.timestamp) > 0
                 || (order.countStanding(OrderEvent.Kind.CAPTURE, 0) > 1 && fees.areByPayee()))
@@ -167,6 +173,12 @@ final class FactRules {
             sum += fee == null || !fee.isOnTop ? 0 : paid != null ? taken.get(i).amount : -taken.get(i).amount;
         }
         return event.kind == OrderEvent.Kind.CAPTURE ? sum : -sum;
+    }
+
+    /** As {@link #shareOnTop}, but what a failure has left overpaid comes first. */
+    long partOnTop(final long amount) {
+        final long overpaid = order.wasOverpaid() && !call.has(OrderFrames.KEEP_FEES) ? Math.min(amount, fees.overpaid(0)) : 0;
+        return Math.min(order.legs.weighOnTop(false), overpaid + shareOnTop(amount - overpaid));
     }
 
     /** Part of an amount of the channel that is the share of the fees on top, without those that stay. */

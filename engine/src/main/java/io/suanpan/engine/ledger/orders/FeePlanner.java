@@ -192,6 +192,20 @@ final class FeePlanner {
         }
     }
 
+    /** Sum that the fees on top have beyond what the order keeps, once the plan has undone an amount that was refunded with fees. */
+    long overpaid(final long undone) {
+        calculate(order.captured());
+        long sum = 0;
+        for (int fee = 1; fee <= count; fee++) {
+            long excess = order.legs.left(Roles.SALE + fee) - toKeep(fee, order.captured(), Math.max(0, order.refundedWithFees() - undone));
+            for (int i = 0; i < plan.count(); i++) {
+                excess += plan.get(i).role == Roles.SALE + fee ? plan.get(i).amount : 0;
+            }
+            sum += fees.isOnTop(fee) && !fees.isKept(fee) && excess > 1 ? excess : 0; // 1 is rounding
+        }
+        return sum;
+    }
+
     /** Corrects the fees after the plan has undone a refund, which a later capture has counted on. The payers get and pay nothing. */
     void failRefund(final long amount) {
         for (int i = 0; i < plan.count(); i++) {
@@ -251,20 +265,21 @@ final class FeePlanner {
                 wanted = paid[fee] + part;
                 rest -= part;
             } else if (isPaidOnTop(fee) && ignoresRefunds) { // the channel does not take again what it has paid back
-                wanted = Math.max(0, paid[fee] + unpaid(fee));
-            } else if (hold != null && hold.slot >= 0 && refunded > 0) {
-                reserved += toTakeAgain(fee, wanted - paid[fee] - reserved);
+                wanted = Math.max(Math.min(wanted, paid[fee]), paid[fee] + unpaid(fee));
+            } else if (hold != null && hold.slot >= 0) {
+                reserved += toTakeAgain(fee, hold, wanted - paid[fee] - reserved);
             }
             dues[fee] = total(fee, wanted, isByChannel ? Long.MAX_VALUE - paid[fee] : reserved, refunded > 0) - paid[fee];
         }
     }
 
-    /** Part of what a fee on top lacks beyond its hold that refunds have returned. Rounding alone is no reason for a new debit. */
-    private long toTakeAgain(final int fee, final long lack) {
+    /** Part of what a fee on top lacks beyond its hold that was taken before, and has gone back. Rounding is no reason for a debit. */
+    private long toTakeAgain(final int fee, final Leg hold, final long lack) {
         if (lack <= 1 || FeeAmounts.hasOnlyRates(books.feeRules, order.rule) || !books.rules().has(RuleChange.FEE_ON_TOP_FOLLOWS_SUMS)) {
             return 0;
         }
-        return Math.max(0, Math.min(lack, order.legs.amount(Roles.SALE + fee) - order.legs.left(Roles.SALE + fee)));
+        final long taken = Math.max(hold.amount + hold.raised - hold.left, order.legs.amount(Roles.SALE + fee));
+        return Math.max(0, Math.min(lack, taken - paid[fee]));
     }
 
     private boolean isPaidOnTop(final int fee) {

@@ -189,7 +189,7 @@ final class Order {
                 call.readOrderNumber(step.number);
                 final Step before = findBefore(i, OrderEvent.Kind.REFUND, step.number);
                 step.attempt = Math.max(step.attempt, before == null ? 1 : before.attempt + 1);
-                step.repeatedAs = Math.max(step.repeatedAs, before == null ? 0 : before.repeatedAs);
+                step.usedBefore = before == null ? 0 : Math.max(before.repeatedAs, before.usedBefore);
             }
         }
     }
@@ -478,6 +478,18 @@ final class Order {
         return count == 1 ? found : null;
     }
 
+    /** Returns true if a later cancellation answers to an attempt of a refund too, unless both have failed. */
+    boolean isSharedWithCancellation(final Step refund, final int attempt) {
+        for (int i = stepCount - 1; i >= 0 && refund.kind == OrderEvent.Kind.REFUND && !steps[i].equals(refund); i--) {
+            final Step later = steps[i];
+            if (later.kind == OrderEvent.Kind.CANCELLATION && later.is(refund.kind, refund.number) && attempt <= later.lastOwnAttempt()
+                && (refund.end == null || later.end == null)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Highest attempt that a repeat of a refund with a number has used up; 0 = none has. */
     int lastRepeatOfRefund(final long[] number) {
         int last = 0;
@@ -501,6 +513,16 @@ final class Order {
     boolean hasChannelReturnedOnTop() {
         for (int i = 0; i < stepCount; i++) {
             if (steps[i].isStandingRefund() && (steps[i].flags & OrderFrames.INCLUDES_FEES) != 0 && steps[i].fee > 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns true if the failure of a refund has left its payer with too high a fee on top. */
+    boolean wasOverpaid() {
+        for (int i = 0; i < stepCount; i++) {
+            if (steps[i].kind == OrderEvent.Kind.REFUND_FAILED && steps[i].fee > 0) {
                 return true;
             }
         }

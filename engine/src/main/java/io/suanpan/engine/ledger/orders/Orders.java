@@ -284,9 +284,10 @@ public final class Orders {
         return hasAttempts() ? judgeAttempt(last, call.step.attempt) : null;
     }
 
-    /** Returns true for a decision that older rules may have answered with {@code exists}. They have done so for any attempt. */
+    /** Returns true for a call that older rules may have answered with {@code exists}. They have done so for any attempt. */
     private boolean isLikeOldStep() {
-        if (call.has(OrderFrames.BY_CHANNEL) || !books.rules().has(RuleChange.OLD_STEP_HAS_NO_COPY)) {
+        final boolean isNewForm = call.step.isTakenByChannel() || call.has(OrderFrames.INCLUDES_FEES);
+        if (isNewForm || !books.rules().has(RuleChange.OLD_STEP_HAS_NO_COPY)) {
             return false;
         }
         return switch (call.step.kind) {
@@ -391,7 +392,7 @@ public final class Orders {
 
     /** Returns true if a repeat has an attempt that would be evaluated as new after a failure or an expiry of its event. */
     private boolean usesHigherAttempt() {
-        if (call.attempt() <= repeated.lastAttempt() || order.needsIds || !books.rules().has(RuleChange.REPEAT_USES_ITS_ATTEMPT)) {
+        if (call.attempt() <= repeated.lastOwnAttempt() || order.needsIds || !books.rules().has(RuleChange.REPEAT_USES_ITS_ATTEMPT)) {
             return false;
         }
         return switch (repeated.kind) {
@@ -531,7 +532,7 @@ public final class Orders {
     private void dropPlan(final Step step) {
         plan.clear();
         step.dueNs = 0;
-        if (step.kind == OrderEvent.Kind.REFUND || step.kind == OrderEvent.Kind.CANCELLATION) {
+        if (step.kind != OrderEvent.Kind.DISPUTE) {
             step.fee = 0;
         }
         if (!step.result.isTransient()) {

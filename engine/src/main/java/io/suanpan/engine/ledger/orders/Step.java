@@ -26,11 +26,13 @@ final class Step {
     int attempt;
     /** Highest attempt with which a repeat has answered {@code exists}; 0 = none is noted. */
     int repeatedAs;
+    /** Of a cancellation, the same for the earlier attempts of its refund. */
+    int usedBefore;
     int flags;
     long amount;
     /** Amount that the call has named, or {@code CommandFrame.ALL}. */
     long asked;
-    /** Fee of a dispute, or the fees on top that a refund or a cancellation has returned. */
+    /** Fee of a dispute; fees on top that a refund or a cancellation has returned, or that are overpaid after a failure. */
     long fee;
     long feeAccount;
     /** Most that would have been accepted, or {@link ResultFrame#NONE}. */
@@ -70,6 +72,7 @@ final class Step {
         result = ResultCode.OK;
         attempt = 1;
         repeatedAs = 0;
+        usedBefore = 0;
         flags = 0;
         amount = 0;
         asked = 0;
@@ -110,6 +113,11 @@ final class Step {
 
     /** Highest attempt that it has used up. */
     int lastAttempt() {
+        return Math.max(lastOwnAttempt(), usedBefore);
+    }
+
+    /** Highest attempt with which it has answered itself. */
+    int lastOwnAttempt() {
         return Math.max(attempt, repeatedAs);
     }
 

@@ -84,7 +84,7 @@ final class StepRules {
                 || (step.asked == first.amount
                     && !(step.kind == OrderEvent.Kind.REFUND ? refundsFirstPayer() : parts.chargeFirstPayer(step)));
         }
-        return isSame && (step.kind == OrderEvent.Kind.CANCELLATION || step.fee == first.fee);
+        return isSame && (step.kind != OrderEvent.Kind.DISPUTE || step.fee == first.fee);
     }
 
     private boolean isReported() {
@@ -221,7 +221,7 @@ final class StepRules {
         if (order.isFull()) {
             return ResultCode.STEPS_EXHAUSTED;
         }
-        final long ofFees = onTop == 0 ? 0 : Math.max(step.amount - most, facts.shareOnTop(step.amount));
+        final long ofFees = onTop == 0 ? 0 : Math.max(step.amount - most, facts.partOnTop(step.amount));
         step.amount -= ofFees;
         limit(parts.weighLeft(order.legs));
         order.legs.divide(Math.min(step.amount, left));
