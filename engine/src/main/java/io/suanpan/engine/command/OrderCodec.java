@@ -138,9 +138,12 @@ public final class OrderCodec {
 
     /** Reads the order in an {@code OrderResult}, with its rows. */
     static OrderRecord record(final OrderResultDecoder order, final RowPage rows) {
+        if (rows.count() == 0) {
+            return record(order, "", List.of(), List.of(), Map.of(), List.of(), keptWithoutRows(order));
+        }
         final List<List<Party>> sides = List.of(new ArrayList<>(), new ArrayList<>());
         final List<OrderEvent> events = new ArrayList<>();
-        final ByteBuffer metadata = ByteBuffer.allocate(rows.count() == 0 ? 0 : OrderFrames.METADATA_BYTES);
+        final ByteBuffer metadata = ByteBuffer.allocate(OrderFrames.METADATA_BYTES);
         final UnsafeBuffer buffer = rows.buffer();
         String rule = "";
         long kept = keptWithoutRows(order);
@@ -158,10 +161,15 @@ public final class OrderCodec {
                 }
             }
         }
+        return record(order, rule, List.copyOf(sides.get(OrderFrames.PAYER)), List.copyOf(sides.get(OrderFrames.PAYEE)), metadata(metadata),
+            List.copyOf(events), kept);
+    }
+
+    private static OrderRecord record(final OrderResultDecoder order, final String rule, final List<Party> payers, final List<Party> payees,
+        final Map<String, String> metadata, final List<OrderEvent> events, final long kept) {
         return new OrderRecord(OrderState.ofNumber(order.state()), order.attempt(), order.payer(), order.payee(), (int) order.ledger(),
             order.code(), order.amount(), order.reserved(), order.captured(), order.fee(), order.net(), order.refunded(),
-            order.feeRefunded(), order.disputed(), order.chargedBack(), (int) order.ruleVersion(), rule,
-            List.copyOf(sides.get(OrderFrames.PAYER)), List.copyOf(sides.get(OrderFrames.PAYEE)), metadata(metadata), List.copyOf(events),
+            order.feeRefunded(), order.disputed(), order.chargedBack(), (int) order.ruleVersion(), rule, payers, payees, metadata, events,
             order.events() - events.size(), kept, order.nextAttempt());
     }
 

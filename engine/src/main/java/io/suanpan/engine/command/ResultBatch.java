@@ -356,7 +356,8 @@ public final class ResultBatch {
      * @return the result
      */
     public Result result(final int index) {
-        return ResultDecoding.decode(this, index).with(details(index));
+        final Result result = ResultDecoding.decode(this, index);
+        return isOrder(index) ? result : result.with(details(index));
     }
 
     /** Converts all results into immutable values. Allocates. Returns one result for each command. */

@@ -30,7 +30,7 @@ final class ResultDecoding {
                 final TransferRecord transfer = transfer(batch.transfer(index));
                 yield of(batch, index, transfer.id(), null, transfer, null, null);
             }
-            case OrderResultDecoder.TEMPLATE_ID -> order(batch.order(index));
+            case OrderResultDecoder.TEMPLATE_ID -> order(batch.order(index), details(batch, index));
             case NameResultDecoder.TEMPLATE_ID -> names(batch.names(index));
             case ClosingResultDecoder.TEMPLATE_ID -> closing(batch, index);
             case PageResultDecoder.TEMPLATE_ID -> batch.page(index).operation() == Operation.LOOKUP_RULE.number()
@@ -65,11 +65,11 @@ final class ResultDecoding {
         return leg != 0 || isOmitted || isDry ? new ResultDetails(leg, List.of(), isOmitted, "", 0, List.of(), isDry) : ResultDetails.NONE;
     }
 
-    private static Result order(final OrderResultDecoder decoder) {
+    private static Result order(final OrderResultDecoder decoder, final ResultDetails details) {
         return new Result(Operation.ofNumber(decoder.operation()), ResultCode.ofNumber(decoder.resultCode()), decoder.sequence(),
             decoder.timestamp(), (decoder.marks() & ResultFrame.REPLAYED) != 0, new Id128(decoder.idHi(), decoder.idLo()),
             decoder.stepAmount(), null, null, null, null, null, null, null, reason(decoder.reason()), null, null,
-            decoder.available() == ResultFrame.NONE ? null : new Figures(decoder.available(), 0));
+            decoder.available() == ResultFrame.NONE ? null : new Figures(decoder.available(), 0), null, details);
     }
 
     private static Result names(final NameResultDecoder decoder) {
