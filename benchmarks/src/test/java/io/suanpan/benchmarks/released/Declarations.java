@@ -38,14 +38,15 @@ final class Declarations {
         for (final String name : List.of("Operation", "ResultCode")) {
             addNumbers(surface, Build.find("engine.command." + name));
         }
-        if (Build.find("tcp.Wire") != null) { // without the TCP port, no program sees frames
+        if (Build.find("access.Wire", "tcp.Wire") != null) { // without the TCP port, no program sees frames
             for (final String name : List.of("HoldStatus", "Reversed")) {
                 addNumbers(surface, Build.find("engine.command." + name));
             }
             for (final String name : List.of("AccountFlags", "TransferFlags", "PageFlags")) {
                 addConstants(surface, Build.find("engine.command." + name), value -> Integer.bitCount(value) == 1);
             }
-            addConstants(surface, Build.find("tcp.Wire"), value -> true);
+            addConstants(surface, Build.find("access.Wire", "tcp.Wire"), value -> true);
+            addConstants(surface, "Wire", Build.find("tcp.Greetings", "tcp.Wire"), value -> true);
             addFrames(surface);
         }
         for (final String name : List.of("node.cli.ExitCode", "replication.service.FaultHandler")) {
@@ -149,11 +150,16 @@ final class Declarations {
     /** Adds some integer constants of a class. Masks of several flags are not fixed: they grow with each new flag. */
     private static void addConstants(final Surface surface, final Class<?> type, final IntPredicate isFixed)
         throws IllegalAccessException {
+        addConstants(surface, type.getSimpleName(), type, isFixed);
+    }
+
+    private static void addConstants(final Surface surface, final String subject, final Class<?> type, final IntPredicate isFixed)
+        throws IllegalAccessException {
         for (final Field field : type.getDeclaredFields()) {
             if (Modifier.isStatic(field.getModifiers()) && field.getType() == int.class) {
                 field.setAccessible(true);
                 if (isFixed.test(field.getInt(null))) {
-                    surface.add(type.getSimpleName(), field.getName() + '=' + field.getInt(null));
+                    surface.add(subject, field.getName() + '=' + field.getInt(null));
                 }
             }
         }
