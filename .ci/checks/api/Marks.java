@@ -133,7 +133,7 @@ public final class Marks {
         final List<CtMember> members = new ArrayList<>(List.of(type.getDeclaredBehaviors()));
         members.addAll(List.of(type.getDeclaredFields()));
         return members.stream().filter(member -> isVisible(member.getModifiers()) && (member.getModifiers() & AccessFlag.SYNTHETIC) == 0
-            && !member.hasAnnotation(INTERNAL));
+            && !member.hasAnnotation(INTERNAL) && !member.hasAnnotation(INTERNAL_FOR_JAVA_8));
     }
 
     static boolean isVisible(final int modifiers) {
