@@ -10,6 +10,9 @@ import io.suanpan.client.TrialBalance;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.past.PostingRow;
 import io.suanpan.engine.past.PostingScan;
+import io.suanpan.engine.sbe.TransferResultDecoder;
+import io.suanpan.engine.wire.FrameMemory;
+import io.suanpan.engine.wire.OrderFrames;
 import java.io.IOException;
 import java.nio.LongBuffer;
 import java.nio.file.Path;
@@ -18,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Postings of all accounts by book dates, read forwards and on all cores. Each whole part comes from the node once, and then from a cache.
@@ -83,6 +87,12 @@ public final class DayPostings {
     /** The row in the statement of one of its accounts. It lacks what has happened since: a hold is open, and nothing is refunded. */
     public static StatementRow statementRow(final PostingRow row, final long account) {
         return StatementRow.of(row.statementRow(account), row.reference().isEmpty() ? null : row.reference());
+    }
+
+    /** Returns true if the channel has taken the money of a posting of an account, and a call has recorded that. */
+    public static boolean isByChannel(final PostingRow row, final long account) {
+        return OrderFrames.isByChannel(new TransferResultDecoder().wrap(new UnsafeBuffer(row.statementRow(account)), FrameMemory.HEADER,
+            TransferResultDecoder.BLOCK_LENGTH, TransferResultDecoder.SCHEMA_VERSION));
     }
 
     /** Null = it has none, or that is not known. */

@@ -1,13 +1,17 @@
 package io.suanpan.backoffice.night;
 
+import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.OrderSteps;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderEvent;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.client.OrderState;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
+import io.suanpan.client.Transfer;
+import java.util.List;
 
 /**
  * Captures that only a channel's bill has: after the end of an authorization, or above what we have captured. They give a merchant
@@ -29,6 +33,23 @@ final class ChannelCaptures {
         return movesItsAmount(books, capture(item, found).scope(found.scope())) ? capture(item, found) : null;
     }
 
+    /**
+     * Returns true if a posting is of a capture by the channel that the books can have twice: it follows another by the channel, or one
+     * with its amount. The rule's own capture rests on a row.
+     */
+    static boolean mayBeRepeat(final Books books, final Transfer posting, final OrderName name) {
+        final OrderRecord order = books.order(name.scope().isEmpty() ? null : name.scope(), name.number());
+        final List<OrderEvent> captures = order == null ? List.of()
+            : new BillOrders.Found(name.scope(), name.number(), order).done(OrderEvent.Kind.CAPTURE).toList();
+        for (int i = 1; i < captures.size(); i++) {
+            final OrderEvent own = captures.get(i);
+            if (own.isByChannel() && !NUMBER.equals(own.number()) && OrderSteps.hasMade(own, posting)) {
+                return captures.subList(0, i).stream().anyMatch(earlier -> earlier.isByChannel() || earlier.amount() == own.amount());
+            }
+        }
+        return false;
+    }
+
     /** An order that still reserves money can get our own capture. */
     private static boolean isLate(final OrderRecord order) {
         return order.captured() == 0 && (order.state() == OrderState.EXPIRED || order.reason() == Reason.AUTHORIZATION_FAILED);
@@ -36,7 +57,7 @@ final class ChannelCaptures {
 
     /** The row must have been compared with the order's only capture. A further row can be a copy of an earlier one. */
     private static boolean isLarger(final OpenItem item, final BillOrders.Found found) {
-        return item.ourAmount() == found.order().captured() && found.order().reserved() == 0
+        return item.hasOurSale() && item.ourAmount() == found.order().captured() && found.order().reserved() == 0
             && found.done(OrderEvent.Kind.CAPTURE).count() == 1;
     }
 

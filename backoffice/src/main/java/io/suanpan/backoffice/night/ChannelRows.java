@@ -75,7 +75,7 @@ final class ChannelRows implements Movement.Source {
         new AccountRows(books, account).read(date, progress, page -> {
             orders.clear();
             orders.putAll(OrderSteps.orders(books, page));
-        }, row -> pass(row, referenceInTurn(row), orders.get(row.id())));
+        }, row -> pass(row, referenceInTurn(row), orders.get(row.id()), true));
     }
 
     @Override
@@ -94,15 +94,17 @@ final class ChannelRows implements Movement.Source {
         return row.userData128().equals(BillRules.MARK) || row.userData128().equals(BankRules.MARK);
     }
 
-    private void pass(final StatementRow row, final String reference, final OrderName order) throws IOException {
+    private void pass(final StatementRow row, final String reference, final OrderName order, final boolean mayBeByChannel)
+        throws IOException {
         if (isOfNight(row)) {
             total.onBeside(row);
             return;
         }
         final String kind = Movement.kind(Codes.role(row), row.step() == OrderEvent.Kind.REFUND_FAILED, row.kind());
+        final String step = mayBeByChannel && row.step() == OrderEvent.Kind.CAPTURE && order != null && Standing.isPosting(row)
+            && ChannelCaptures.mayBeRepeat(books, row, order) ? Movement.DOUBTFUL_CAPTURE : OrderSteps.disputeNumber(books, row, order);
         final Movement movement = new Movement(Id128.of(row.id()), kind, row.debitAccountId() == account, row.code(), row.amount(),
-            Id128.of(row.userData128()), row.userData64(), reference, OrderSteps.disputeNumber(books, row, order), row.timestampNs(),
-            row.sequence(), order);
+            Id128.of(row.userData128()), row.userData64(), reference, step, row.timestampNs(), row.sequence(), order);
         if (!isCompared.test(movement)) {
             total.onBeside(row);
         } else if (!Standing.isPosting(row)) {
@@ -149,7 +151,8 @@ final class ChannelRows implements Movement.Source {
                 return;
             }
             try {
-                pass(row, posting.reference(), DayPostings.order(posting));
+                pass(row, posting.reference(), DayPostings.order(posting),
+                    row.step() == OrderEvent.Kind.CAPTURE && DayPostings.isByChannel(posting, account));
             } catch (final IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -158,7 +161,7 @@ final class ChannelRows implements Movement.Source {
         @Override
         public void onEnd() throws IOException {
             for (final StatementRow row : ofCommands) {
-                pass(row, referenceInTurn(row), null);
+                pass(row, referenceInTurn(row), null, false);
             }
         }
     }

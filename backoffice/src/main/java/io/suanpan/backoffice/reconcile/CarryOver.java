@@ -229,8 +229,7 @@ public final class CarryOver implements Match.Listener {
             if (!Match.has(row, Status.FAILED) || row.amount() == 0) {
                 continue;
             }
-            if (confirmed.hasUnbooked(row)
-                || (match.ours() == null && awaiting(match).stream().noneMatch(item -> item.match().hasMoved()) && confirmed.has(row))) {
+            if (confirmed.hasUnbooked(row) || (failsNothingOfOurs(match) && confirmed.has(row))) {
                 final Row undone = row.withStatus(Status.UNDONE);
                 onUndoing(undone, confirmed);
                 each.set(new Match(MatchOutcome.ONLY_THEIRS, null, undone, match.duplicate(), match.place()));
@@ -239,6 +238,12 @@ public final class CarryOver implements Match.Listener {
                 }
             }
         }
+    }
+
+    /** A step of this date with another amount is not the sale that has failed, although it has its number. */
+    private boolean failsNothingOfOurs(final Match match) {
+        return match.ours() == null ? awaiting(match).stream().noneMatch(item -> item.match().hasMoved())
+            : match.kind() == Kind.PAYMENT && match.ourAmount() != match.theirAmount();
     }
 
     private void onUndoing(final Row row, final Confirmations confirmed) {

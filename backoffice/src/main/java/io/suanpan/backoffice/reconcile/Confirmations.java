@@ -41,7 +41,7 @@ final class Confirmations {
 
     /** Returns true if they have it, with that amount, in a row for which the books had no posting. */
     boolean hasUnbooked(final Row row) {
-        return items(row).filter(item -> item.ours() == null && item.theirAmount() == row.amount())
+        return items(row).filter(item -> (item.ours() == null || item.ours().moved() == 0) && item.theirAmount() == row.amount())
             .mapToInt(item -> theirs(item.theirs(), row)).sum() + undone(row) > 0;
     }
 

@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.reconcile;
 
 import io.suanpan.backoffice.reconcile.bill.KeyParts;
+import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -237,7 +238,9 @@ final class Matcher {
             final boolean isInBill = count(group.theirs, Status.UNDONE, failure) > count(back.ours, Status.UNDONE, failure);
             final int refund = indexOf(group.ours, Status.SUCCESS, failure);
             final int failed = indexOf(group.theirs, Status.FAILED, failure);
-            if (!isInBill && count(group.ours, Status.SUCCESS, failure) > count(group.theirs, Status.SUCCESS, failure)) {
+            // A sale and its failure can each end an item of an earlier date.
+            final boolean isOneRow = failure.kind() != Kind.PAYMENT || failed >= 0;
+            if (!isInBill && isOneRow && count(group.ours, Status.SUCCESS, failure) > count(group.theirs, Status.SUCCESS, failure)) {
                 group.ours.set(refund, group.ours.get(refund).withStatus(Status.FAILED));
             } else {
                 back.ours.add(failure);

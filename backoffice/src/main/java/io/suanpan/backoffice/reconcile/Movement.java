@@ -18,7 +18,7 @@ import java.util.Set;
  * @param isDebit   whether it debits the account
  * @param amount    minor units
  * @param reference order number, or that of its hold; empty = none
- * @param step      number of an order's dispute; empty = none
+ * @param step      number of an order's dispute, or {@link #DOUBTFUL_CAPTURE}; empty = none
  * @param order       order of the call that has made it; null = none has, or it is not known
  */
 public record Movement(Id128 id, String kind, boolean isDebit, int code, long amount, Id128 userData128, long userData64, String reference,
@@ -31,6 +31,9 @@ public record Movement(Id128 id, String kind, boolean isDebit, int code, long am
     public static final String FAILED_REFUND = "failed_refund";
     /** Number of the refund that takes back a sale which the channel has failed. No bill has it: it ends the difference of that sale. */
     public static final String FAILED_SALE = "sale-failed-at-channel";
+
+    /** Step of a capture that can repeat an earlier one. Its row can be a repeat too, so it matches none. No number has a tab. */
+    public static final String DOUBTFUL_CAPTURE = "\tdoubtful";
 
     /** All movements of a closed book date. */
     public interface Source {
@@ -96,7 +99,7 @@ public record Movement(Id128 id, String kind, boolean isDebit, int code, long am
                 id.toString(), Long.toString(timestampNs), sequence, new KeyParts("", order.scope(), false), true);
         }
         final String number = number(kind, reference, step, bill);
-        final Id128 carried = carried(context.keys(), number);
+        final Id128 carried = step.equals(DOUBTFUL_CAPTURE) ? Id128.ZERO : carried(context.keys(), number);
         return new Row(
             compared.letter() + (carried.equals(Id128.ZERO) ? Row.noKey(sequence) : OrderNumber.hex(carried)),
             compared.isDispute() ? Status.SUCCESS : OurExport.status(kind, isDebit), amount,

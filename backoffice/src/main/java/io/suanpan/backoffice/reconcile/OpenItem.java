@@ -113,12 +113,17 @@ public final class OpenItem {
 
     /** Returns true if the bill has failed a sale that stands in the books. */
     public boolean isFailedSale() {
-        return kind() == Kind.PAYMENT && Match.has(match.ours(), Status.SUCCESS) && Match.has(match.theirs(), Status.FAILED);
+        return hasOurSale() && Match.has(match.theirs(), Status.FAILED);
     }
 
     /** Returns true if the bill has paid a sale that the books lack, or more of it. A row that can be a copy does not count. */
     public boolean isSaleBeyondOurs() {
         return kind() == Kind.PAYMENT && Match.has(match.theirs(), Status.SUCCESS) && owed() > 0 && !match.duplicate();
+    }
+
+    /** Returns true if the row was compared with a sale of ours, and not with a hold or with nothing. */
+    public boolean hasOurSale() {
+        return kind() == Kind.PAYMENT && Match.has(match.ours(), Status.SUCCESS);
     }
 
     /** Returns true if no bill has a row for it. */
