@@ -32,8 +32,8 @@ public record ClusterReport(List<MemberReport> nodes) {
     }
 
     /**
-     * Fault of the cluster; null = all nodes answered and are ready, one is the leader, and nodes at the same sequence
-     * have the same digest.
+     * Fault of the cluster; null = all nodes answered and are ready, exactly one is the leader, all have the same list and books,
+     * and nodes at the same sequence have the same digest.
      */
     public String fault() {
         for (final MemberReport node : nodes) {
@@ -41,8 +41,9 @@ public record ClusterReport(List<MemberReport> nodes) {
                 return node.node() + " " + node.fault();
             }
             for (final MemberReport other : nodes) {
-                if (other.fault() == null && other.sequence() == node.sequence() && !other.digest().equals(node.digest())) {
-                    return "members " + node.member() + " and " + other.member() + " differ at sequence " + node.sequence();
+                final String conflict = other.fault() == null ? conflict(node, other) : null;
+                if (conflict != null) {
+                    return "members " + node.member() + " and " + other.member() + ' ' + conflict;
                 }
             }
         }
@@ -51,6 +52,24 @@ public record ClusterReport(List<MemberReport> nodes) {
         }
         return nodes.stream().filter(node -> node.obstacle() != null).findFirst()
             .map(node -> "member " + node.member() + " is not ready: " + node.obstacle()).orElse(null);
+    }
+
+    /** Finding that does not fit two members of one cluster; null = none. A user may name one member twice. */
+    private static String conflict(final MemberReport one, final MemberReport other) {
+        if (differ(one.list(), other.list())) {
+            return "have different lists of members: " + one.list() + " and " + other.list();
+        }
+        if (differ(one.books(), other.books())) {
+            return "have different books (ledger/time of its last restore): " + one.books() + " and " + other.books();
+        }
+        if (one.leads() && other.leads() && one.member() != other.member()) {
+            return "are both leaders";
+        }
+        return one.sequence() == other.sequence() && !one.digest().equals(other.digest()) ? "differ at sequence " + one.sequence() : null;
+    }
+
+    private static boolean differ(final String one, final String other) {
+        return !one.isEmpty() && !other.isEmpty() && !one.equals(other);
     }
 
     /** Message about newer rules that a member supports; null = none wait. It is no fault. */

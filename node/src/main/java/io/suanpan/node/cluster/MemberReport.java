@@ -24,6 +24,8 @@ import java.util.Map;
  * @param obstacle   reason why it is not ready; null = it is ready
  * @param rules      version of the rules that its ledger follows
  * @param newest     newest version that its build supports
+ * @param list       addresses of the members with which it runs; empty = its build does not tell
+ * @param books      identity and epoch of its ledger; empty = unknown
  */
 public record MemberReport(
     URI node,
@@ -41,11 +43,13 @@ public record MemberReport(
     String durability,
     String obstacle,
     int rules,
-    int newest) {
+    int newest,
+    String list,
+    String books) {
 
     /** Report of a node that did not answer. */
     static MemberReport silent(final URI node, final String fault) {
-        return new MemberReport(node, fault, -1, "", -1, false, 0, "", 0, 0, 0, 0, "", null, 0, 0);
+        return new MemberReport(node, fault, -1, "", -1, false, 0, "", 0, 0, 0, 0, "", null, 0, 0, "", "");
     }
 
     /** Reads what {@link MemberView} writes. */
@@ -57,7 +61,8 @@ public record MemberReport(
                 Long.parseLong(values.get("sequence")), values.get("digest"), Long.parseLong(values.get("lag_bytes")),
                 Long.parseLong(values.get("journal_sequence")), Long.parseLong(values.get("snapshots")),
                 Long.parseLong(values.getOrDefault("log_start", "0")), values.get("durability"), values.get("obstacle"),
-                version(values, "rules"), version(values, "newest_rules"));
+                version(values, "rules"), version(values, "newest_rules"), values.getOrDefault("member_list", ""),
+                values.getOrDefault("lineage", ""));
         } catch (final IOException | NumberFormatException e) {
             return silent(node, "sent an answer that is not that of a cluster member: " + e.getMessage());
         }

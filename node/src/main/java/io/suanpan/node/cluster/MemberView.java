@@ -2,12 +2,15 @@ package io.suanpan.node.cluster;
 
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ring.LedgerProgress;
+import io.suanpan.engine.state.Lineage;
 import io.suanpan.http.HttpAnswer;
 import io.suanpan.http.HttpResource;
 import io.suanpan.node.compose.MemberNode;
 import io.suanpan.replication.client.ClientState;
+import io.suanpan.replication.member.MemberAddress;
 import io.suanpan.text.JsonBytes;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** Status of a cluster member for HTTP clients, at {@code /health/ready} and at {@code /v1/cluster}. Any thread. */
 public final class MemberView implements HttpResource {
@@ -58,6 +61,11 @@ public final class MemberView implements HttpResource {
             .name("accounts").plain(progress.accounts()).name("transfers").plain(progress.transfers()).name("holds").plain(progress.holds())
             .name("durability").text(node.durability())
             .name("rules").plain(progress.rules().number()).name("newest_rules").plain(RulesVersion.NEWEST.number());
+        json.name("member_list").escaped(node.context().members().stream().map(MemberAddress::ingress).collect(Collectors.joining(",")));
+        final Lineage lineage = node.host().lineage();
+        if (lineage.identity() != 0) {
+            json.name("lineage").text(lineage.identityText() + '/' + lineage.epoch());
+        }
         final String obstacle = node.obstacle();
         if (obstacle != null) {
             json.name("obstacle").escaped(obstacle);

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Cluster report from the answers of several nodes. In the table, a node is its role, term, sequence and digest; - is a
- * node that does not answer.
+ * Cluster report from the answers of several nodes. In the table, a node is its role, term, sequence and digest, and perhaps
+ * its list and books; - is a node that does not answer.
  */
 class ClusterReportTest {
     private static final URI NODE = URI.create("http://127.0.0.1:8711");
@@ -25,8 +25,9 @@ class ClusterReportTest {
             reports.add(parts[0].equals("-") ? MemberReport.silent(NODE, NodeClient.DOWN) : MemberReport.read(NODE,
                 """
                     {"member":%d,"role":"%s","term":%s,"has_leader":true,"sequence":%s,"digest":"%s","lag_bytes":0,"journal_sequence":%s,\
-                    "snapshots":1,"durability":"cluster"}
-                    """.formatted(reports.size(), parts[0], parts[1], parts[2], parts[3], parts[2])));
+                    "snapshots":1,"durability":"cluster"%s}
+                    """.formatted(reports.size(), parts[0], parts[1], parts[2], parts[3], parts[2],
+                    parts.length > 4 ? ",\"member_list\":\"" + parts[4] + "\",\"lineage\":\"" + parts[5] + '"' : "")));
         }
         return new ClusterReport(reports);
     }
@@ -37,7 +38,11 @@ class ClusterReportTest {
         leader 1 7 aa, follower 1 6 bb, follower 1 7 aa     | 0  | well
         leader 1 7 aa, follower 1 7 bb, follower 1 7 aa     | 0  | members 0 and 1 differ at sequence 7
         follower 1 7 aa, leader 1 7 aa, -                   | 1  | http://127.0.0.1:8711 cannot be reached: no process listens there
-        leader 1 7 aa, leader 2 9 bb, follower 2 9 bb       | 1  | well
+        leader 1 7 aa, leader 2 9 bb, follower 2 9 bb       | 1  | members 0 and 1 are both leaders
+        leader 1 7 aa x a/0, follower 1 7 aa x a/0          | 0  | well
+        leader 1 7 aa x a/0, follower 1 7 aa                | 0  | well
+        leader 1 7 aa x a/0, follower 1 7 aa y a/0          | 0  | members 0 and 1 have different lists of members: x and y
+        leader 1 7 aa x a/0, follower 1 6 bb x a/7 | 0 | members 0 and 1 have different books (ledger/time of its last restore): a/0 and a/7
         follower 1 7 aa, candidate 1 7 aa, follower 1 7 aa  | -1 | there is no leader
         """)
     void shouldJudge(final String nodes, final int leader, final String fault) {

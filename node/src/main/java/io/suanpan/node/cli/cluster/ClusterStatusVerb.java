@@ -11,7 +11,8 @@ import picocli.CommandLine.Mixin;
 /** {@code suanpan cluster status}: shows each node's role and progress, and whether their state digests match. */
 @Command(name = "status", description = "Prints each member's role, Raft term, applied sequence, lag, journal and state digest.",
     footer = {"", "It retries until every member has answered or --wait has elapsed. Exit code 1 if a member does not answer or is not "
-        + "ready, if there is no leader, or if the states of two members differ at the same sequence."})
+        + "ready, if there is not exactly one leader, or if two members differ in their lists of members, their books, or their "
+        + "states at the same sequence."})
 public final class ClusterStatusVerb extends Verb {
     @Mixin
     private NodeOptions nodes;
