@@ -6,6 +6,7 @@ import io.suanpan.engine.file.FileTree;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.journal.file.RestoreMark;
+import io.suanpan.node.roster.RosterFile;
 import io.suanpan.replication.member.ClusterFiles;
 import io.suanpan.replication.member.MemberParts;
 import java.io.IOException;
@@ -60,6 +61,7 @@ public final class FetchDirectory {
         try (DirectoryLock lock = DirectoryLock.take(root)) {
             if (FileLookup.exists(seed())) {
                 DirectoryLock.requireFree(data.resolve(MemberParts.CLUSTER));
+                new RosterFile(data).passTo(seed());
                 move(PARTS, data, DurableFiles.createDirectories(leaving));
                 DurableFiles.rename(seed(), arriving);
             }

@@ -33,6 +33,10 @@ final class Admission {
         }
         if (!stored.votes()) {
             final Roster known = stored.member() == settings.member() && !stored.members().isEmpty() ? stored : settings;
+            if (stored.state() == State.FETCHED) {
+                return (settings.members().equals(known.written()) && !settings.members().equals(known.members()) ? known
+                    : known.following(settings)).with(State.FETCHED);
+            }
             return known.following(settings).with(settings.state() == State.EMPTY ? stored.state() : State.SEEDED);
         }
         if (stored.member() != settings.member()) {
@@ -68,8 +72,7 @@ final class Admission {
     static Roster whileWaiting(final Standing self, final Map<Integer, Standing> others, final boolean isPatient) {
         final Roster own = self.roster();
         for (final Standing other : others.values()) {
-            if (other.votes() && other.hasList(own.members())
-                && Long.valueOf(own.incarnation()).equals(other.roster().admitted().get(own.member()))) {
+            if (other.admits(own)) {
                 return own.voting(other.roster().generation(), other.roster().earlier()).admitting(Map.of());
             }
         }
@@ -78,7 +81,8 @@ final class Admission {
         final List<Roster> founders = all.stream().map(Standing::roster)
             .filter(one -> one.state() == best || best.compareTo(State.SEEDED) < 0).toList();
         final boolean areEnough = all.size() == own.members().size() || (best == State.EMPTY && !isPatient);
-        if (best != State.VOTER && areEnough && founders.contains(own) && founders.size() >= Roster.majority(own.members())
+        if (best != State.VOTER && best != State.FETCHED && areEnough && founders.contains(own)
+            && founders.size() >= Roster.majority(own.members())
             && all.stream().allMatch(one -> one.hasList(own.members()) && all.stream().noneMatch(one::hasOtherBooksThan))) {
             return own.voting(founders.stream().mapToLong(Roster::generation).max().orElseThrow() + 1, List.of())
                 .admitting(founders.stream().filter(one -> one.member() != own.member())
@@ -139,6 +143,10 @@ final class Admission {
         final String silent = IntStream.range(0, own.members().size()).filter(id -> id != own.member() && !others.containsKey(id))
             .mapToObj(id -> "member " + id).collect(Collectors.joining(", "));
         final long voters = others.values().stream().filter(Standing::votes).count();
+        if (voters == 0 && silent.isEmpty()
+            && Stream.concat(Stream.of(self), others.values().stream()).anyMatch(one -> one.roster().state() == State.FETCHED)) {
+            return "no member votes, and fetched books begin no cluster. Correct cluster.members, or restore all members from one backup";
+        }
         if (voters == 0) {
             return silent.isEmpty() ? "too few members have the books. Seed a majority of them from the same backup"
                 : "no answer from " + silent + ", which may have newer payments. Start all members, with this build or a newer one";
@@ -180,10 +188,11 @@ final class Admission {
     /** Whether a majority has all that an earlier holder of an id can have confirmed, and nobody votes with an earlier list. */
     private static boolean isCovered(final Standing self, final Map<Integer, Standing> others, final Long mark) {
         final List<MemberAddress> list = self.roster().members();
-        return mark != null && self.place() == Standing.Place.LEADER && Stream.concat(Stream.of(self), others.values().stream())
-            .filter(one -> one.hasJoined() && one.hasList(list) && one.roster().isComplete() && one.term() == self.term()
-                && one.position() >= mark)
-            .count() >= Roster.majority(list);
+        return mark != null && self.place() == Standing.Place.LEADER && !self.isEpochOpen()
+            && Stream.concat(Stream.of(self), others.values().stream())
+                .filter(one -> one.hasJoined() && one.hasList(list) && one.roster().isComplete() && one.term() == self.term()
+                    && one.position() >= mark)
+                .count() >= Roster.majority(list);
     }
 
     private static boolean canComplete(final Standing self, final Map<Integer, Standing> others) {

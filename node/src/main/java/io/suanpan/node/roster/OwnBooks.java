@@ -11,29 +11,45 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Name of the books in a member's directory, as {@link Standing#books} has it. The epoch belongs to it: a copy from before a restore has
  * the same identity, but can have commands that the cluster has lost.
  *
  * <p>An empty or seeded member may have a restore ahead of it in the log. So from its first majority until it has joined, it names no
- * epoch. It also notes the books of its leader, in case it is killed on the way. One thread changes it; any thread reads.
+ * epoch. It also notes the books of its leader, in case it is killed on the way.
+ *
+ * <p>A member can also miss the election that begins an epoch. So before it votes, it notes its companions: the directories that have its
+ * books then. A companion reaches a later epoch only through their common log, because a restore makes new directories. One thread
+ * changes it; any thread reads.
  */
 final class OwnBooks {
     private static final String LEADERS = "books-of-leader";
+    private static final String COMPANIONS = "companions";
 
     private final Path data;
     private final Path file;
+    private final Path companionsFile;
 
+    /** Their incarnations; empty after the member has joined. */
+    private List<String> companions;
     private volatile String leaders;
     private volatile boolean isEpochOpen;
 
     OwnBooks(final Path data) throws IOException {
         this.data = data;
         file = data.resolve(MemberParts.CLUSTER).resolve(LEADERS);
-        final String text = FileLookup.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+        companionsFile = file.resolveSibling(COMPANIONS);
+        final String text = read(file);
         leaders = isWhole(text) ? text : "";
+        companions = read(companionsFile).lines().toList();
+    }
+
+    private static String read(final Path path) throws IOException {
+        return FileLookup.exists(path) ? Files.readString(path, StandardCharsets.ISO_8859_1) : "";
     }
 
     private static boolean isWhole(final String name) {
@@ -64,17 +80,44 @@ final class OwnBooks {
         return Long.parseUnsignedLong(name.substring(name.indexOf('/') + 1));
     }
 
+    /** Takes the answers by which a member gets its vote, before that is on disk. Whoever admits it has compared their books. */
+    void onAdmitted(final Standing self, final Map<Integer, Standing> others) {
+        final List<Standing> known = Stream.concat(Stream.of(self), others.values().stream().filter(other -> other.admits(self.roster())))
+            .filter(Standing::knowsBooks).toList();
+        noteCompanions(others.values().stream()
+            .filter(other -> other.admits(self.roster())
+                || (!other.books().isEmpty() && known.stream().anyMatch(one -> !one.hasOtherBooksThan(other))))
+            .map(OwnBooks::incarnation).toList());
+        follow(others);
+    }
+
+    /** Takes the epoch of a companion that has gone ahead. */
+    void follow(final Map<Integer, Standing> others) {
+        for (final Standing other : others.values()) {
+            if (companions.contains(incarnation(other))) {
+                noteIfAhead(other.books());
+            }
+        }
+    }
+
+    private static String incarnation(final Standing standing) {
+        return Long.toString(standing.roster().incarnation());
+    }
+
     /** Takes the answers by which a voter shares the books of a majority. */
     void onShared(final Standing self, final Map<Integer, Standing> others) {
         if (!self.hasJoined() && (self.books().isEmpty() || RestoreMark.exists(data))) {
             isEpochOpen = true;
         }
         if (!isEpochOpen) {
+            if (self.hasJoined() && others.values().stream().anyMatch(other -> other.hasJoined() && other.books().equals(self.books()))) {
+                noteCompanions(List.of());
+            }
             return;
         }
         for (final Standing other : others.values()) {
-            if (other.place() == Standing.Place.LEADER && isWhole(other.books()) && isAhead(other.books(), wholeName())) {
-                note(other.books());
+            if (other.place() == Standing.Place.LEADER) {
+                noteIfAhead(other.books());
             }
         }
         // The leader knows the epoch of its term when it has applied the term's beginning, which removes the mark.
@@ -82,12 +125,25 @@ final class OwnBooks {
             .anyMatch(other -> other.place() == Standing.Place.LEADER && !other.books().equals(wholeName()));
     }
 
-    private void note(final String name) {
-        try {
-            DurableFiles.write(file, name);
+    private void noteIfAhead(final String name) {
+        if (isWhole(name) && isAhead(name, wholeName())) {
+            write(file, name);
             leaders = name;
+        }
+    }
+
+    private void noteCompanions(final List<String> incarnations) {
+        if (!incarnations.equals(companions)) {
+            write(companionsFile, String.join("\n", incarnations));
+            companions = incarnations;
+        }
+    }
+
+    private static void write(final Path path, final String text) {
+        try {
+            DurableFiles.write(path, text);
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot write " + file, e);
+            throw new UncheckedIOException("cannot write " + path, e);
         }
     }
 }

@@ -29,6 +29,8 @@ record Roster(int member, State state, long incarnation, long generation, List<M
         LATE,
         /** It has a copy of a log, and has never voted. */
         SEEDED,
+        /** It has fetched the log of a running cluster. Only an admission gives it a vote. */
+        FETCHED,
         /** It has voted, but with another list. This state is never on disk. */
         MOVED,
         /** It votes. */
@@ -80,6 +82,11 @@ record Roster(int member, State state, long incarnation, long generation, List<M
     /** This voter, waiting again. It gets another incarnation, because a replaced machine can still have its earlier admission. */
     Roster moved() {
         return new Roster(member, State.MOVED, 31 * incarnation + generation + 1, generation, members, http, earlier, written, admitted);
+    }
+
+    /** This member with fetched books. It keeps its lists, and loses its votes and all admissions. */
+    Roster fetched(final long newIncarnation) {
+        return new Roster(member, State.FETCHED, newIncarnation, 0, members, http, List.of(), written, Map.of());
     }
 
     Roster admitting(final Map<Integer, Long> value) {

@@ -20,8 +20,11 @@ final class RosterCodec {
         return sealed(lines(roster));
     }
 
+    /** Release 0.6.0 does not know the state {@code FETCHED}, and its leader must admit such a member too. */
     static byte[] encode(final Standing standing) {
-        return sealed(lines(standing.roster()) + "place=" + standing.place() + "\nterm=" + standing.term() + "\nposition="
+        final Roster roster = standing.roster();
+        return sealed((roster.state() == Roster.State.FETCHED ? lines(roster.with(Roster.State.SEEDED)) + "fetched=true\n" : lines(roster))
+            + "place=" + standing.place() + "\nterm=" + standing.term() + "\nposition="
             + standing.position() + "\nlog_start=" + standing.logStart() + "\nbooks=" + standing.books() + "\nday_cuts="
             + standing.dayCuts() + '\n');
     }
@@ -32,7 +35,8 @@ final class RosterCodec {
     }
 
     private static Roster roster(final UnaryOperator<String> value) {
-        return new Roster(Integer.parseInt(value.apply("member")), Roster.State.valueOf(value.apply("state")),
+        return new Roster(Integer.parseInt(value.apply("member")),
+            value.apply("fetched").isEmpty() ? Roster.State.valueOf(value.apply("state")) : Roster.State.FETCHED,
             Long.parseLong(value.apply("incarnation")), Long.parseLong(value.apply("generation")), addresses(value.apply("members")),
             words(value.apply("http")), addresses(value.apply("earlier")), addresses(value.apply("written")),
             words(value.apply("admitted")).stream().map(pair -> pair.split(":", 2))

@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.List;
+import java.util.Objects;
 
 /** File {@code cluster/roster} of a member. Only the owner of the directory writes it. */
 public final class RosterFile {
@@ -25,6 +27,15 @@ public final class RosterFile {
     /** Marks the directory as that of a member which has a log and has never voted. */
     public void markSeeded() {
         write(Roster.first(0, Roster.State.SEEDED, 0, List.of(), List.of()));
+    }
+
+    /** Gives books that this member has fetched its list of members, unless they have one. Its settings may have an older list. */
+    public void passTo(final Path fetched) throws IOException {
+        final RosterFile next = new RosterFile(fetched);
+        if (next.read() == null) {
+            final Roster own = Objects.requireNonNullElse(read(), Roster.first(0, Roster.State.EMPTY, 0, List.of(), List.of()));
+            next.write(own.fetched(new SecureRandom().nextLong()));
+        }
     }
 
     /**

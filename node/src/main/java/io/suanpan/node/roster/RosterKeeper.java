@@ -124,7 +124,12 @@ public final class RosterKeeper implements AutoCloseable {
             keep(Admission.unlessReplaced(roster, BooksQuorum.alike(standing(), others)));
         }
         if (!roster.votes()) {
-            keep(Admission.whileWaiting(standing(), others, maySilentOnesRun()));
+            final Standing self = standing();
+            final Roster next = Admission.whileWaiting(self, others, maySilentOnesRun());
+            if (next.votes()) {
+                books.onAdmitted(self, others);
+            }
+            keep(next);
         }
         if (!roster.votes()) {
             tell(Admission.reason(standing(), others));
@@ -348,6 +353,7 @@ public final class RosterKeeper implements AutoCloseable {
         final Map<Integer, Standing> answers = new HashMap<>();
         port.ask(own.members().stream().filter(address -> !address.equals(own.address())).toList(), forMs)
             .forEach((address, standing) -> answers.put(own.members().indexOf(address), standing));
+        books.follow(answers);
         return answers;
     }
 

@@ -38,6 +38,10 @@ record Standing(Roster roster, Place place, long term, long position, long logSt
         return roster.votes();
     }
 
+    boolean admits(final Roster other) {
+        return votes() && hasList(other.members()) && Long.valueOf(other.incarnation()).equals(roster.admitted().get(other.member()));
+    }
+
     boolean hasJoined() {
         return place != Place.OUTSIDE;
     }
@@ -51,7 +55,11 @@ record Standing(Roster roster, Place place, long term, long position, long logSt
     }
 
     boolean knowsBooks() {
-        return !books.isEmpty() && !books.endsWith("/");
+        return !books.isEmpty() && !isEpochOpen();
+    }
+
+    boolean isEpochOpen() {
+        return books.endsWith("/");
     }
 
     private boolean mayHave(final String name) {

@@ -51,7 +51,9 @@ class FetchDirectoryTest {
 
         new FetchDirectory(data).install();
 
-        assertEquals(expected, files());
+        final Map<String, String> files = files();
+        assertEquals(steps < 5, files.remove("cluster/roster") != null);
+        assertEquals(expected, files);
         assertFalse(Files.exists(data.resolve("fetch")));
     }
 

@@ -12,6 +12,7 @@ import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.roster.Roster.State;
 import io.suanpan.node.roster.Standing.Place;
+import io.suanpan.replication.member.ClusterFiles;
 import io.suanpan.replication.member.MemberAddress;
 import io.suanpan.replication.member.MemberParts;
 import java.io.IOException;
@@ -145,13 +146,55 @@ class OtherBooksTest {
         }
     }
 
+    /** Member 2 is killed after it has answered, or after it has got its vote. The others go on to a new epoch. */
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+    void shouldTakeBackAFounderThatMissedTheFirstElectionButNotAfterAnotherRestore(final boolean hasVoted, final boolean isRestoredAgain)
+        throws IOException {
+        final List<MemberAddress> list = MemberAddress.local(3, FreePorts.take(3 * MemberAddress.PORTS));
+        try (RosterKeeper first = restored(list, 0); RosterKeeper second = restored(list, 1); RosterKeeper third = restored(list, 2)) {
+            if (hasVoted) {
+                Await.until("it founds the cluster", third::mayVote);
+            }
+            Await.until("the others vote", () -> first.mayVote() && second.mayVote());
+        }
+        for (int id = 0; id < 2; id++) {
+            final Path own = data.resolve("member-" + id);
+            RestoreMark.remove(own);
+            LineageNote.writeAll(own, new Lineage(0xa, 7, 0, 0, false));
+        }
+        try (RosterKeeper first = isRestoredAgain ? voter(list, 0, 1, 0xa, 8) : open(list, 0);
+            RosterKeeper second = isRestoredAgain ? voter(list, 1, 1, 0xa, 8) : open(list, 1); RosterKeeper third = open(list, 2)) {
+            Await.until("it hears both", () -> {
+                third.mayVote();
+                return third.others().size() == 2;
+            });
+            assertEquals(!isRestoredAgain, third.mayConnect(), third::reason);
+            assertEquals(isRestoredAgain, third.standing().hasOtherBooksThan(first.standing()));
+            assertEquals(isRestoredAgain, third.standing().hasOtherBooksThan(second.standing()));
+        }
+    }
+
+    private RosterKeeper restored(final List<MemberAddress> list, final int id) throws IOException {
+        final Path own = data.resolve("member-" + id);
+        Files.createFile(Files.createDirectories(own.resolve(MemberParts.CLUSTER)).resolve(ClusterFiles.TERMS));
+        LineageNote.writeAll(own, new Lineage(0xa, 0, 0, 0, false));
+        RestoreMark.put(own);
+        return open(list, id);
+    }
+
     private RosterKeeper voter(final List<MemberAddress> list, final int id, final long generation, final long identity, final long epoch)
         throws IOException {
         final Path own = data.resolve("member-" + id);
         Files.createDirectories(own.resolve(MemberParts.CLUSTER));
         new RosterFile(own).write(Roster.first(id, State.VOTER, id, list, List.of()).voting(generation, List.of()));
         LineageNote.writeAll(own, new Lineage(identity, epoch, 0, 0, false));
-        return RosterKeeper.open(NodeSettings.parse("cluster.member-id = " + id).withMembers(list, List.of()), own);
+        return open(list, id);
+    }
+
+    private RosterKeeper open(final List<MemberAddress> list, final int id) throws IOException {
+        return RosterKeeper.open(NodeSettings.parse("cluster.member-id = " + id).withMembers(list, List.of()),
+            data.resolve("member-" + id));
     }
 
     private void note(final long epoch) {
