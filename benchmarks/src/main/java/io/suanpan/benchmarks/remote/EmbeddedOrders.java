@@ -119,7 +119,7 @@ public final class EmbeddedOrders implements OrderTarget {
 
     private EmbeddedNode open() {
         return EmbeddedNode.open(settings.nodeDirectory(0),
-            OrderNodes.config(settings, 0, TimeoutsName.DEFAULT) + "snapshot.at-shutdown = false");
+            OrderNodes.configWithoutPorts(settings, 0, TimeoutsName.DEFAULT) + "snapshot.at-shutdown = false");
     }
 
     private static List<Command> calls(final CommandBatch batch) {

@@ -94,6 +94,10 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
 
     /** Settings file of a node. */
     static String config(final RunSettings settings, final int id, final TimeoutsName patience) {
+        return configWithoutPorts(settings, id, patience) + "\nhttp.port = 0\ntcp.port = 0\n";
+    }
+
+    static String configWithoutPorts(final RunSettings settings, final int id, final TimeoutsName patience) {
         final OrderSettings orders = settings.orders();
         final List<String> lines = new ArrayList<>();
         if (!orders.lanes().isEmpty() && settings.warmupSeconds() > 0) {
@@ -102,7 +106,7 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
         if (orders.config() != null) {
             lines.add("include required(file(" + quoted(orders.config().toAbsolutePath()) + "))");
         }
-        lines.addAll(List.of("node.data = " + quoted(settings.nodeDirectory(id).toAbsolutePath()), "http.port = 0", "tcp.port = 0",
+        lines.addAll(List.of("node.data = " + quoted(settings.nodeDirectory(id).toAbsolutePath()), 
             "ledger.accounts = " + settings.population().accounts(), "ledger.transfers = " + settings.retained()));
         if (settings.retained() < DEFAULT_HOLDS) { // a small run needs little memory
             lines.add("ledger.holds = " + settings.retained());
