@@ -309,6 +309,9 @@ public final class MemberNode extends WatchedNode {
             return "it has seen no commit for " + TimeUnit.NANOSECONDS.toSeconds(stalledNs)
                 + " s. Check the disks and the network of this member, the leader and the others";
         }
+        if (!leads() && member.watch().losesLargePackets(leaderId())) {
+            return "it cannot exchange large packets with the leader. Check whether its network carries packets of cluster.mtu-bytes";
+        }
         final long lag = member.lagBytes();
         return lag <= readyLagBytes ? super.obstacle()
             : "it is " + lag + " bytes behind the cluster's log, more than cluster.ready-lag-bytes (" + readyLagBytes + ')';

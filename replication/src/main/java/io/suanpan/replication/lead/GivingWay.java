@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -62,8 +63,9 @@ record GivingWay(long timeoutNs, int members, int leader) {
      * @param writeNs   shortest of its last writes
      * @param times     how often it has given way lately
      * @param sinceNs   time since the last of these
+     * @param rivalsNs  time for which the others have been able to take over, without a break
      */
-    record Own(long term, long commitNs, long electedNs, long applyNs, long writeNs, int times, long sinceNs) {}
+    record Own(long term, long commitNs, long electedNs, long applyNs, long writeNs, int times, long sinceNs, long rivalsNs) {}
 
     /**
      * Returns the reason to give way; null = there is none.
@@ -81,7 +83,7 @@ record GivingWay(long timeoutNs, int members, int leader) {
         if (isStalled(own.applyNs() - APPLY * unitNs, others)) {
             return Reason.NO_APPLY;
         }
-        if (isMajority(others, other -> !other.links().isEmpty() && other.links().get(leader).reach() == Pulse.Reach.SHORT)) {
+        if (isMajority(others, other -> other.isNarrowTo(leader))) {
             return Reason.NARROW; // commands do not reach it, so nothing waits
         }
         if (own.times() > 0 && own.sinceNs() < CALM * timeoutNs) {
@@ -90,6 +92,9 @@ record GivingWay(long timeoutNs, int members, int leader) {
         if (isMajority(others, other -> canSucceed(other, own) && own.writeNs() > other.longestNs()
             && own.writeNs() > timeoutNs / FAST_WRITE + WORSE * other.writeNs())) {
             return Reason.SLOW_DISK;
+        }
+        if (own.rivalsNs() < Pulse.ROUNDS * Math.max(timeoutNs, TimeUnit.SECONDS.toNanos(1))) {
+            return null; // the links still remember probes from a time in which the others had a fault themselves
         }
         if (isMajority(others, other -> canSucceed(other, own) && other.writeNs() <= timeoutNs / FAST_WRITE + WORSE * own.writeNs()
             && prefersOthers(other.links()))) {

@@ -77,6 +77,12 @@ public final class LeaderWatch implements Agent, AutoCloseable {
         heard.put(id, new Heard(other, System.nanoTime()));
     }
 
+    /** Returns true if another member has found that its link to this one loses all large packets, in either direction. */
+    public boolean losesLargePackets(final int otherId) {
+        final Pulse other = others().get(otherId);
+        return other != null && other.isNarrowTo(rule.leader());
+    }
+
     /** End of the agreed log at the other members; 0 = unknown. */
     public long committedElsewhere() {
         return others().values().stream().filter(Pulse::hasJoined).mapToLong(Pulse::committed).max().orElse(0);
@@ -115,7 +121,7 @@ public final class LeaderWatch implements Agent, AutoCloseable {
         if (now.place() == Place.LEADER || now.place() == Place.ELECTED) {
             final GivingWay.Own own = vitals.own();
             final boolean isLate = Math.max(own.commitNs(), Math.max(own.applyNs(), own.writeNs())) > timeoutNs;
-            giveWay(rule.reason(own, isLate && look == 0 ? withSilentOnes(own, earlierEnd) : others()));
+            giveWay(vitals.judge(rule, isLate && look == 0 ? withSilentOnes(own, earlierEnd) : others()));
         }
         if (!requests.isEmpty()) {
             answerRequest(now, earlierEnd);

@@ -47,6 +47,11 @@ public record Pulse(long term, boolean hasJoined, long committed, long waitNs, l
         }
     }
 
+    /** Returns true if its link to a member is known to carry only short packets. */
+    boolean isNarrowTo(final int id) {
+        return !links.isEmpty() && links.get(id).reach() == Reach.SHORT;
+    }
+
     /** The same facts with other links. */
     public Pulse with(final List<Link> value) {
         return new Pulse(term, hasJoined, committed, waitNs, longestNs, writeNs, value);

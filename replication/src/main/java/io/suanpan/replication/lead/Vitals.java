@@ -2,6 +2,7 @@ package io.suanpan.replication.lead;
 
 import io.suanpan.replication.lead.Positions.Place;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Turns the {@link Positions} of one member into the facts of {@link GivingWay}. It reads no clock. One thread; nanoseconds. */
@@ -28,6 +29,7 @@ final class Vitals {
     private long electedNs;
     private int times;
     private long sinceNs;
+    private long rivalsNs;
 
     Vitals(final long timeoutNs) {
         this.timeoutNs = timeoutNs;
@@ -50,11 +52,20 @@ final class Vitals {
         apply.onLook(elapsedNs, now.committed(), now.applied());
         agree.onLook(elapsedNs, hasJoined(now) ? now.received() : 0, now.committed());
         electedNs = now.place() == Place.ELECTED ? electedNs + elapsedNs : 0;
+        rivalsNs = now.place() == Place.LEADER ? rivalsNs + elapsedNs : 0;
         sinceNs += elapsedNs;
         if (sinceNs > GIVING_WAY_REMEMBERED * timeoutNs) {
             times = 0;
         }
         last = now;
+    }
+
+    /** Notes whether the others could take over now, and returns this leader's reason to give way; null = there is none. */
+    GivingWay.Reason judge(final GivingWay rule, final Map<Integer, Pulse> others) {
+        if (!rule.mayStepDown(own(), others)) {
+            rivalsNs = 0;
+        }
+        return rule.reason(own(), others);
     }
 
     /** Notes that this member gives way. */
@@ -72,7 +83,7 @@ final class Vitals {
 
     /** Facts for its own decision as the leader. */
     GivingWay.Own own() {
-        return new GivingWay.Own(last.term(), commit.nowNs(), electedNs, apply.nowNs(), write.shortestNs(), times, sinceNs);
+        return new GivingWay.Own(last.term(), commit.nowNs(), electedNs, apply.nowNs(), write.shortestNs(), times, sinceNs, rivalsNs);
     }
 
     /** Time for which the log has waited for a commit, if that is much longer than usual; otherwise 0. Slow disks are no stall. */

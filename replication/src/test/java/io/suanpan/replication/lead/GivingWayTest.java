@@ -145,6 +145,22 @@ class GivingWayTest {
         assertEquals(Reason.SLOW_DISK, cluster.run(2 * SECOND_NS));
     }
 
+    /** One follower is cut off from the leader, and the other loses half of its probes. The leader pays all the time. */
+    @ParameterizedTest
+    @CsvSource({"4, 0,", "8, 0,", "60, 0,", "8, 0.5, SLOW_ANSWERS"})
+    void shouldNotCountProbesFromATimeWithoutAMajorityOfTheOthers(final int faultS, final double lossAfter, final Reason reason) {
+        final VirtualCluster cluster = new VirtualCluster(3, random);
+        assertNull(cluster.run(MINUTE_NS));
+        cluster.members.get(1).reachesLeader = false;
+        cluster.members.get(1).leaderLoss = 1;
+        cluster.members.get(2).leaderLoss = 0.5;
+        assertNull(cluster.run(faultS * SECOND_NS));
+        cluster.members.get(1).reachesLeader = true;
+        cluster.followers().forEach(member -> member.leaderLoss = lossAfter);
+        assertNull(cluster.run(4 * SECOND_NS));
+        assertEquals(reason, cluster.run(MINUTE_NS));
+    }
+
     /** The followers of such a leader cannot join it, so they must count although they have not. */
     @Test
     void shouldGiveWayIfNoMajorityCanJoinItsTerm() {

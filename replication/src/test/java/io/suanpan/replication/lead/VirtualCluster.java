@@ -35,6 +35,8 @@ final class VirtualCluster {
         double noise;
         /** Chance that a probe to or from this member is lost or late. */
         double loss;
+        /** As {@link #loss}, but only for its probes of the leader. */
+        double leaderLoss;
         boolean isUp = true;
         /** False = its link to the leader is cut. */
         boolean reachesLeader = true;
@@ -101,7 +103,7 @@ final class VirtualCluster {
             look();
             final GivingWay.Own own = leader().vitals.own();
             final boolean hasNews = looks % Vitals.LOOKS == 0 || own.writeNs() > 0 || Math.max(own.commitNs(), own.applyNs()) > SECOND_NS;
-            final GivingWay.Reason reason = hasNews ? rule.reason(own, pulses()) : null; // asking takes most of the test's time
+            final GivingWay.Reason reason = hasNews ? leader().vitals.judge(rule, pulses()) : null; // asking takes most of the test's time
             if (reason != null) {
                 leader().vitals.onGivingWay();
                 return reason;
@@ -150,7 +152,8 @@ final class VirtualCluster {
 
     private Pulse.Link probe(final Member from, final int id) {
         final Member to = members.get(id);
-        final double loss = to.isUp && !to.equals(from) ? 1 - (1 - from.loss) * (1 - to.loss) : 1;
+        final double passes = (1 - from.loss) * (1 - to.loss) * (id == 0 ? 1 - from.leaderLoss : 1);
+        final double loss = to.isUp && !to.equals(from) ? 1 - passes : 1;
         int missed = Math.max(from.pausedProbes, to.pausedProbes);
         for (int probe = missed; probe < Pulse.PROBES && loss > 0; probe++) {
             missed += random.nextDouble() < loss ? 1 : 0;

@@ -1,0 +1,22 @@
+package io.suanpan.replication.lead;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LeaderWatchTest {
+    /** Member 1 hears of the links of member 0. */
+    @ParameterizedTest
+    @CsvSource({"SHORT, ALL, true", "ALL, SHORT, false", "NONE, ALL, false", "ALL, ALL, false"})
+    void shouldKnowThatItsOwnLinkLosesLargePackets(final Pulse.Reach own, final Pulse.Reach third, final boolean loses) {
+        final LeaderWatch watch = new LeaderWatch(null, 1, 3, TimeUnit.HOURS.toNanos(1));
+        watch.onPulse(0, new Pulse(1, true, 0, 0, 0, 0, List.of(Pulse.Link.NEW, new Pulse.Link(own, 0), new Pulse.Link(third, 0))));
+        assertEquals(loses, watch.losesLargePackets(0));
+        assertFalse(watch.losesLargePackets(2));
+        assertFalse(watch.losesLargePackets(-1));
+    }
+}
