@@ -12,6 +12,7 @@ import io.suanpan.standalone.compose.OpeningException;
 import io.suanpan.standalone.config.DiskLimits;
 import io.suanpan.standalone.watch.WatchedNode;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 import org.agrona.CloseHelper;
 
@@ -20,14 +21,31 @@ public final class StandbyNode extends WatchedNode {
     /** Role of a standby, and the name of its durability. */
     public static final String ROLE = "standby";
 
+    /** Time for which a look counts. The next one can wait for a disk that hangs. */
+    private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(5);
+
     private final Standby standby;
     private final JournalTrim trim;
-    private volatile BackupStatus backup;
+    private volatile Look last;
+
+    /** Status of the backup at some time. */
+    record Look(BackupStatus status, long atNs) {
+        boolean isStale(final long nowNs) {
+            return nowNs - atNs > FRESH_NS;
+        }
+
+        /** The part of the status that is still known. */
+        BackupStatus at(final long nowNs) {
+            return !isStale(nowNs) ? status
+                : new BackupStatus(status.source(), false, status.position(), -1, status.termPosition(), status.snapshot(),
+                    status.failures(), status.lastFailure());
+        }
+    }
 
     private StandbyNode(final Standby standby, final StandbyContext context, final NodeSettings settings) {
         super(standby.host(), ROLE, context.ledger(), context.backup().directory(), new DiskLimits(settings.disk().warnBytes(), 0));
         this.standby = standby;
-        this.backup = standby.look();
+        this.last = new Look(standby.look(), System.nanoTime());
         trim = MemberNode.trim(settings, context.backup().directory(), "a standby", standby::journaled);
     }
 
@@ -63,14 +81,14 @@ public final class StandbyNode extends WatchedNode {
         return trim;
     }
 
-    /** Status of the backup at the last look. Any thread. */
+    /** Status of the backup at the last look. If that is too old, the backup is not live and its lag is unknown. Any thread. */
     public BackupStatus backup() {
-        return backup;
+        return last.at(System.nanoTime());
     }
 
     @Override
     public void look(final long refusals) {
-        backup = standby.look();
+        last = new Look(standby.look(), System.nanoTime());
         super.look(refusals);
     }
 
@@ -81,7 +99,11 @@ public final class StandbyNode extends WatchedNode {
 
     @Override
     public String obstacle() {
-        final BackupStatus status = backup;
+        final Look look = last;
+        if (look.isStale(System.nanoTime())) {
+            return "it cannot measure its copy of the log. Check its disk and its network";
+        }
+        final BackupStatus status = look.status();
         if (status.live()) {
             return standby.hasBegun() ? super.obstacle() : "it is still copying or loading a snapshot and the history";
         }

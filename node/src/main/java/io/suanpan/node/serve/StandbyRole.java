@@ -82,7 +82,7 @@ public final class StandbyRole extends NodeRole {
                 LOG.info("Receiving the log from member {}", status.source());
             } else {
                 LOG.warn("The standby receives nothing from the cluster, and keeps trying: {}",
-                    status.lastFailure() == null ? "no member answers" : status.lastFailure());
+                    status.lastFailure() == null ? "no member answers, or the network loses large packets" : status.lastFailure());
             }
         }
     }

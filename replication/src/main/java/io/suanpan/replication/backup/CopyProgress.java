@@ -26,4 +26,9 @@ final class CopyProgress {
         }
         return steps >= MOST_STEPS;
     }
+
+    /** Returns true if the copy has stood for a whole step. The first one proves nothing: it can follow a time without commands. */
+    boolean stands() {
+        return steps > 1;
+    }
 }

@@ -187,7 +187,7 @@ public final class LogBackup implements AutoCloseable {
                 + " ends. Start it again. If this repeats, check the disk of its source member"));
             ended = true;
         }
-        return new BackupStatus(source == null ? -1 : source.memberId(), live, position, sourcePosition,
+        return new BackupStatus(source == null ? -1 : source.memberId(), live && !progress.stands(), position, sourcePosition,
             events.termPosition(), events.snapshot(), failures.count(), failures.last());
     }
 

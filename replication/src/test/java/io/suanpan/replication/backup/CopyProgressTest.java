@@ -15,4 +15,22 @@ class CopyProgressTest {
         assertEquals(ends, LongStream.rangeClosed(0, CopyProgress.MOST_STEPS)
             .anyMatch(look -> progress.note(look * copied, 64 + look * grown, TimeUnit.SECONDS.toNanos(look * everyS))));
     }
+
+    /** Each look has the seconds, the end of the copy, and that of the source. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        0 1 1, 60 1 2, 64 1 3         | false
+        0 1 1, 60 1 2, 65 1 3         | true
+        0 1 1, 60 1 2, 65 1 3, 66 2 4 | false
+        0 1 1, 60 1 2, 600 1 2        | false
+        0 1 -1, 60 1 -1, 600 1 -1     | false
+        """)
+    void shouldStandOnlyAfterAWholeStep(final String looks, final boolean stands) {
+        final CopyProgress progress = new CopyProgress();
+        for (final String look : looks.split(", ", -1)) {
+            final String[] each = look.split(" ", -1);
+            progress.note(Long.parseLong(each[1]), Long.parseLong(each[2]), TimeUnit.SECONDS.toNanos(Long.parseLong(each[0])));
+        }
+        assertEquals(stands, progress.stands());
+    }
 }
