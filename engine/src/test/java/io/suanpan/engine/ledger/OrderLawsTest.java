@@ -74,6 +74,8 @@ final class OrderLawsTest {
     /** Calls that were done, and those with any answer that is final. */
     private final Set<Command> done = new HashSet<>();
     private final Set<Command> answered = new HashSet<>();
+    /** Calls that have answered {@code ok}, without {@code by_channel}. The same attempt from the other sender is a repeat. */
+    private final Set<Command> succeeded = new HashSet<>();
     /** Amount that the payer has got under each number of a refund or a dispute. */
     private final Map<String, Long> gotBack = new HashMap<>();
     /** Amount that the payer has paid or got by the last capture or refund with each number. */
@@ -133,6 +135,7 @@ final class OrderLawsTest {
         final List<Supplier<OrderCall>> sent = new ArrayList<>();
         done.clear();
         answered.clear();
+        succeeded.clear();
         gotBack.clear();
         moved.clear();
         possibleFailures.clear();
@@ -224,7 +227,11 @@ final class OrderLawsTest {
             || code == ResultCode.EXISTS || (copy.replayed() && rig.ledger().rules() == last)) {
             answered.add(call);
         }
-        if (code == ResultCode.OK || (code == ResultCode.EXISTS && isHigher(call))) {
+        final Command attempt = call.toBuilder().flags(call.flags() & ~OrderFrames.BY_CHANNEL).build();
+        if (code == ResultCode.OK) {
+            succeeded.add(attempt);
+        }
+        if (code == ResultCode.OK || (code == ResultCode.EXISTS && isHigher(call) && !succeeded.contains(attempt))) {
             require(hasHappened(call, after.get(PAYER), allBack), Law.SUCCESS_HAS_HAPPENED);
         }
         checkFact(call, result, -net(before.get(PAYER)), back);
