@@ -106,7 +106,7 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
         if (orders.config() != null) {
             lines.add("include required(file(" + quoted(orders.config().toAbsolutePath()) + "))");
         }
-        lines.addAll(List.of("node.data = " + quoted(settings.nodeDirectory(id).toAbsolutePath()), 
+        lines.addAll(List.of("node.data = " + quoted(settings.nodeDirectory(id).toAbsolutePath()),
             "ledger.accounts = " + settings.population().accounts(), "ledger.transfers = " + settings.retained()));
         if (settings.retained() < DEFAULT_HOLDS) { // a small run needs little memory
             lines.add("ledger.holds = " + settings.retained());
