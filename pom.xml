@@ -36,15 +36,16 @@
         <module>journal</module>
         <module>snapshot</module>
         <module>settings</module>
-        <module>standalone</module>
+        <module>node/standalone</module>
         <module>replication</module>
         <module>gateway-adapter</module>
-        <module>backoffice</module>
-        <module>migration</module>
+        <module>node/backoffice</module>
+        <module>node/migration</module>
         <module>node</module>
+        <module>add-ons/settlement</module>
+        <module>add-ons/feed</module>
+        <module>add-ons/analytics</module>
         <module>ports</module>
-        <module>feed</module>
-        <module>analytics</module>
         <module>benchmarks</module>
         <module>distribution</module>
     </modules>
@@ -215,6 +216,17 @@
             <dependency>
                 <groupId>io.suanpan</groupId>
                 <artifactId>suanpan-node</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.suanpan</groupId>
+                <artifactId>suanpan-node</artifactId>
+                <version>${project.version}</version>
+                <type>test-jar</type>
+            </dependency>
+            <dependency>
+                <groupId>io.suanpan</groupId>
+                <artifactId>suanpan-settlement</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -15,6 +15,12 @@
         <property name="checks" value="IllegalToken"/>
     </module>
 
+    <!-- This package has its package-info.java in node/backoffice, beside its released type. -->
+    <module name="SuppressionSingleFilter">
+        <property name="files" value="[/\\]settlement[/\\].*[/\\]reconcile[/\\]\w+\.java$"/>
+        <property name="checks" value="JavadocPackage"/>
+    </module>
+
     <module name="LineLength">
         <property name="max" value="140"/>
         <property name="ignorePattern" value="^import |https?://"/>

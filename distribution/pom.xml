@@ -45,6 +45,17 @@
             <groupId>ch.qos.logback</groupId>
             <artifactId>logback-classic</artifactId>
         </dependency>
+        <!-- No tool, because a node shows payouts, and a restore corrects them. -->
+        <dependency>
+            <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-settlement</artifactId>
+            <exclusions>
+                <exclusion>
+                    <groupId>org.rocksdb</groupId>
+                    <artifactId>rocksdbjni</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
         <!-- Tools. The scope provided puts a module, and those of its libraries that the node lacks, into the directory tools. -->
         <dependency>
             <groupId>io.suanpan</groupId>

@@ -172,6 +172,18 @@
                             <includes>logback.xml</includes>
                         </configuration>
                     </execution>
+                    <execution>
+                        <!-- The tests of settlement start nodes with these classes. -->
+                        <id>nodes</id>
+                        <goals>
+                            <goal>test-jar</goal>
+                        </goals>
+                        <configuration>
+                            <!-- Empty where tests are not even compiled, but there: another module's pom names it. -->
+                            <skip>false</skip>
+                            <includes>io/suanpan/node/*.class</includes>
+                        </configuration>
+                    </execution>
                 </executions>
             </plugin>
             <plugin>

@@ -45,6 +45,18 @@
                 </exclusion>
             </exclusions>
         </dependency>
+        <!-- For /v1/payouts. The node has all libraries that this part of settlement needs. -->
+        <dependency>
+            <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-settlement</artifactId>
+            <scope>runtime</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
         <dependency>
             <groupId>io.suanpan</groupId>
             <artifactId>suanpan-engine</artifactId>

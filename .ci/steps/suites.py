@@ -11,7 +11,8 @@ ABSTRACT = re.compile(r"^(public )?(abstract class|interface) ", re.MULTILINE)
 
 def modules() -> list[Path]:
     """Returns the directories of the modules."""
-    return [pom.parent for pom in sorted([*Path().glob("*/pom.xml"), *Path().glob("gateway-adapter/*/pom.xml")])]
+    poms = sorted([*Path().glob("[!.]*/pom.xml"), *Path().glob("[!.]*/*/pom.xml")])
+    return [pom.parent for pom in poms if pom.parts[0] != "examples"]
 
 
 def classes(module: Path, suite: str) -> Iterator[str]:

@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 final class HelpPages {
     /** Heading of each group of verbs, by its first verb. The order is that of {@link SuanpanCommand}. */
     private static final Map<String, String> GROUPS = Map.of("export", "Read and check the books", "snapshot", "Maintain a node",
-        "standby", "Other servers and tools");
+        "standby", "Other servers and tools", "reconcile", "Add-ons");
 
     private HelpPages() {}
 

@@ -4,9 +4,9 @@ import io.suanpan.backoffice.audit.AuditFailedException;
 import io.suanpan.backoffice.export.BadSelectionException;
 import io.suanpan.backoffice.export.ExportFailedException;
 import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.ExplainedException;
 import io.suanpan.backoffice.past.PastFailedException;
 import io.suanpan.backoffice.restore.DifferenceException;
-import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.engine.command.UnknownRulesException;
 import io.suanpan.engine.state.StateException;
 import io.suanpan.history.HistoryException;
@@ -33,10 +33,7 @@ import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.cli.VersionVerb;
 import io.suanpan.node.cli.books.AuditVerb;
-import io.suanpan.node.cli.books.BreaksVerb;
 import io.suanpan.node.cli.books.ExportVerb;
-import io.suanpan.node.cli.books.NightVerb;
-import io.suanpan.node.cli.books.ReconcileVerb;
 import io.suanpan.node.cli.books.StatementVerb;
 import io.suanpan.node.cli.bridges.BridgesVerb;
 import io.suanpan.node.cli.cluster.ClusterVerb;
@@ -46,7 +43,6 @@ import io.suanpan.node.cli.keys.KeysVerb;
 import io.suanpan.node.cli.lists.AccountsVerb;
 import io.suanpan.node.cli.lists.HoldsVerb;
 import io.suanpan.node.cli.opening.ImportVerb;
-import io.suanpan.node.cli.settle.SettleVerb;
 import io.suanpan.node.cluster.NoAnswerException;
 import io.suanpan.node.exec.BadLineException;
 import io.suanpan.node.exec.ScriptFailedException;
@@ -59,6 +55,7 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -70,8 +67,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Root of the command line. The node's own subcommands are classes in {@code subcommands}; {@link Tools} adds
- * those of other modules.
+ * Root of the command line. The node's own subcommands are classes in {@code subcommands}. Those of other modules are
+ * services, on the class path or among the {@link Tools}.
  */
 @Command(
     name = "suanpan",
@@ -95,10 +92,6 @@ import picocli.CommandLine.ParseResult;
         ImportVerb.class,
         ExportVerb.class,
         StatementVerb.class,
-        ReconcileVerb.class,
-        SettleVerb.class,
-        NightVerb.class,
-        BreaksVerb.class,
         AuditVerb.class,
         HoldsVerb.class,
         AccountsVerb.class,
@@ -124,7 +117,7 @@ public final class SuanpanCommand implements Terminal.Owner {
         IOException.class, UncheckedIOException.class, OpeningException.class, NoAnswerException.class, UnknownRulesException.class,
         DamagedJournalException.class, DirectoryInUseException.class, StateException.class, ScriptFailedException.class,
         AuditFailedException.class, PastFailedException.class, ExportFailedException.class, SeedException.class,
-        SettleException.class, DifferenceException.class, DamagedRecordingException.class, JournalFullException.class,
+        ExplainedException.class, DifferenceException.class, DamagedRecordingException.class, JournalFullException.class,
         HistoryException.class);
 
     private final Terminal terminal;
@@ -163,10 +156,12 @@ public final class SuanpanCommand implements Terminal.Owner {
         }
     }
 
-    /** Parser for a command line that begins with a word. If that word names a verb of the node, it has no other verb. */
+    /** Parser for a command line that begins with a word. If that word names a verb on the class path, it has no other verb. */
     CommandLine commandLine(final String first) {
         final Command root = SuanpanCommand.class.getAnnotation(Command.class);
-        final CommandLine line = Stream.of(root.subcommands())
+        final Stream<Class<?>> added = ServiceLoader.load(Verb.class, Verb.class.getClassLoader()).stream()
+            .map(ServiceLoader.Provider::type);
+        final CommandLine line = Stream.concat(Stream.of(root.subcommands()), added)
             .filter(verb -> verb != HelpCommand.class && verb.getAnnotation(Command.class).name().equals(first)).findFirst()
             .map(verb -> new CommandLine(CommandSpec.wrapWithoutInspection(this).name(root.name())).addSubcommand(verb))
             .orElseGet(this::withAllVerbs);

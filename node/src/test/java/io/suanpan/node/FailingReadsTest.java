@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
-import io.suanpan.engine.stream.Seeds;
-import io.suanpan.history.HistoryContext;
 import io.suanpan.node.Program.Ended;
 import io.suanpan.node.UnreadableDisk.Access;
 import io.suanpan.node.UnreadableDisk.Fault;
@@ -18,22 +16,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
-import java.util.Random;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.agrona.CloseHelper;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Campaign: reads that fail, briefly or for long, under nodes, members and tools whose code is compiled. A run without faults shows which
@@ -43,34 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * work again without any repair, because no byte was wrong.
  */
 @Tag(Campaign.LONG)
-class FailingReadsTest {
-    private static final String SETTINGS = """
-        ledger { accounts = 100, transfers = 2000, holds = 100, groups = 16, velocities = 10 }
-        history.filter-bytes = 16 MiB
-        journal { block-bytes = 4 MiB, ring-bytes = 5 MiB, roll-bytes = 64 KiB, touch-bytes = 64 KiB }
-        node { warn-free-bytes = 0, warm-up = 0 s }
-        snapshot { free-bytes = 0, bytes-per-second = 0 }
-        cluster { segment-bytes = 16 MiB, purge = false }
-        """;
-    /** Only compiled code goes on after a failed read of a mapped page. The scale model gives a small history an index. */
-    private static final List<String> OPTIONS = List.of("-Xmx512m", "-XX:CompileThresholdScaling=0.2", "-XX:-CreateCoredumpOnCrash",
-        "-XX:ErrorFile=/dev/null", "-D" + HistoryContext.SCALE + "=4096");
-    private static final String DATE = "2024-03-04";
-    private static final int AMOUNT = 1000;
-    private static final int FEES = 15;
-    private static final int MERCHANTS = 6;
-    private static final int FIRST_MERCHANT = 10;
-    private static final int FIRST_CONTROL = 20;
-    /** Beginning of the name of a settlement's cache. */
-    private static final String CACHE = ".postings-";
-    private static final String OPENING = IntStream.range(1, FIRST_CONTROL + MERCHANTS)
-        .mapToObj(id -> "{'op':'open_account','id':" + id + ",'ledger':156,'code':1},")
-        .collect(Collectors.joining("", "[", "{'op':'day_cut','book_date':'" + DATE + "'},{'op':'set_rule','rule':'r','fees':["
-            + String.join(",", Collections.nCopies(FEES, "{'credit_account_id':3,'code':2,'fixed':1}")) + "]}]"));
-    private static final String NEXT_DAY = "{'op':'day_cut','book_date':'2024-03-05'}";
-    private static final int BATCH = 200;
-    /** With their fees, so many orders push the first ones out of memory. */
-    private static final int MANY_ORDERS = 24_000;
+class FailingReadsTest extends FailingReads {
     private static final int OLD_ORDERS = 7_000;
     private static final int RETRIED = 10;
     private static final int FEW_ORDERS = 600;
@@ -79,43 +40,11 @@ class FailingReadsTest {
     private static final int MOST_SKIPPED = 4;
     /** A start that has met so many failures is retrying. */
     private static final int RETRIES = 20;
-    private static final Pattern RESULT = Pattern.compile("\"result\":\"(\\w+)\"");
-    private static final Pattern ID = Pattern.compile("\"id\":(\"[^\"]+\")");
     private static final Pattern PAID = Pattern.compile("\"id\":1,[^}]*\"debits_posted\":(\\d+)");
 
-    private final Random random = new Random(Seeds.next(FailingReadsTest.class));
-    /** Orders that were answered as paid. The others below {@link #sent} have an unknown outcome. */
-    private final BitSet paid = new BitSet();
-    @TempDir
-    private Path home;
-    private UnreadableDisk disk;
-    private WarmProgram program;
-    private ReadingNode node;
-    private int sent;
-    /** Ids on the first page of the merchant's statement. */
-    private List<String> statement;
-
-    @RegisterExtension
-    final AfterTestExecutionCallback output = test -> test.getExecutionException()
-        .ifPresent(failure -> System.out.println(node == null ? "" : node.output()));
-
-    @BeforeEach
-    void mount() throws IOException {
-        Files.writeString(home.resolve("suanpan.conf"), SETTINGS);
-        disk = new UnreadableDisk(home);
-        program = new WarmProgram(home.resolve("program"), OPTIONS);
-    }
-
-    @AfterEach
-    void unmount() {
-        CloseHelper.closeAll(node, program, disk);
-    }
-
     @Test
-    void shouldKnowOldOrdersAndPayMerchantsInFull() throws IOException {
-        begin("node.durability = " + (random.nextBoolean() ? "process" : "disk"), MANY_ORDERS);
-        Await.until("the history has its index", () -> node.get("/metrics").matches("(?s).*index_behind_records\\S* 0.*"));
-        failWhileSettling();
+    void shouldKnowOldOrders() throws IOException {
+        beginWithIndex();
         failWhileServing(Campaign.size(1, 5), "/data/history", "/data/journal");
         failAllReadsOfRows();
         requireEachOrderOnce();
@@ -165,80 +94,6 @@ class FailingReadsTest {
         failWhileRunning("backup --config @suanpan.conf --data %data --to @copy", Campaign.size(1, 8), this::checkCopy);
         failWhileRunning("restore --config @suanpan.conf --from %backup --archive %archive --data @copy", Campaign.size(1, 8),
             this::checkCopy);
-    }
-
-    /** Starts a node, and pays orders before and after a snapshot and a day-cut. */
-    private void begin(final String settings, final int orders) throws IOException {
-        node = new ReadingNode(home.resolve("node"), disk.path("data"), SETTINGS + settings, OPTIONS);
-        restart();
-        Await.until("the accounts are open", () -> !node.post("/v1/commands", OPENING).isEmpty());
-        while (sent < orders) {
-            if (sent == orders - BATCH) {
-                Await.until("the snapshot is taken", () -> !node.post("/v1/snapshots", "").isEmpty());
-            }
-            sent += BATCH;
-            Await.until("the orders are paid", () -> pay(sent - BATCH, BATCH));
-        }
-        assertEquals(List.of("ok"), all(RESULT, node.post("/v1/commands", NEXT_DAY)));
-        statement = readStatement();
-        assertFalse(statement.isEmpty());
-    }
-
-    private void restart() throws IOException {
-        node.start();
-        Await.until("the node is ready", () -> {
-            assertTrue(node.isAlive(), "the node starts without a fault");
-            return node.isReady();
-        });
-    }
-
-    /** Each merchant has a plan of its own. It reads the day from the cache of the first, and what that lacks from the node's history. */
-    private void failWhileSettling() throws IOException {
-        Files.createDirectory(disk.path("office"));
-        succeed(settle(0));
-        final String settle = settle(1);
-        disk.evict();
-        disk.uses();
-        succeed(settle);
-        requirePayout(1);
-        final List<Use> uses = disk.uses().stream().filter(use -> use.files().matches("/(office|data/history)/.*")).toList();
-        final List<Use> ofCache = uses.stream().filter(use -> use.access() == Access.READ && use.files().endsWith(".postings")).toList();
-        final List<Fault> faults = new ArrayList<>(UnreadableDisk.faults(ofCache, 1, random));
-        faults.addAll(UnreadableDisk.faults(uses, MERCHANTS - 3, random));
-        for (int merchant = 2; merchant < MERCHANTS; merchant++) {
-            final Fault fault = faults.get(merchant - 2);
-            final String line = settle(merchant);
-            disk.suffer(fault);
-            final Ended ended = program.run(words(line));
-            report("settle", fault);
-            recover();
-            if (ended.exitCode() != 0) {
-                succeed(line);
-            }
-            requirePayout(merchant);
-        }
-    }
-
-    /** Writes a plan, and returns its command line. The second merchant's payday is far away, so the cache stays. */
-    private String settle(final int merchant) throws IOException {
-        final int control = FIRST_CONTROL + merchant;
-        if (merchant > 0) {
-            disk.copy("office/" + CACHE + FIRST_CONTROL, "office/" + CACHE + control);
-        }
-        Files.writeString(disk.path("office/plan.conf"), "ledger = 156, bank-account = 4, merchants = merchants.csv, start = " + DATE
-            + ", control-account = " + control + ", output = payouts-" + control
-            + "\nterms { default.cycle = \"T+0\", late.cycle = \"T+30\" }");
-        Files.writeString(disk.path("office/merchants.csv"),
-            "account,name,bank_account,terms\n" + (FIRST_MERCHANT + merchant) + ",Tea,6222020200000001,\n5,Books,6222020200000002,late\n");
-        return "settle --plan %office/plan.conf --wait 60 --node " + node.tcpAddress() + " --book-date " + DATE;
-    }
-
-    private void requirePayout(final int merchant) throws IOException {
-        final int due = MANY_ORDERS / MERCHANTS * (AMOUNT - FEES);
-        final List<String> lines = Files
-            .readAllLines(disk.path("office/payouts-" + (FIRST_CONTROL + merchant) + "/payouts-" + DATE + ".csv"));
-        assertEquals(2, lines.size(), lines::toString);
-        assertTrue(lines.get(1).contains("," + due / 100 + ".00,"), lines::toString);
     }
 
     /** Lets reads fail under requests, which must use the files of some directories. */
@@ -292,17 +147,6 @@ class FailingReadsTest {
         }
     }
 
-    /** Waits until the node pays again, and starts it once if it has ended. Returns whether it has. */
-    private boolean recover() throws IOException {
-        final int order = sent++;
-        Await.until("the node pays again, or has ended", () -> !node.isAlive() || pay(order, 1));
-        if (node.isAlive()) {
-            return false;
-        }
-        restart();
-        return true;
-    }
-
     /** Asks for old orders in each way, and pays new ones. */
     private void request(final int olds, final int news) {
         pay(random.nextInt(olds), 1 + random.nextInt(2));
@@ -314,24 +158,6 @@ class FailingReadsTest {
         assertTrue(page.isEmpty() || page.equals(statement), () -> "the statement is " + page);
         sent += news;
         pay(sent - news, news);
-    }
-
-    private List<String> readStatement() {
-        final String page = node.post("/v1/commands", "{'op':'account_transfers','limit':40,'account_id':" + FIRST_MERCHANT + "}");
-        assertTrue(page.isEmpty() || page.contains("\"transfers\":[{"), page);
-        return all(ID, page);
-    }
-
-    /** Returns false if the outcome is unknown. */
-    private boolean pay(final int first, final int count) {
-        final List<String> results = all(RESULT, node.post("/v1/commands", orders(first, count)));
-        for (int i = 0; i < results.size(); i++) {
-            final int order = first + i;
-            assertTrue(results.get(i).equals("exists") || (results.get(i).equals("ok") && !paid.get(order)),
-                () -> "order " + order + ", which was " + (paid.get(order) ? "" : "not ") + "paid, answers " + results);
-            paid.set(order);
-        }
-        return results.size() == count;
     }
 
     /** The node must also have its answers on the disk, so it starts again first. */
@@ -429,39 +255,7 @@ class FailingReadsTest {
         }
     }
 
-    /** Ends a fault. */
-    private void report(final String subject, final Fault fault) {
-        System.out.println(subject + ": " + fault + " has failed " + disk.heal() + " accesses");
-    }
-
-    private String succeed(final String line) {
-        final Ended ended = program.run(words(line));
-        assertEquals(0, ended.exitCode(), () -> line + ": " + ended.err());
-        return ended.out();
-    }
-
-    /** A path that begins with {@code %} is on the failing disk, and one with {@code @} beside it. */
-    private String words(final String line) {
-        return line.replace(" %", " " + disk.path("") + '/').replace(" @", " " + home + '/');
-    }
-
     private Path script(final String lines) throws IOException {
         return Files.writeString(Files.createTempFile(home, "script", ""), lines.replace('\'', '"') + '\n');
-    }
-
-    private static String orders(final int first, final int count) {
-        return IntStream.range(first, first + count)
-            .mapToObj(order -> "{'op':'pay_order','number':'" + number(order) + "','payer':1,'payee':"
-                + (FIRST_MERCHANT + order % MERCHANTS) + ",'amount':" + AMOUNT + ",'rule':'r'}")
-            .collect(Collectors.joining(",", "[", "]"));
-    }
-
-    /** Most numbers rise. Every fourth one is anywhere. */
-    private static String number(final int order) {
-        return order % 4 == 3 ? Long.toHexString(order * 0x9E37_79B9_7F4A_7C15L) : "A-" + (1_000_000 + order);
-    }
-
-    private static List<String> all(final Pattern pattern, final String text) {
-        return pattern.matcher(text).results().map(found -> found.group(1)).toList();
     }
 }

@@ -20,15 +20,9 @@ class IncludeTest {
     private Path home;
 
     @ParameterizedTest
-    @ValueSource(strings = {"keys list --config a.conf", "iso8583 --config a.conf",
-        "reconcile --ours b.conf --book-date 2026-11-24 --account 1 --format csv --map a.conf --bill b.conf"})
+    @ValueSource(strings = {"keys list --config a.conf", "iso8583 --config a.conf"})
     void shouldReadThem(final String line) throws Exception {
-        Files.writeString(home.resolve("a.conf"), "include \"b.conf\"\n");
-        Files.writeString(home.resolve("b.conf"), "only-in-b = 1\n");
-        final Process process = Program.process(line.split(" ", -1)).directory(home.toFile()).redirectErrorStream(true).start();
-        final String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(2, process.waitFor(), said);
-        assertTrue(said.contains("only-in-b"), said);
+        assertReadsIncluded(home, line);
     }
 
     @Test
@@ -38,5 +32,15 @@ class IncludeTest {
         assertTrue(assertThrows(SettingsException.class, settings::data).getMessage().contains("site.conf"));
 
         assertEquals(Path.of("books"), NodeSettings.parse("include \"site.conf\"\nnode.data = books").data());
+    }
+
+    /** Runs a command line that reads {@code a.conf}. */
+    static void assertReadsIncluded(final Path home, final String line) throws Exception {
+        Files.writeString(home.resolve("a.conf"), "include \"b.conf\"\n");
+        Files.writeString(home.resolve("b.conf"), "only-in-b = 1\n");
+        final Process process = Program.process(line.split(" ", -1)).directory(home.toFile()).redirectErrorStream(true).start();
+        final String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(2, process.waitFor(), said);
+        assertTrue(said.contains("only-in-b"), said);
     }
 }

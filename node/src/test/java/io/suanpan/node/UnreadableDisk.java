@@ -3,6 +3,7 @@ package io.suanpan.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.suanpan.engine.process.Checkout;
 import io.suanpan.engine.process.Programs;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -60,7 +61,8 @@ final class UnreadableDisk implements AutoCloseable {
         stored = Files.createDirectories(home.resolve("stored")).toRealPath();
         root = Files.createDirectories(home.resolve("disk"));
         final Path program = home.resolve("unreadable-disk");
-        run(Programs.require("gcc"), "-O1", "-Wall", "-Wextra", "-Werror", "-pthread", "-o", program, "src/test/c/unreadable-disk.c");
+        run(Programs.require("gcc"), "-O1", "-Wall", "-Wextra", "-Werror", "-pthread", "-o", program,
+            Checkout.path("node/src/test/c/unreadable-disk.c"));
         server = new ProcessBuilder(program.toString(), stored.toString(), root.toString()).redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
         answers = new BufferedReader(new InputStreamReader(server.getInputStream(), StandardCharsets.UTF_8));

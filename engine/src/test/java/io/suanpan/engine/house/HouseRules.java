@@ -49,7 +49,7 @@ public abstract class HouseRules {
         this.allowed = Stream.concat(Stream.of(root + ".."), Stream.of(allowed)).toArray(String[]::new);
         classes = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
-            .withImportOption(location -> !location.contains("jmh_generated"))
+            .withImportOption(location -> !location.contains("jmh_generated") && !location.contains("-tests.jar"))
             .importPackages(root);
     }
 
@@ -90,6 +90,12 @@ public abstract class HouseRules {
         final String[] visible = Stream.concat(Stream.of(room), Stream.of(seen)).map(name -> root + '.' + name).toArray(String[]::new);
         noClasses().that().resideInAPackage(visible[0]).should()
             .dependOnClassesThat(resideInAPackage(root + "..").and(DescribedPredicate.not(resideInAnyPackage(visible)))).check(classes);
+    }
+
+    /** Fails when other packages than the named ones use a pattern of packages. Names are below the root package. */
+    protected final void requireUsedOnlyBy(final String used, final String... users) {
+        noClasses().that().resideOutsideOfPackages(Stream.of(users).map(name -> root + '.' + name).toArray(String[]::new))
+            .should().dependOnClassesThat().resideInAPackage(used).check(classes);
     }
 
     /** For a module of background work, which would starve on a busy host if it yielded at each step. */

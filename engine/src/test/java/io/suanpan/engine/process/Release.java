@@ -5,9 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.IntPredicate;
-import java.util.stream.Stream;
 
 /**
  * Line of {@code config/releases}.
@@ -25,8 +23,7 @@ public record Release(String commit, int format) {
 
     /** Lists all releases, the oldest first. */
     public static List<Release> all() {
-        final Path file = Stream.iterate(Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent)
-            .map(directory -> directory.resolve("config/releases")).filter(Files::exists).findFirst().orElseThrow();
+        final Path file = Checkout.path("config/releases");
         try {
             return Files.readAllLines(file).stream().filter(line -> !line.startsWith("#")).map(line -> line.split(" ", 2))
                 .map(words -> new Release(words[0], Integer.parseInt(words[1]))).toList();

@@ -18,6 +18,7 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
+import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
@@ -41,7 +42,8 @@ public final class NightsResource extends ChangeResource<List<NightNote>> {
 
     /** Adds the resource, the payouts and the metrics of a node to the settings of its HTTP server. */
     public static void offer(final Node node, final IntSupplier tcpPort, final HttpContext http) {
-        http.resource(PATH, new NightsResource(node, tcpPort)).payouts(new NodePayouts(node));
+        http.resource(PATH, new NightsResource(node, tcpPort));
+        ServiceLoader.load(PayoutService.class, PayoutService.class.getClassLoader()).forEach(payouts -> http.payouts(payouts.of(node)));
         NightMeters.of(node.host()::nights, () -> node.status().ledger().bookDate()).forEach(http::meter);
     }
 

@@ -1,6 +1,5 @@
 package io.suanpan.node.serve;
 
-import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.http.HttpContext;

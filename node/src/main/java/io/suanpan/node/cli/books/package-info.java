@@ -1,4 +1,4 @@
-/** Subcommands that read the books from the files of a node: audit, export, statement and reconcile. */
+/** Subcommands that read the books from the files of a node: audit, export and statement. */
 @Internal
 package io.suanpan.node.cli.books;
 

@@ -1,0 +1,87 @@
+package io.suanpan.backoffice.cli;
+
+import io.suanpan.backoffice.night.NightPlan;
+import io.suanpan.backoffice.night.NightReport;
+import io.suanpan.backoffice.night.NightRun;
+import io.suanpan.client.SuanpanClient;
+import io.suanpan.node.cli.ExitCode;
+import io.suanpan.node.cli.OutputFormat;
+import io.suanpan.node.cli.Verb;
+import io.suanpan.node.compose.ProgressReport;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code suanpan night}: does all that the closed book dates still lack, and tells the node how far each has come. */
+@Command(name = "night", sortOptions = false,
+    description = "Performs the end-of-day run for all closed book dates: channel reconciliation, settlement and bank reconciliation.",
+    footer = {"", "The run is idempotent. You can repeat it, or kill it at any moment: nothing is paid twice.",
+        "Exit codes: 0 done, 1 a failure, 2 wrong usage or bad input, 4 a person must decide, 75 a channel's settlement report (bill) has "
+            + "not arrived.",
+        "See docs/operate/end-of-day.md."})
+public final class NightVerb extends Verb {
+    @Mixin
+    private NightOptions night;
+
+    @Option(names = "--accept", paramLabel = "D",
+        description = "Accept the breaks (differences) and exceptions (doubts) up to this book date, and settle. The breaks stay open.")
+    private String accept;
+
+    @Option(names = "--clear", paramLabel = "ID", arity = "1..*",
+        description = "Close these open breaks without a correction, and release the money that is withheld for them. See also "
+            + "suanpan breaks.")
+    private List<String> clear = List.of();
+
+    @Mixin
+    private OutputFormat.Choice output;
+
+    @Option(names = "--book-date", order = Verb.RARE, paramLabel = "D", description = "Skip the book dates after this one.")
+    private String bookDate;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (night.seconds < 1) {
+            throw usage("--wait: must be at least 1, is " + night.seconds);
+        }
+        final LocalDate last = date("--book-date", bookDate);
+        final LocalDate accepted = date("--accept", accept);
+        final NightPlan plan = NightPlan.read(night.planFile);
+        final NodeNights nights = night.nights(err());
+        final NightReport report;
+        try (SuanpanClient client = night.connect(nights);
+            TaskReports progress = new TaskReports(isInteractive());
+            ProgressReport settling = ProgressReport.ofThings("settling", "merchants", isInteractive())) {
+            final NightRun run = new NightRun(client, nights::accounts, plan, nights.today(), progress, (done, all) -> {
+                progress.end();
+                settling.onProgress(0, done, done, all);
+            }).clearing(clear).naming(night.ofNode());
+            if (last != null) {
+                run.until(last);
+            }
+            report = (accepted == null ? run : run.accepting(accepted)).run();
+        }
+        if (output.isJson()) {
+            out().println(report.json());
+        } else {
+            report.print(out());
+        }
+        nights.note(report);
+        return switch (report.outcome()) {
+            case DONE -> ExitCode.OK;
+            case WAITING -> ExitCode.TRY_AGAIN;
+            case STOPPED -> ExitCode.NEEDS_PERSON;
+            case BAD_INPUT -> ExitCode.USAGE;
+            case FAILED -> ExitCode.FAILED;
+        };
+    }
+
+    private LocalDate date(final String option, final String text) {
+        if (text != null && NightPlan.date(text) == null) {
+            throw usage(option + ": must be a date such as 2026-11-24, is " + text);
+        }
+        return text == null ? null : NightPlan.date(text);
+    }
+}

@@ -1,0 +1,208 @@
+package io.suanpan.backoffice.cli;
+
+import io.suanpan.backoffice.day.DayPostings;
+import io.suanpan.backoffice.night.Drafts;
+import io.suanpan.backoffice.settle.SettleReport;
+import io.suanpan.backoffice.settle.Settlement;
+import io.suanpan.backoffice.settle.bank.AnswerReport;
+import io.suanpan.backoffice.settle.bank.BankAnswers;
+import io.suanpan.backoffice.settle.bank.SettleProgress;
+import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.Decision;
+import io.suanpan.backoffice.settle.stored.PayoutNumber;
+import io.suanpan.backoffice.settle.stored.Run;
+import io.suanpan.backoffice.settle.stored.Runs;
+import io.suanpan.client.SuanpanClient;
+import io.suanpan.node.cli.ExitCode;
+import io.suanpan.node.cli.NodeAddresses;
+import io.suanpan.node.cli.OutputFormat;
+import io.suanpan.node.cli.Verb;
+import io.suanpan.node.compose.ProgressReport;
+import io.suanpan.text.JsonBytes;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code suanpan settle}: pays merchants for a closed book date, books the bank's answers, or lists the settlements. */
+@Command(name = "settle", sortOptions = false,
+    description = "Pays merchants what they are owed for a closed book date, and books the bank's responses.",
+    footer = {"", "The command is idempotent. You can kill it at any moment and run it again: nothing is paid twice.",
+        "Exit codes: 0 done, 1 a failure or problems that the report lists, 2 wrong usage or bad input."})
+public final class SettleVerb extends Verb {
+    @Option(names = "--plan", paramLabel = "FILE", defaultValue = "plan.conf", description = "Settlement plan (default: ./plan.conf).")
+    private Path planFile;
+
+    @Option(names = "--book-date", paramLabel = "D", description = "Settle this closed book date, YYYY-MM-DD.")
+    private String bookDate;
+
+    @Option(names = "--dry-run", description = "With --book-date: show the totals, and change nothing.")
+    private boolean isDry;
+
+    @Option(names = "--answers", paramLabel = "FILE", arity = "1..*", description = "Book these responses from the bank: CSV or pain.002.")
+    private List<Path> answers;
+
+    @Option(names = "--decide", paramLabel = "ID",
+        description = "Resolve this payout whose status is unclear, or the unclear payouts of this bank file. Ask the bank first.")
+    private String decided;
+
+    @Option(names = "--as", paramLabel = "STATE",
+        description = "With --decide: paid, rejected or returned. For transfers that can be its return: booked or deposit.")
+    private Decision decision;
+
+    @Option(names = "--status", description = "List the settled book dates, and the payouts that wait for the bank.")
+    private boolean showsStatus;
+
+    @Mixin
+    private NodeAddresses node;
+
+    @Mixin
+    private OutputFormat.Choice output;
+
+    @Option(names = "--changed-plan", order = Verb.RARE,
+        description = "With --book-date: finish an interrupted run, even if the plan or the merchants have changed since.")
+    private boolean takesChangedPlan;
+
+    @Option(names = "--unreconciled", order = Verb.RARE,
+        description = "With --book-date: pay according to the ledger what no settlement report of a channel has confirmed or denied yet, "
+            + "whatever the plan says.")
+    private boolean paysUnreconciled;
+
+    @Option(names = "--rewrite", order = Verb.RARE, paramLabel = "statements|bank-file",
+        description = "With --book-date: write lost files again. Never give the bank a file that it already has.")
+    private String rewrite;
+
+    @Option(names = "--after-restore", order = Verb.RARE, paramLabel = "D|none",
+        description = "Let a restored ledger settle again. D is the newest book date whose file the bank has received.")
+    private String sent;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (Stream.of(bookDate != null, answers != null, decided != null, showsStatus, sent != null).filter(given -> given).count() != 1) {
+            throw usage("name one of --book-date, --answers, --decide, --status and --after-restore");
+        }
+        if ((decided == null) != (decision == null) || (decided != null && PayoutNumber.parse(decided) == null)) {
+            throw usage("--decide needs the id of a payout or bank file, such as 20261124-20010001, and --as");
+        }
+        if (Stream.of(isDry, takesChangedPlan, rewrite != null).filter(given -> given).count() > (bookDate == null ? 0 : 1)) {
+            throw usage("--dry-run, --changed-plan and --rewrite need --book-date, and cannot be combined");
+        }
+        if (paysUnreconciled && bookDate == null) {
+            throw usage("--unreconciled needs --book-date");
+        }
+        if (rewrite != null && !rewrite.matches("statements|bank-file")) {
+            throw usage("--rewrite: must be statements or bank-file, is " + rewrite);
+        }
+        final LocalDate date = bookDate == null ? null : date("--book-date", bookDate);
+        final LocalDate sentDate = sent == null || sent.equals("none") ? null : date("--after-restore", sent);
+        final Plan plan = Plan.read(planFile);
+        try (SuanpanClient client = node.connect()) {
+            if (sent != null) {
+                new Settlement(client, plan, SettleProgress.NONE).afterRestore(sentDate);
+            }
+            if (showsStatus || sent != null) {
+                return status(Runs.read(client, plan.controlAccount()));
+            }
+            if (decided != null) {
+                return show(new BankAnswers(client, plan).decide(PayoutNumber.parse(decided), decision)) == 0 ? ExitCode.OK
+                    : ExitCode.FAILED;
+            }
+            return date == null ? answer(client, plan) : settle(client, plan, date);
+        }
+    }
+
+    private LocalDate date(final String option, final String text) {
+        try {
+            final LocalDate date = LocalDate.parse(text);
+            if (date.isAfter(LocalDate.EPOCH) && text.length() == LocalDate.EPOCH.toString().length()) {
+                return date;
+            }
+        } catch (final DateTimeParseException e) {
+            // the message below says what is expected
+        }
+        throw usage(option + ": must be a date such as 2026-11-24, is " + text);
+    }
+
+    private int settle(final SuanpanClient client, final Plan plan, final LocalDate date) throws IOException {
+        final SettleReport report;
+        try (ProgressReport progress = ProgressReport.ofThings("settling", "merchants", isInteractive());
+            TaskReports reading = new TaskReports(isInteractive())) {
+            final DayPostings days = new DayPostings(
+                isDry || rewrite != null ? null : planFile.resolveSibling(".postings-" + plan.controlAccount()), reading);
+            final Settlement settlement = new Settlement(client, plan, (done, all) -> {
+                reading.end();
+                progress.onProgress(0, done, done, all);
+            }).reading(days).reconcilingWith(new Drafts(client, plan, days, reading));
+            if (paysUnreconciled) {
+                settlement.payingUnreconciled();
+            }
+            if (rewrite != null) {
+                report = settlement.rewrite(date, rewrite.equals("bank-file"));
+            } else {
+                report = isDry ? settlement.dryRun(date) : (takesChangedPlan ? settlement.takingChangedPlan() : settlement).run(date);
+            }
+            if (report.outcome() == SettleReport.Outcome.SETTLED) {
+                days.forgetBefore(new Books(client), () -> plan.firstUnsettled(date));
+            }
+        }
+        if (report.warning() != null) {
+            err().println("warning: " + report.warning());
+        }
+        if (output.isJson()) {
+            out().println(report.json());
+        } else {
+            report.print(out());
+        }
+        return (report.problems() == 0 && !report.holdsChannelsBack()) || rewrite != null ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private int answer(final SuanpanClient client, final Plan plan) throws IOException {
+        long problems = 0;
+        for (final Path file : answers) {
+            final AnswerReport report;
+            try (ProgressReport progress = ProgressReport.ofThings("booking", "answers", isInteractive())) {
+                report = new BankAnswers(client, plan, (done, all) -> progress.onProgress(0, done, done, all)).apply(file);
+            }
+            problems += show(report);
+        }
+        return problems == 0 ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    /** Returns the number of problems. */
+    private long show(final AnswerReport report) {
+        if (output.isJson()) {
+            out().println(report.json());
+        } else {
+            report.print(out());
+        }
+        return report.problems();
+    }
+
+    private int status(final Runs runs) {
+        final JsonBytes json = new JsonBytes(1_024).startObject().name("runs").startArray();
+        final String columns = "%-10s  %-8s  %10s  %18s  %10s  %8s%s%n";
+        final StringBuilder text = new StringBuilder(
+            String.format(Locale.ROOT, columns, "book date", "state", "payouts", "minor units", "unanswered", "problems", ""));
+        for (final Run run : runs.all()) {
+            final String state = run.state().name().toLowerCase(Locale.ROOT);
+            final long open = run.state() == Run.State.SETTLED ? runs.answers(run).open() : 0;
+            json.startObject().name("book_date").text(run.bookDate().toString()).name("state").text(state).name("payouts")
+                .plain(run.payouts())
+                .name("total").plain(run.total()).name("unanswered").plain(open).name("problems").plain(run.problems());
+            final LocalDate unreconciled = runs.unreconciledFrom(run);
+            (unreconciled == null ? json : json.name("unreconciled_from").text(unreconciled.toString())).endObject();
+            text.append(String.format(Locale.ROOT, columns, run.bookDate(), state.replace('_', ' '), run.payouts(), run.total(), open,
+                run.problems(), unreconciled == null ? "" : "  paid without the bills from " + unreconciled));
+        }
+        out().print(output.isJson() ? json.endArray().endObject().newLine() : text);
+        out().flush();
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,128 @@
+package io.suanpan.node;
+
+import static io.suanpan.node.ApiDescription.array;
+import static io.suanpan.node.ApiDescription.object;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code GET /v1/payouts} after a night whose bill lacks a sale. */
+class PayoutsServeTest {
+    private static final String LIST = "/v1/payouts";
+
+    @TempDir
+    private Path home;
+    private ServingNode node;
+    private ApiDescription api;
+    private String key;
+
+    @Test
+    void shouldExplainPayoutsWithinTheBoundsOfAKey() throws IOException {
+        try (ServingNode opened = new ServingNode(home, home.resolve("data"))) {
+            node = opened;
+            api = new ApiDescription(node.get("/openapi.json").body());
+            settle();
+            final Map<String, Object> payout = read("/20261127-21");
+            assertEquals(ApiDescription.json("""
+                {"brought_forward":0,"payments":16000,"refunds":-1000,"fees":-150,"chargebacks":0,"other":0,"payouts_returned":0,"holds":0,
+                 "reserve_released":0,"reserve_kept":-1600,"withheld":-5940,"carried_forward":0}"""), payout.get("lines"));
+            assertEquals("7310 written 2026-11-30", payout.get("amount") + " " + payout.get("state") + ' ' + payout.get("payday"));
+            assertEquals(ApiDescription.json("""
+                [{"cause":"sale_not_yet_confirmed","amount":5940,"booked":false,"order_number":"B","scope":"tea"}]"""),
+                payout.get("withheld_for"));
+            assertEquals(List.of(payout), read("?limit=1&next=" + read("?limit=1").get("next")).get("payouts"));
+            assertEquals(List.of(List.of(), List.of()), List.of(ids("?to_date=2026-11-26"), ids("?account_id=21&from_date=2026-11-28")));
+            assertEquals("2026-12-02", object(read("?account_id=23&payday_of=2026-11-27").get("terms")).get("payday"));
+        }
+        key = key("--accounts", "22");
+        final String ofScope = key("--scopes", "tea");
+        final String unpaid = key("--accounts", "23");
+        final String slow = key("--rate", "1");
+        try (ServingNode opened = new ServingNode(home, home.resolve("data"))) {
+            node = opened;
+            assertEquals(List.of(List.of("20261127-22"), List.of("20261127-22")), List.of(ids(""), ids("?account_id=22")));
+            assertEquals(List.of(403, 403, 404), Stream.of("/20261127-21", "?account_id=21", "/20261126-22").map(this::status).toList());
+            for (final String foreign : List.of("/20261127-21", "?account_id=21")) {
+                assertTrue(get(foreign).body().contains("out_of_bounds"), foreign);
+                api.requireDescribed(foreign.startsWith("/") ? LIST + "/{id}" : LIST, "get", get(foreign));
+            }
+            assertTrue(get("/20261126-22").body().contains("not_found"));
+            key = unpaid;
+            assertEquals(List.of(), ids("?account_id=23"));
+            key = ofScope;
+            assertEquals(List.of(List.of(), 403), List.of(ids(""), status("/20261127-22")));
+            key = slow;
+            final long before = sequence();
+            assertEquals(List.of(200, 429), List.of(status(""), status("")));
+            assertTrue(sequence() - before < 100);
+        }
+    }
+
+    private void settle() throws IOException {
+        for (final int[] account : new int[][] {{1, 1001}, {2, 1002}, {3, 2909}, {4, 4001}, {21, 2001}, {22, 2001}, {23, 2001},
+            {31, 2003}}) {
+            node.post("{'op':'open_account','id':" + account[0] + ",'ledger':156,'code':" + account[1] + '}');
+        }
+        node.post(
+            """
+                [{'op':'day_cut','book_date':'2026-11-27'},{'op':'set_rule','rule':'r','fees':[{'credit_account_id':4,'code':2,'rate_ppm':10000}]},
+                 {'op':'pay_order','scope':'tea','number':'A','payer':1,'payee':21,'amount':10000,'rule':'r'},
+                 {'op':'refund_order','scope':'tea','order_number':'A','number':'R','amount':1000},
+                 {'op':'pay_order','scope':'tea','number':'B','payer':1,'payee':21,'amount':6000,'rule':'r'},
+                 {'op':'pay_order','number':'C','payer':1,'payee':22,'amount':500},{'op':'day_cut','book_date':'2026-11-28'}]""");
+        Files.writeString(home.resolve("2026-11-27.csv"), "no,sum\nA,100\nR,-10\nC,5\n");
+        Files.writeString(home.resolve("map.conf"), "columns { merchant-no = no, amount = sum }, refunds = negative");
+        Files.writeString(home.resolve("merchants.csv"),
+            "account,name,bank_account,terms,reserve_account\n21,A,1,kept,31\n22,B,2,,\n23,C,3,slow,");
+        Files.writeString(home.resolve("plan.conf"), """
+            ledger = 156, bank-account = 2, control-account = 3, merchants = merchants.csv, output = out, calendar.holidays = [2026-12-01]
+            terms { default.cycle = "T+0", slow.cycle = "T+2", kept { cycle = "T+0", reserve { percent = 10, days = 9 } } }""");
+        final Path plan = Files.writeString(home.resolve("night.conf"), """
+            first-date = 2026-11-27, settlement.plans = [plan.conf]
+            channels.pay { account = 1, ledger = 156, format = csv, map = map.conf, bill = "{date}.csv", stop-above = 0 }""");
+        final Program.Ended night = Program.ask("night", "--plan", plan.toString(), "--node", "127.0.0.1:" + node.port());
+        assertEquals(0, night.exitCode(), night::toString);
+    }
+
+    private String key(final String bound, final String value) {
+        return Program.ask("keys", "create", "of-" + value, "--role", "read", bound, value, "--data", home.resolve("data").toString()).out()
+            .strip();
+    }
+
+    private long sequence() throws IOException {
+        return Long.parseLong(object(ApiDescription.json(node.get("/health/ready").body())).get("sequence").toString());
+    }
+
+    private List<Object> ids(final String rest) {
+        return array(read(rest).get("payouts")).stream().map(payout -> object(payout).get("id")).toList();
+    }
+
+    private Map<String, Object> read(final String rest) {
+        final HttpResponse<String> answer = get(rest);
+        assertEquals(200, answer.statusCode(), answer::body);
+        api.requireDescribed(rest.startsWith("/") ? LIST + "/{id}" : LIST, "get", answer);
+        return object(ApiDescription.json(answer.body()));
+    }
+
+    private int status(final String rest) {
+        return get(rest).statusCode();
+    }
+
+    private HttpResponse<String> get(final String rest) {
+        try {
+            return key == null ? node.get(LIST + rest) : node.send(node.request(LIST + rest).header("Authorization", "Bearer " + key));
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,70 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+
+    <parent>
+        <groupId>io.suanpan</groupId>
+        <artifactId>suanpan-parent</artifactId>
+        <version>0.7.0</version>
+        <relativePath>../../pom.xml</relativePath>
+    </parent>
+
+    <artifactId>suanpan-standalone</artifactId>
+    <name>Suanpan :: standalone</name>
+    <description>A whole standalone node without ports, for embedding.</description>
+
+    <properties>
+        <test.default-forks>2</test.default-forks>
+    </properties>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-engine</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-access</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-client</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-settings</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-history</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-journal</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-snapshot</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>com.typesafe</groupId>
+            <artifactId>config</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.slf4j</groupId>
+            <artifactId>slf4j-api</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-engine</artifactId>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>ch.qos.logback</groupId>
+            <artifactId>logback-classic</artifactId>
+            <scope>test</scope>
+        </dependency>
+    </dependencies>
+</project>
