@@ -187,7 +187,7 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, severity: critical, step: settled}
             exp_annotations:
-              summary: The night of main needs a person at the step settled
+              summary: The end-of-day run of main needs an operator at the step settled
               runbook: docs/operate/monitor.md#suanpannightstopped
       - {eval_time: 35m, alertname: SuanpanNightStopped}
 
@@ -203,7 +203,7 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, severity: warning}
             exp_annotations:
-              summary: main has a difference to a bill that is 4 days old
+              summary: main has a reconciliation break that is 4 days old
               runbook: docs/operate/monitor.md#suanpandifferenceold
 
   - name: a scheduled cut that is late rings, but a member that catches up does not

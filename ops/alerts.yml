@@ -280,7 +280,7 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "The night of {{ $labels.cluster }} needs a person at the step {{ $labels.step }}"
+          summary: "The end-of-day run of {{ $labels.cluster }} needs an operator at the step {{ $labels.step }}"
           runbook: docs/operate/monitor.md#suanpannightstopped
 
       - alert: SuanpanDifferenceOld
@@ -288,7 +288,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.cluster }} has a difference to a bill that is {{ $value }} days old"
+          summary: "{{ $labels.cluster }} has a reconciliation break that is {{ $value }} days old"
           runbook: docs/operate/monitor.md#suanpandifferenceold
 
       - alert: SuanpanClockWrong

@@ -113,7 +113,7 @@ export interface Opening extends UserData, Change {
     id: Integer;
     ledger: number;
     code: number;
-    /** Amount by which an account may pass its guard. */
+    /** Amount by which an account may exceed its overdraft constraint. */
     credit_limit?: Integer;
     /** Names of flags, each at most once. */
     flags?: AccountFlag[];
@@ -359,7 +359,7 @@ export interface OrderEvent {
     round?: number;
     /** Whether the outcome returns the fee of the dispute. */
     fee_returned?: boolean;
-    /** New timeout of a raise, in unsigned seconds. */
+    /** New timeout of an incremental authorization, in unsigned seconds. */
     timeout_s?: number;
     /** Texts of the caller about the step. */
     metadata?: {[key: string]: string};
@@ -400,7 +400,7 @@ export interface Order {
     events_omitted?: number;
     /** What the payees keep, after fees, refunds and disputes. */
     kept?: bigint;
-    /** Attempt of this payment or step that is judged anew. */
+    /** Attempt of this payment or step that is evaluated as new. */
     next_attempt?: number;
     /** Number of the order, or of the step that was called. */
     number?: string;
@@ -561,7 +561,7 @@ export class Client {
     capture(members: Capture): Promise<Outcome>;
     /** Releases a whole hold. */
     release(members: Release): Promise<Outcome>;
-    /** Raises a live hold. */
+    /** Increases an open hold. */
     increment(members: Increment): Promise<Outcome>;
     /** Gives back all or part of a transfer or capture. */
     refund(members: Refund): Promise<Outcome>;

@@ -119,7 +119,7 @@ class Call {
         // The ledger remembers the decline of a call on an order only if the call has attempts.
         const isFinal = isOnOrder && !WITH_ATTEMPTS.has(answer.op) ? result === "order_cancelled" : FINAL.has(result);
         if (result === "exists" && CHARGES.includes(answer.op) && ENDED.has(answer.state)) {
-            this.end("declined", ENDED.get(answer.state), `${ENDED.get(answer.state)}: it was done, but holds no longer`, answer);
+            this.end("declined", ENDED.get(answer.state), `${ENDED.get(answer.state)}: it was done, but is no longer in effect`, answer);
         } else if (result === "ok" || result === "exists") {
             this.end("succeeded", reason, answer.arrived === false ? `${reason}: no order was there; check its scope` : reason, answer);
         } else if (result === "recall_needed") {

@@ -348,7 +348,7 @@ test("bad input concerns nobody else", async () => {
     const [good, bad] = [{id: CHANNEL + 50, ledger: CNY, code: 1}, {account_id: CHANNEL + 50}];
     const calls = await Promise.allSettled([good, bad, good, bad, good].map(members => client.execute("open_account", members)));
     assert.deepEqual(calls.map(({value, reason}) => value?.status ?? reason.message), ["succeeded",
-        "account_id: is not a member of open_account", "succeeded", "account_id: is not a member of open_account", "succeeded"]);
+        "account_id: is not a field of open_account", "succeeded", "account_id: is not a field of open_account", "succeeded"]);
     for (const [members, rule] of [[{amount: -1}, /^TypeError: amount: must be an integer/], [{reference: undefined}, /reference: is undefined/],
         [{flags: ["linked"]}, /flags: linked/], [{reference: "x".repeat(2_000_000)}, /the command has more than/]]) {
         await assert.rejects(pay(client, members), rule);

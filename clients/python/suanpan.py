@@ -210,7 +210,7 @@ class _Opening(UserData, Change):
 
 class Opening(_Opening, total=False):
     credit_limit: int
-    """Amount by which an account may pass its guard."""
+    """Amount by which an account may exceed its overdraft constraint."""
     flags: List[AccountFlag]
     """Names of flags, each at most once."""
 
@@ -477,7 +477,7 @@ class OrderEvent(_OrderEvent, total=False):
     fee_returned: bool
     """Whether the outcome returns the fee of the dispute."""
     timeout_s: int
-    """New timeout of a raise, in unsigned seconds."""
+    """New timeout of an incremental authorization, in unsigned seconds."""
     metadata: Dict[str, str]
     """Texts of the caller about the step."""
     by_channel: bool
@@ -521,7 +521,7 @@ class Order(_Order, total=False):
     kept: int
     """What the payees keep, after fees, refunds and disputes."""
     next_attempt: int
-    """Attempt of this payment or step that is judged anew."""
+    """Attempt of this payment or step that is evaluated as new."""
     number: str
     """Number of the order, or of the step that was called."""
     scope: str
@@ -728,7 +728,7 @@ class _Call:
         is_final |= is_on_order and "replayed" in answer
         if result == "exists" and answer.get("op") in _CHARGES and answer.get("state") in _ENDED:
             reason = _ENDED[answer["state"]]
-            text = f"{reason}: it was done, but holds no longer"
+            text = f"{reason}: it was done, but is no longer in effect"
         elif result in ("ok", "exists"):
             status = Status.SUCCEEDED
             text += ": no order was there; check its scope" if answer.get("arrived") is False else ""
@@ -1209,7 +1209,7 @@ class Client:
         return self.execute("release", **members)
 
     def increment(self, **members: Unpack[Increment]) -> Outcome:
-        """Raises a live hold."""
+        """Increases an open hold."""
         return self.execute("increment", **members)
 
     def refund(self, **members: Unpack[Refund]) -> Outcome:

@@ -205,7 +205,7 @@ class ClientTest(unittest.TestCase):
         good, bad = {"id": CHANNEL + 50, "ledger": CNY, "code": 1}, {"account_id": CHANNEL + 50}
         calls = [self.client.submit("open_account", **members) for members in (good, bad, good, bad, good)]
         self.assertEqual([str(call.exception() or call.result().status) for call in calls], [
-            "Status.SUCCEEDED", "account_id: is not a member of open_account"] * 2 + ["Status.SUCCEEDED"])
+            "Status.SUCCEEDED", "account_id: is not a field of open_account"] * 2 + ["Status.SUCCEEDED"])
         for members, rule in (({"amount": 99.4}, "amount: must be an integer"), ({"reference": None}, "reference: must not be null"),
                               ({"flags": ["linked"]}, "flags: linked"), ({"reference": "x" * 2_000_000}, "the command has more than")):
             with self.assertRaisesRegex(ValueError, rule):

@@ -135,14 +135,14 @@ async function readTheBooks(page) {
 
 async function watchTheNights() {
   await click('End of day', 'link');
-  await see('No night has run yet');
+  await see('There was no end-of-day run yet');
   const notes = ['09.reconciled.done.0', '09.settled.done.1200', '09.paid_out.done.1200', '09.proved.covered.0',
     '09.differences.stopped.2', '10.reconciled.done.0', '10.settled.stopped.0', '10.paid_out.waiting.0', '10.proved.done.0',
     '10.carried.waiting.3'];
   await fetch(`${node.url}/v1/nights?${notes.map(note => `note=2026-11-${note}`).join('&')}`,
     { method: 'POST', headers: { Authorization: `Bearer ${node.key}` } });
-  await see(/11-12Not yet.*11-11DoneNot run.*11-10DoneDoneNeeds a personWaitingDone0 · Carried over: 3/, panel('Book dates'));
-  await see('11-09DoneDoneDone Payouts: 1,200DoneBy a later date2 Days open: 3 Needs a person', panel('Book dates'));
+  await see(/11-12Not yet.*11-11DoneNot run.*11-10DoneDoneNeeds an operatorWaitingDone0 · Carried over: 3/, panel('Book dates'));
+  await see('11-09DoneDoneDone Payouts: 1,200DoneBy a later date2 Days open: 3 Needs an operator', panel('Book dates'));
   await photograph('nights', BOTH);
 }
 
@@ -197,7 +197,7 @@ async function showBadNews(page) {
   await click('Overview', 'link');
   await see(/The node refuses payments.*No, debits and credits differ.*No, a disk is full/);
   await forge('**/metrics', text => text.replace('\nsuanpan_books_closed 0', '\nsuanpan_books_closed 1'));
-  await see(/The books were restored.*No, the books are closed/);
+  await see(/The books were restored.*No, read-only after recovery/);
   await forge('**/metrics', text => text.replace('\nsuanpan_commands_in_flight 0', '\nsuanpan_commands_in_flight 1'));
   await see('No, commands are stuck');
   await page.unrouteAll({ behavior: 'ignoreErrors' });
@@ -228,7 +228,7 @@ async function stayWithinBounds(page) {
   await search('TOPUP-1');
   await see(/50.00 CNYPaid.*Not visible with this key/);
   await search(ATTACK);
-  await see(`Its bounds may hide it: accounts=${WALLET}`);
+  await see(`Its restrictions may hide it: accounts=${WALLET}`);
   await click('Sign out');
   await signIn(reader);
   await click('Overview', 'link');

@@ -126,9 +126,9 @@ public final class AccessKey {
         return switch (refusal) {
             case ROLE_TOO_LOW -> "the key " + name + " has the role " + role.text() + "; this needs " + Role.of(operations).text();
             case RATE_EXCEEDED -> "the key " + name + " may send " + rate + " commands a second; send this request again later";
-            case OUT_OF_BOUNDS -> "this is outside the bounds of the key " + name + ": " + bounds;
+            case OUT_OF_BOUNDS -> "this is outside the restrictions of the key " + name + ": " + bounds;
             case NO_ROOM_FOR_BOUNDS ->
-                "the key " + name + " has bounds, so a request can have " + mostCommands() + " commands and references; split it";
+                "the key " + name + " has restrictions, so a request can have " + mostCommands() + " commands and references; split it";
             default -> refusal.detail();
         };
     }

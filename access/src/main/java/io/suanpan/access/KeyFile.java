@@ -74,7 +74,7 @@ public final class KeyFile {
                 final KeyRow row = row(text);
                 if (row == null || (!rows.isEmpty() && row.number() <= rows.get(rows.size() - 1).number())) {
                     throw new IOException(path + ", line " + line + ": must be a rising number, name, role, time of creation, time of "
-                        + "revocation or -, hash, and optionally a rate, expires=TIME and bounds");
+                        + "revocation or -, hash, and optionally a rate, expires=TIME and restrictions");
                 }
                 rows.add(row);
             }

@@ -59,7 +59,7 @@ public final class Protocol {
             return new Denial(Wire.BAD_INPUT, fault);
         }
         if (!isSearch && KeyFrames.areIn(batch.buffer(), 0, batch.count())) {
-            return new Denial(Wire.BAD_INPUT, "header: must have schema 8711 and version 1; only the node writes keys and their bounds");
+            return new Denial(Wire.BAD_INPUT, "header: must have schema 8711 and version 1; only the node writes keys and restrictions");
         }
         key.onRequest();
         final Refusal refusal = keys.check(key, operations, isSearch ? key.searchAsCommand() : batch, node.host().rules());

@@ -19,13 +19,13 @@ public enum Refusal {
     /** The key is valid, but may not do this. */
     ROLE_TOO_LOW("the key has too low a role"),
     /** The key has bounds, and the request cannot be kept within them. */
-    OUT_OF_BOUNDS("the key has bounds, and this is outside them"),
+    OUT_OF_BOUNDS("the key has restrictions that do not allow this"),
     /** The key has bounds, and the ledger follows rules that do not know them all. */
     BOUNDS_NEED_UPGRADE(
-        "the key has bounds, which need version 3 of the rules; scopes need version 4, "
+        "the key has restrictions, which need version 3 of the rules; scopes need version 4, "
             + "and the needs and rights of orders 5. Run: suanpan upgrade"),
     /** The bounds of the key have no room behind the commands. */
-    NO_ROOM_FOR_BOUNDS("the request has too many commands for a key with bounds"),
+    NO_ROOM_FOR_BOUNDS("the request has too many commands for a restricted key"),
     /** The key has sent more commands than its rate limit allows. */
     RATE_EXCEEDED("the key has exceeded its rate limit");
 

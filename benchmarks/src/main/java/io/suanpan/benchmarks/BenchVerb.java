@@ -123,7 +123,7 @@ public final class BenchVerb extends Verb {
         final Suite suite = suite();
         final boolean isPlain = suite == null && !cluster.drill && !cluster.snapshot && !snapshots.snapshots && !parts.isAny();
         BenchOptions.require(isPlain || !options.needsPlainRun(), "search, --payments, --legs, --arrival and --force-delay",
-            "not possible with suites, drills, snapshots or parts");
+            "not possible with suites, failover tests, snapshots or parts");
         BenchOptions.require(suite == null || !options.hasTurns(), "--turns", "is a single run; remove --suite and --rivals");
         BenchOptions.require(options.beside().isEmpty() || (suite == null && report.against == null && options.search == null), "--beside",
             "is a single run; remove suites, --against and search");

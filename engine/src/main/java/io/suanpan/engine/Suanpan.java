@@ -271,7 +271,7 @@ public final class Suanpan implements AutoCloseable {
      */
     public void upgrade() {
         if (status.ledger().rules() == RulesVersion.V1) {
-            throw new IllegalStateException("the journal has format 1; only `suanpan migrate` raises its rules (docs/operate/migrate.md)");
+            throw new IllegalStateException("the journal has format 1; only `suanpan migrate` upgrades it (docs/operate/migrate.md)");
         }
         if (status.ledger().rules() != RulesVersion.NEWEST) {
             execute(Command.of(Operation.UPGRADE).id(RulesVersion.NEWEST.number()).build());

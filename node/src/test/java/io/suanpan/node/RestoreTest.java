@@ -164,7 +164,7 @@ class RestoreTest {
 
     private void stopClientsAndRefusePayments(final SuanpanClient client, final ClusterConnection direct) throws IOException {
         try (ServingNode node = serve("early")) {
-            Await.until("the node says that it is closed", () -> node.err().contains("THE BOOKS ARE CLOSED"));
+            Await.until("the node says that it is closed", () -> node.err().contains("THE LEDGER IS READ-ONLY after recovery"));
             assertSays(node.get("/v1/accounts/2").body(), "\"available\":800000");
             assertSays(node.get("/health/ready").body(), "\"closed\":true");
             assertSays(node.post(withdrawal(4)).body(), "read_only", "restored");

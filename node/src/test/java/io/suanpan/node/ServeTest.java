@@ -117,8 +117,8 @@ class ServeTest {
         'x'                                                            | -      | must be one JSON object or one array of objects
         {'op':                                                         | -      | not JSON at column 7: it ends too early
         {'op':'lookup_account','id':1} 2                               | -      | after the end
-        {'op':'transfer','colour':1}                                   | colour | unknown member
-        {'op':'transfer','hold_id':1}                                  | hold_id | is not a member of transfer
+        {'op':'transfer','colour':1}                                   | colour | unknown field
+        {'op':'transfer','hold_id':1}                                  | hold_id | is not a field of transfer
         {'op':'transfer','amount':'x'}                                 | amount | must be an integer from 0 to 9223372036854775807
         {'op':'transfer','amount':1.5}                                 | amount | must be
         {'op':'transfer','amount':null}                                | amount | must not be null; leave it out instead

@@ -40,7 +40,7 @@ class UpgradeServeTest {
     @Test
     void shouldSayThatRulesWaitAndSwitchOnlyWhenAsked() throws IOException {
         try (ServingNode node = new ServingNode(home, data)) {
-            assertTrue(node.out().contains("waits for `suanpan upgrade`, and mends: " + FAULT), node.out());
+            assertTrue(node.out().contains("waits for `suanpan upgrade`, and fixes: " + FAULT), node.out());
             final Map<String, String> health = FlatJson.of(node.get("/health/ready").body());
             assertEquals(List.of("2", NEWEST, FAULT),
                 List.of(health.get("rules"), health.get("newest_rules"), health.get("known_faults.0")));

@@ -80,7 +80,7 @@ public final class SqlVerb extends Verb {
         for (final String statement : statements) {
             queries.run(statement);
             if (queries.results() > 1 && format != ResultFormat.TABLE) {
-                throw VerbException.badInput("only --format table takes several results. Run each query by itself");
+                throw VerbException.badInput("only --format table takes several results. Run each query separately");
             }
         }
         if (out != null && queries.results() == 0) {

@@ -124,7 +124,7 @@ final class Feed {
      * @return false = this feed was stopped
      */
     private boolean awaitTurn(final SharedSink sink) throws IOException, InterruptedException {
-        LOG.info("Another feed has taken over. This one waits until that has stood still for {} ms", settings.patienceMs());
+        LOG.info("Another feed has taken over. This one waits until that has stalled for {} ms", settings.patienceMs());
         Mark before = null;
         int stillLooks = 0;
         while (stillLooks < LOOKS) {

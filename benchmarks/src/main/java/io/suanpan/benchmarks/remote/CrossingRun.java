@@ -87,7 +87,7 @@ public final class CrossingRun extends PartRun {
         final Period inside = period("inside one ledger", false, THREADS, seconds);
         final Period crossing = period("crossing", true, THREADS, seconds);
         final Period insideAlone = period("inside, one thread", false, 1, seconds / 4);
-        final Period alone = period("crossing, one thread", true, 1, seconds / 4);
+        final Period alone = period("cross-shard, one thread", true, 1, seconds / 4);
         final Report report = new Report(SCENARIO).put("sessions", THREADS).put("seconds", seconds).put("tps", crossing.rate)
             .put("inside_per_s", inside.rate).put("times_inside", inside.rate / Math.max(1, crossing.rate))
             .put("node_cpu_ns_per_crossing", crossing.nodeCpuNs).put("node_cpu_ns_per_inside", inside.nodeCpuNs)

@@ -128,7 +128,7 @@ public final class DayRun extends PartRun {
             tool.destroyForcibly();
         }
         if (tool.waitFor() != 0) {
-            throw new IOException("the night has ended with exit code " + tool.exitValue() + ":\n" + Files.readString(log));
+            throw new IOException("the end-of-day run has ended with exit code " + tool.exitValue() + ":\n" + Files.readString(log));
         }
     }
 

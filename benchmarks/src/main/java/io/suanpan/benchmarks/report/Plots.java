@@ -34,7 +34,7 @@ final class Plots {
         logs.put("with", "with snapshots");
         logs.put("without", "without snapshots");
         logs.put("refund", "refunds");
-        logs.put("force", "forced writes of the bare disk");
+        logs.put("force", "fsyncs of the bare disk");
         logs.put("hiccup", "pauses of the idle machine");
         logs.put("empty-pipeline", "empty pipeline");
         return logs;

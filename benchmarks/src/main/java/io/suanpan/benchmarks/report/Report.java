@@ -293,7 +293,7 @@ public final class Report {
                 + " % of the rate of payments with a fee, " + Math.round(100 * number("share_of_transfers")) + " % of plain transfers";
             case "import" -> Unit.NONE.text(number("tps")) + " wallets/s checked, booked and compared: "
                 + Math.round(100 * number("share_of_transfers")) + " % of the rate of plain transfers";
-            case "crossing" -> Unit.NONE.text(number("tps")) + " crossings/s, beside " + Unit.NONE.text(number("inside_per_s"))
+            case "crossing" -> Unit.NONE.text(number("tps")) + " cross-shard payments/s, beside " + Unit.NONE.text(number("inside_per_s"))
                 + " payments/s inside one ledger";
             case "failover" -> "stop".equals(members().get("failure"))
                 ? "no answers for " + Unit.MILLISECONDS.text(number("silence_ms")) + " while the leader stopped"

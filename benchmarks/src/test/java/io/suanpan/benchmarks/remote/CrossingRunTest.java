@@ -24,7 +24,7 @@ class CrossingRunTest {
     void shouldMeasureBothKindsAndCheckTheBooks() throws IOException, InterruptedException {
         final Report report = new CrossingRun(new Committing(), directory, (phase, done, note) -> {}).run(0, 0.05);
         assertTrue(report.isValid() && report.number("tps") > 0 && report.number("inside_per_s") > 0, report::headline);
-        assertTrue(report.headline().contains("crossings/s"), report::headline);
+        assertTrue(report.headline().contains("cross-shard payments/s"), report::headline);
     }
 
     /** Coordinator in memory that commits each transaction. */

@@ -35,7 +35,7 @@ public enum FrameFault {
     /** A rule has a name, and a payment by rule has its key. */
     RULE_MISSING("rule: " + RuleNames.RULE),
     /** A capture or release of a whole payment takes all of each hold. */
-    WHOLE_WITH_PART("whole: cannot stand beside an amount, a rule or final:false"),
+    WHOLE_WITH_PART("whole: cannot be combined with an amount, a rule or final:false"),
     /** A line of a rule has the ranges of a {@code Fee}, and a previous attempt has an id. */
     DETAIL_OUT_OF_RANGE("detail: a fee, a band or a previous id is out of range"),
     /** A name belongs to one thing. */

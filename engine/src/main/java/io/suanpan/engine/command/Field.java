@@ -29,7 +29,7 @@ public enum Field {
     ACCOUNT_ID(FieldType.ACCOUNT, CommandFrame.ID_LO),
     /** In the smallest unit of the currency. Where it can be left out, it is then all that remains. */
     AMOUNT(FieldType.AMOUNT, CommandFrame.AMOUNT),
-    /** Hold to capture, release or raise. */
+    /** Hold to capture, release or increase. */
     HOLD_ID(FieldType.ID, CommandFrame.REFERENCE_LO),
     /** Payment to refund or reverse. */
     ORIGINAL_ID(FieldType.ID, CommandFrame.REFERENCE_LO),
@@ -53,7 +53,7 @@ public enum Field {
     LEDGER(FieldType.U32, CommandFrame.LEDGER),
     /** Kind of account or transfer. */
     CODE(FieldType.U16, CommandFrame.CODE),
-    /** Amount by which an account may pass its guard. */
+    /** Amount by which an account may exceed its overdraft constraint. */
     CREDIT_LIMIT(FieldType.U63, CommandFrame.CREDIT_LIMIT),
     /** Largest sum of debits in one book date; 0 = no limit. */
     MAX_DEBIT_AMOUNT(FieldType.U63, CommandFrame.MAX_DEBIT_AMOUNT),

@@ -105,7 +105,7 @@ public final class NameFrames {
             return;
         }
         if (names.name() != null && names.owner() != null) {
-            throw new IllegalArgumentException("owner: cannot stand beside a name; send two commands");
+            throw new IllegalArgumentException("owner: cannot be combined with a name; send two commands");
         }
         names.subject().field().put(buffer, offset, 0, names.number());
         if (names.name() != null) {

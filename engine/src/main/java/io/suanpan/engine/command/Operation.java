@@ -28,7 +28,7 @@ public enum Operation {
     /** Releases a whole hold. */
     RELEASE(5, OperationKind.BOOKING, Layout.TRANSFER,
         Fields.ORDER.and(Field.HOLD_ID, Field.PREVIOUS_DETAIL).and(Fields.ACCOUNTS).and(Field.AMOUNT, Field.WHOLE).and(Fields.CONTENT)),
-    /** Raises a live hold. */
+    /** Increases an open hold. */
     INCREMENT(6, OperationKind.BOOKING, Layout.TRANSFER,
         Fields.ORDER.and(Field.HOLD_ID, Field.PREVIOUS_DETAIL).and(Fields.ACCOUNTS).needs(Field.AMOUNT).and(Fields.CONTENT)),
     /** Gives back all or part of a transfer or capture. */

@@ -207,7 +207,7 @@ public final class OrderCall {
 
     /** Lets a raised order expire a number of unsigned seconds from now. */
     public OrderCall timeout(final int timeoutS) {
-        require(operation == Operation.RAISE_ORDER, Field.TIMEOUT_S, "only a raise has it; a payment has authorize");
+        require(operation == Operation.RAISE_ORDER, Field.TIMEOUT_S, "only an incremental authorization has it; a payment has authorize");
         command.timeoutS(timeoutS);
         return this;
     }
@@ -256,7 +256,7 @@ public final class OrderCall {
     }
 
     private OrderCall with(final Field field) {
-        require(operation.fields().has(field), field, "this call has no such member");
+        require(operation.fields().has(field), field, "this call has no such field");
         return this;
     }
 

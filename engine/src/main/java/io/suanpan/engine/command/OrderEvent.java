@@ -18,7 +18,7 @@ import java.util.Map;
  * @param payee       the only payee that the step concerns; 0 = all
  * @param round       round of the outcome of a dispute, from 1; 0 = it is no outcome
  * @param feeReturned whether the outcome returns the fee of the dispute
- * @param timeoutS    new timeout of a raise, in unsigned seconds; 0 = none
+ * @param timeoutS    new timeout of an incremental authorization, in unsigned seconds; 0 = none
  * @param metadata    texts of the caller about the step
  * @param byChannel   whether a payment, authorization or capture was booked as a fact of the channel
  */

@@ -13,7 +13,7 @@ import java.util.Map;
  * @param payee         first payee
  * @param ledger        currency; unsigned
  * @param code          code of its postings, apart from fees
- * @param amount        amount that was ordered, with all raises
+ * @param amount        amount that was ordered, with all incremental authorizations
  * @param reserved      part of it that can still be captured
  * @param captured      part of it that was paid
  * @param fee           fees that payees and payers have paid for that, without those of disputes
@@ -30,7 +30,7 @@ import java.util.Map;
  * @param timeline      events, the oldest first
  * @param eventsOmitted number of older events that the timeline leaves out
  * @param kept          what the payees keep, after fees, refunds and disputes; can be negative
- * @param nextAttempt   attempt of this payment or step that is judged anew; 0 = none. Every answer can have it
+ * @param nextAttempt   attempt of this payment or step that is evaluated as new; 0 = none. Every answer can have it
  */
 public record OrderRecord(
     OrderState state, int attempt, long payer, long payee, int ledger, int code, long amount, long reserved, long captured, long fee,

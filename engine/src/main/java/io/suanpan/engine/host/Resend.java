@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Batches that an operator sends again after a restore. Closed books take no other changes. An {@link Act#RESEND} is their first frame. */
 public final class Resend {
     /** Reason why closed books refuse a batch. */
-    public static final String CLOSED = "the books were restored, and are closed until an operator opens them; see suanpan restore status";
+    public static final String CLOSED = "the books are read-only after recovery, until an operator opens them; see suanpan restore status";
     /** Rule for the size of a batch. */
     public static final String SIZE_RULE = "a request that is sent again has at most " + (CommandBatch.MAX_COMMANDS - 1)
         + " commands and references";

@@ -63,7 +63,7 @@ public final class Bounds {
             final String[] parts = word.split("=", 2);
             final Bound kind = Stream.of(KINDS).filter(one -> one.text().equals(parts[0])).findFirst().orElse(null);
             if (kind == null || bounds.has(kind) || (parts.length == 1) == kind.hasValues()) {
-                throw new IllegalArgumentException(word + ": is no bound, or stands twice");
+                throw new IllegalArgumentException(word + ": is no restriction, or appears twice");
             }
             for (final String value : parts.length == 1 ? new String[] {""} : parts[1].split(",", -1)) {
                 bounds = bounds.with(kind, kind.hasTexts() ? URLDecoder.decode(value, StandardCharsets.UTF_8) : value);
@@ -80,7 +80,7 @@ public final class Bounds {
      */
     public Bounds with(final Bound kind, final String value) {
         if (count == MOST_RANGES) {
-            throw new IllegalArgumentException(kind.text() + ": a key can have " + MOST_RANGES + " values and ranges in all its bounds");
+            throw new IllegalArgumentException(kind.text() + ": a key can have " + MOST_RANGES + " values and ranges in total");
         }
         final Bounds more = new Bounds();
         for (int i = 0; i < count; i++) {

@@ -334,7 +334,7 @@ public final class Command extends Request<Outcome> {
 
     private void require(final String name, final boolean isMember) {
         if (!isMember) {
-            throw new IllegalArgumentException(name + ": is not a member of " + operation.text);
+            throw new IllegalArgumentException(name + ": is not a field of " + operation.text);
         }
     }
 

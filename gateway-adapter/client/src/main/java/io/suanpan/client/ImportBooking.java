@@ -87,7 +87,7 @@ final class ImportBooking {
             final Outcome opened = target.client.execute(target.againstOpening());
             if (opened.status() != Outcome.Status.SUCCEEDED) {
                 throw new ImportException("account " + target.against + ", which the import books against, cannot be opened: "
-                    + opened.text() + ". Mend the cause, and repeat the import", null);
+                    + opened.text() + ". Fix the cause, and repeat the import", null);
             }
         }
         hasAgainst = true;

@@ -55,6 +55,6 @@ final class ImportTarget {
         final long available = account.has(Flag.DEBITS_MUST_NOT_EXCEED_CREDITS) ? account.available().orElse(0)
             : Long.MAX_VALUE - account.debitsPosted() - account.debitsPending();
         return amount <= available ? null
-            : subject + "can give only " + available + " of " + amount + " minor units. Name a new account, or one without a guard";
+            : subject + "can give only " + available + " of " + amount + " minor units. Name one without an overdraft constraint";
     }
 }

@@ -47,7 +47,7 @@ final class Key {
             throw new IllegalArgumentException("id: is missing; set an id or a reference, and use the same one in every attempt");
         }
         if (attempt > 0 && (id != null || reference == null)) {
-            throw new IllegalArgumentException("attempt: needs a reference, and cannot stand beside an id");
+            throw new IllegalArgumentException("attempt: needs a reference, and cannot be combined with an id");
         }
         return id != null ? id : DerivedIds.of(operation, reference, Math.max(1, attempt));
     }
@@ -60,7 +60,7 @@ final class Key {
     /** Id of the attempt before; null = this is the first. */
     UUID previous(final String operation) {
         if (attempt > 1 && previous != null) {
-            throw new IllegalArgumentException("previous_id: cannot stand beside an attempt; it follows from the reference");
+            throw new IllegalArgumentException("previous_id: cannot be combined with an attempt; it follows from the reference");
         }
         return attempt > 1 ? DerivedIds.of(operation, reference, attempt - 1) : previous;
     }

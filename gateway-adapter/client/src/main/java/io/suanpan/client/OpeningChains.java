@@ -185,7 +185,7 @@ final class OpeningChains extends Request<Reason[]> {
             case GROUPS_EXHAUSTED :
                 return "Make room with suanpan grow --groups";
             case OUT_OF_BOUNDS :
-                return "Use a key whose bounds allow it";
+                return "Use a key whose restrictions allow it";
             case ID_EXPIRED :
                 return "An import needs a node with a history, or without ledger.id-time";
             default :

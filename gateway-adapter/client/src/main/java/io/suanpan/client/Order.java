@@ -106,8 +106,8 @@ public final class Order {
     void check() {
         require(payer != null, "payer: is missing");
         if (isRefund()) {
-            require(rule == null, "rule: is not a member of a refund");
-            require(amount == 0 || payees.isEmpty(), "amount: cannot stand beside payees");
+            require(rule == null, "rule: is not a field of a refund");
+            require(amount == 0 || payees.isEmpty(), "amount: cannot be combined with payees");
         } else {
             require(ledger != 0 && code != 0, "ledger, code: a payment needs both");
             require(!payees.isEmpty(), "payee: is missing");
@@ -144,7 +144,7 @@ public final class Order {
             this.accountId = Layout.inRange("accountId", accountId, 1, Long.MAX_VALUE);
             this.amount = amount;
             if (Bridges.isReserved(accountId)) {
-                throw new IllegalArgumentException("accountId: " + accountId + " is reserved for the bridges between clusters");
+                throw new IllegalArgumentException("accountId: " + accountId + " is reserved for the bridges between shards");
             }
         }
 

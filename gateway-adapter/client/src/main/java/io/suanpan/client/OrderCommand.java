@@ -189,7 +189,7 @@ public final class OrderCommand extends Request<Outcome> {
     /** Lets a raised order expire a number of unsigned seconds from now. */
     public OrderCommand timeout(final int seconds) {
         if (operation != Operation.RAISE_ORDER) {
-            throw new IllegalArgumentException("timeout_s: only a raise has it; a payment has authorize");
+            throw new IllegalArgumentException("timeout_s: only an incremental authorization has it; a payment has authorize");
         }
         timeoutS = seconds;
         return this;
@@ -522,7 +522,7 @@ public final class OrderCommand extends Request<Outcome> {
 
     private void require(final Member member) {
         if (!member.isOf(operation)) {
-            throw new IllegalArgumentException(member.text + ": is not a member of " + operation.text);
+            throw new IllegalArgumentException(member.text + ": is not a field of " + operation.text);
         }
     }
 }

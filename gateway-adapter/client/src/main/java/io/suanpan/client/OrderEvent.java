@@ -108,7 +108,7 @@ public final class OrderEvent {
         return frame.get(Layout.EVENT_BY_CHANNEL) != 0;
     }
 
-    /** New timeout of a raise, in unsigned seconds; 0 = none. */
+    /** New timeout of an incremental authorization, in unsigned seconds; 0 = none. */
     public int timeoutS() {
         return more.isEmpty() ? 0 : more.get(0).getInt(Layout.STEP_TIMEOUT_S);
     }

@@ -116,7 +116,7 @@ public final class Outcome {
             : order.state() == OrderState.CANCELLED ? Reason.ORDER_CANCELLED
             : order.state() == OrderState.DECLINED ? Reason.AUTHORIZATION_FAILED : null;
         if (ended != null) {
-            return new Outcome(Status.DECLINED, ended, ended.text() + ": it was done, but holds no longer", 0, result, Legs.NONE)
+            return new Outcome(Status.DECLINED, ended, ended.text() + ": it was done, but is no longer in effect", 0, result, Legs.NONE)
                 .withCure(true);
         }
         final boolean isMissed = order.state() == OrderState.CANCELLED && !order.hasArrived();

@@ -30,7 +30,7 @@ final class Records {
             final Outcome seal = answered(client.execute(Command.release(NO_HOLD).id(id)));
             record = client.execute(Transfer.read(id));
             if (record.result() == Reason.NOT_FOUND) {
-                throw new UnansweredException("the id " + id + " cannot be burnt: " + seal.text());
+                throw new UnansweredException("the id " + id + " cannot be marked as used: " + seal.text());
             }
         }
         return record;

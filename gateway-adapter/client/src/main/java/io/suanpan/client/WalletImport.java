@@ -149,8 +149,8 @@ public final class WalletImport implements Closeable {
     }
 
     private static ImportException unanswered(final UnansweredException cause) {
-        final String cure = cause.getMessage().contains(Reason.OUT_OF_BOUNDS.text()) ? "Use a key whose bounds have all accounts"
-            : "Mend the cause";
+        final String cure = cause.getMessage().contains(Reason.OUT_OF_BOUNDS.text()) ? "Use a key whose restrictions allow all accounts"
+            : "Fix the cause";
         return new ImportException("the node does not take the import: " + cause.getMessage() + ". " + cure
             + ", and repeat the import: it continues, and books nothing twice", cause);
     }

@@ -149,7 +149,7 @@ final class WalletState {
             return "code " + found.code() + ", not " + wallet.code;
         }
         if (found.has(Flag.DEBITS_MUST_NOT_EXCEED_CREDITS) != isGuarded || found.has(Flag.CREDITS_MUST_NOT_EXCEED_DEBITS)) {
-            return "another guard than " + (isGuarded ? "debits_must_not_exceed_credits" : "none");
+            return "another overdraft constraint than " + (isGuarded ? "debits_must_not_exceed_credits" : "none");
         }
         return (wallet.userData128 != null && !wallet.userData128.equals(found.userData128()))
             || (wallet.userData64 != 0 && wallet.userData64 != found.userData64())

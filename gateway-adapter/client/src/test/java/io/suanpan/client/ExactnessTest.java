@@ -51,7 +51,7 @@ class ExactnessTest {
         assertThrows(IllegalArgumentException.class, () -> Payment.of(Command.transfer().attempt(2)));
         assertThrows(IllegalArgumentException.class, () -> Command.setRule("r", Fee.to(1, 2).shareOf(1)));
         assertThrows(IllegalArgumentException.class, () -> Command.setRule("r", Fee.to(1, 2), Fee.from(5)));
-        assertEquals("fee: is not a member of pay_order",
+        assertEquals("fee: is not a field of pay_order",
             assertThrows(IllegalArgumentException.class, () -> OrderCommand.pay("1", 1, 2, 3).fee(4, 5)).getMessage());
         final Command leg = Command.transfer();
         final Payment payment = Payment.of(leg).id(1);

@@ -175,7 +175,7 @@ final class ClusterWallets extends LedgerWallets {
             GlobalTransactions.requireNone(movement);
         }
         if (!joins && isInTransaction()) {
-            throw new IllegalStateException(movement + " crosses clusters, so a rollback of the database would not undo it; no money "
+            throw new IllegalStateException(movement + " crosses shards, so a rollback of the database would not undo it; no money "
                 + "moves. Call it in a global transaction (@GlobalTransactional), or outside the database transaction");
         }
         final Outcome outcome = set.clusters.execute(order(movement));

@@ -36,7 +36,7 @@ class ClustersConfiguration {
         final Binder binder = Binder.get(environment);
         Stream.of("suanpan.addresses", "suanpan.mode", "suanpan.import.query", "suanpan.scope")
             .filter(name -> binder.bind(name, Bindable.listOf(String.class)).isBound()).findFirst().ifPresent(name -> {
-                throw new IllegalStateException(name + ": is for one cluster, and cannot stand beside suanpan.clusters");
+                throw new IllegalStateException(name + ": is for one cluster, and cannot be combined with suanpan.clusters");
             });
         final Coordinator coordinator = coordinators.getIfAvailable(() -> {
             throw new IllegalStateException("suanpan.clusters: needs a coordinator; add the dependency io.suanpan:suanpan-seata, and "

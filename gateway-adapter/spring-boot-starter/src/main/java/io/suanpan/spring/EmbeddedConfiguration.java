@@ -50,7 +50,7 @@ class EmbeddedConfiguration {
             Stream.of("suanpan.addresses", "suanpan.clusters")
                 .filter(name -> !binder.bind(name, Bindable.listOf(String.class)).orElse(Collections.emptyList()).isEmpty())
                 .findFirst().ifPresent(name -> {
-                    throw new IllegalStateException(name + ": cannot stand beside " + DIRECTORY + "; leave one of them empty");
+                    throw new IllegalStateException(name + ": cannot be combined with " + DIRECTORY + "; leave one of them empty");
                 });
             if (!ClassUtils.isPresent("io.suanpan.standalone.EmbeddedNode", context.getClassLoader())) {
                 throw new IllegalStateException(DIRECTORY + ": needs Java 17, and the dependency io.suanpan:suanpan-standalone");

@@ -153,7 +153,7 @@ public final class GoLive implements AutoCloseable {
         worker.shutdown();
         try {
             if (!worker.awaitTermination(2L * ModeTable.PAUSE_S, TimeUnit.SECONDS)) {
-                LOG.warn("Some calls have not reached the following side; another instance or the next start continues");
+                LOG.warn("Some calls have not reached the copy; another instance or the next start continues");
             }
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -223,7 +223,7 @@ public final class GoLive implements AutoCloseable {
         if (wanted != WalletMode.SHADOW) {
             final GoLiveReport report = report();
             if (!report.isClean()) {
-                throw new IllegalStateException("cure these differences first; " + report);
+                throw new IllegalStateException("fix these breaks first, with GoLive.cure; " + report);
             }
             if (!report.warnings().isEmpty() && from == WalletMode.SHADOW) {
                 LOG.warn("From now on, calls like these fail: {}", report);
@@ -302,7 +302,7 @@ public final class GoLive implements AutoCloseable {
             isFailing = false;
         } catch (final RuntimeException e) {
             if (!isFailing) {
-                LOG.warn("Calls wait for the following side; no payment is harmed, and the starter keeps trying", e);
+                LOG.warn("Calls wait for the copy; no payment is harmed, and the starter keeps trying", e);
             }
             isFailing = true;
         }

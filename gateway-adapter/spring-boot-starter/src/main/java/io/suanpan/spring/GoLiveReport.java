@@ -93,7 +93,7 @@ public final class GoLiveReport {
 
         @Override
         public String toString() {
-            return wallet + ": the table has " + (hasRow ? table : "no row (insert it again, then cure)") + "; the ledger has " + ledger;
+            return wallet + ": the table has " + (hasRow ? table : "no row (insert it, then call cure)") + "; the ledger has " + ledger;
         }
     }
 }

@@ -24,7 +24,7 @@ public class ImportAutoConfiguration {
     static BeanFactoryPostProcessor suanpanImportCheck(final Environment environment) {
         if (environment.containsProperty("suanpan.mode")) {
             throw new IllegalStateException(
-                "suanpan.import.query: cannot stand beside suanpan.mode. Remove it, and let shadow mode import");
+                "suanpan.import.query: cannot be combined with suanpan.mode. Remove it, and let shadow mode import");
         }
         return beans -> {};
     }

@@ -31,8 +31,8 @@ final class LedgerCheck {
     private static final Logger LOG = LoggerFactory.getLogger(LedgerCheck.class);
     private static final Duration TRY = Duration.ofMillis(300);
     private static final String KEY = "Set suanpan.key to a key with the role transact (suanpan keys create NAME --role transact)";
-    private static final String BOUNDS = "Set suanpan.key to a key that is bound only by the --ledgers of your currencies. The starter "
-        + "needs an account without a guard for money from outside, so leave out --guarded-only";
+    private static final String BOUNDS = "Set suanpan.key to a key restricted only to the --ledgers of your currencies. The starter "
+        + "needs an account without an overdraft constraint for money from outside, so leave out --guarded-only";
     /** Parts of the client's texts that waiting does not end, each with its cure. */
     private static final String[][] CURES = {{"needs a key", KEY}, {"does not know this key", KEY}, {"key was revoked", KEY},
         {"; this needs transact", KEY}, {"the HTTP port?", PortCheck.TCP_PORT},

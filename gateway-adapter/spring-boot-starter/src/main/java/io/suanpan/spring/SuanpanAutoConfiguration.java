@@ -193,7 +193,7 @@ public class SuanpanAutoConfiguration {
                 if (properties.getMode() != null) {
                     Gauge.builder("suanpan.golive.mode", () -> counters.mode).description("0 = shadow, 1 = ledger, 2 = done")
                         .register(registry);
-                    Gauge.builder("suanpan.golive.waiting", () -> counters.waitingRows).description("Rows that the following side lacks")
+                    Gauge.builder("suanpan.golive.waiting", () -> counters.waitingRows).description("Rows that the copy lacks")
                         .register(registry);
                     Gauge.builder("suanpan.golive.stuck", () -> counters.stuckBookings).description("Bookings that the ledger declines")
                         .register(registry);

@@ -90,7 +90,7 @@ final class WalletOrders {
         final Transfer first = attempts.record(attempt.id);
         final OrderRecord order = attempt.id.equals(attempt.lock) ? null : accounts.order(null, number);
         if (isCrossing(first)) {
-            throw new OutcomeUnknownException("pay " + number + " has just begun to cross clusters", null);
+            throw new OutcomeUnknownException("pay " + number + " has just begun as a cross-shard payment", null);
         }
         if (isHold(first) && order == null) {
             throw new IllegalStateException("pay " + number + " has holds of another program, so the ledger has no state for it; "

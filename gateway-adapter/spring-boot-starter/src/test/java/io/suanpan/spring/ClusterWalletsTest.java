@@ -91,7 +91,7 @@ class ClusterWalletsTest {
             assertEquals(List.of(6_900L, 40L), List.of(ruled.balance(), wallets.balance(fees).balance()));
             assertEquals(2, wallets.statement(shop, 0, 10).lines().stream().filter(line -> line.amount() > 0).count());
 
-            assertRefused("crosses clusters", () -> database.executeWithoutResult(status -> wallets.pay("C", bob, share(shop, 5))));
+            assertRefused("crosses shards", () -> database.executeWithoutResult(status -> wallets.pay("C", bob, share(shop, 5))));
             coordinator.run("ignores the rollback", () -> database.executeWithoutResult(status -> {
                 assertEquals(6_895, wallets.pay("C", bob, share(shop, 5)).balance());
                 status.setRollbackOnly();

@@ -65,6 +65,6 @@ class EmbeddedScenarioTest extends Scenarios {
     void shouldRefuseAnAddressBesideTheDirectory(@TempDir final Path data) {
         final String message = assertThrows(BeansException.class,
             () -> SecuredClusterTest.start(null, "127.0.0.1:1", null, null, "embedded.directory=" + data)).getCause().getMessage();
-        assertTrue(message.contains("suanpan.addresses: cannot stand beside suanpan.embedded.directory"), message);
+        assertTrue(message.contains("suanpan.addresses: cannot be combined with suanpan.embedded.directory"), message);
     }
 }

@@ -108,7 +108,7 @@ class QueryImportTest extends WalletFixture {
 
     @Test
     void shouldImportAtTheStart() {
-        assertRefused(() -> start("suanpan.mode", "shadow"), "cannot stand beside suanpan.mode");
+        assertRefused(() -> start("suanpan.mode", "shadow"), "cannot be combined with suanpan.mode");
         assertRefused(() -> start("suanpan.import.dry-run", "true"), "would book 3 with 600");
         start("suanpan.import.currency", "CNY");
         ledger.assertBalance(wallet("1").frozenAccountId(), 70);

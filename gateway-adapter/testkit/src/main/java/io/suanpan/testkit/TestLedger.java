@@ -142,7 +142,7 @@ public final class TestLedger implements AutoCloseable {
     /** Fails unless an account can spend an amount: its balance without what is on hold. */
     public void assertAvailable(final long accountId, final long expected) {
         assertEquals(expected, client.execute(Account.read(accountId)).available().orElseThrow(
-            () -> new AssertionError("account " + accountId + " has no guard, so it can spend any amount")),
+            () -> new AssertionError("account " + accountId + " has no overdraft constraint, so it can spend any amount")),
             () -> "available on account " + accountId);
     }
 

@@ -154,7 +154,7 @@ final class CommandMembers {
             final Field member = MemberRules.member(name);
             current = member == null ? shown(name) : name;
             if (member == null) {
-                throw fault("unknown member");
+                throw fault("unknown field");
             }
             if (has(member)) {
                 throw fault("appears twice");
@@ -281,7 +281,7 @@ final class CommandMembers {
 
     private void readLegs(final JsonParser json, final JsonToken token) throws IOException, TextFault {
         if (leg > 0) {
-            throw fault("is not a member of a leg");
+            throw fault("is not a field of a leg");
         }
         if (token != JsonToken.START_ARRAY || !legs.read(json, this, index)) {
             throw fault(FieldType.LEGS.rule());

@@ -91,7 +91,7 @@ final class FeeMembers {
         require(json.currentToken() == JsonToken.START_OBJECT, "must be a JSON object");
         while (json.nextToken() == JsonToken.FIELD_NAME) {
             final String name = json.currentName();
-            require(allowed.contains(name), CommandMembers.shown(name) + ": unknown member");
+            require(allowed.contains(name), CommandMembers.shown(name) + ": unknown field");
             require(!numbers.containsKey(name), name + ": appears twice");
             json.nextToken();
             numbers.put(name, switch (name) {

@@ -80,12 +80,12 @@ final class MemberRules {
         final boolean isDerived = members.has(Field.REFERENCE) && !members.has(Field.ID);
         if (members.has(Field.ATTEMPT) && (!isDerived || members.lo(Field.ATTEMPT) == 0)) {
             throw members.judged(Field.ATTEMPT, isDerived ? "must be an integer from 1 to 4294967295"
-                : members.has(Field.ID) ? "cannot stand beside an id; leave the id out, or use a new one" : "needs a reference");
+                : members.has(Field.ID) ? "cannot be combined with an id; leave the id out, or use a new one" : "needs a reference");
         }
         if (isDerived) {
             final long attempt = Math.max(1, members.lo(Field.ATTEMPT));
             if (attempt > 1 && members.has(Field.PREVIOUS_ID)) {
-                throw members.judged(Field.PREVIOUS_ID, "cannot stand beside an attempt; it follows from the reference");
+                throw members.judged(Field.PREVIOUS_ID, "cannot be combined with an attempt; it follows from the reference");
             }
             derive(members, Field.ID, attempt);
             if (attempt > (isFound ? ReferenceIds.FOUND_ATTEMPTS : 1)) {
@@ -111,7 +111,7 @@ final class MemberRules {
         final Field part = members.has(Field.AMOUNT) ? Field.AMOUNT : rule != null ? Field.RULE
             : members.has(Field.FINAL) && members.lo(Field.FINAL) == 0 ? Field.FINAL : null;
         if (members.lo(Field.WHOLE) != 0 && part != null) {
-            throw members.judged(Field.WHOLE, "cannot stand beside " + part.text() + "; it takes all of every hold, as it is");
+            throw members.judged(Field.WHOLE, "cannot be combined with " + part.text() + "; it takes all of every hold, as it is");
         }
     }
 
@@ -136,10 +136,10 @@ final class MemberRules {
         final long foreign = members.own() & ~(fields.allowed() | alsoAllowed);
         if (foreign != 0 && (members.has(Field.NUMBER) || members.has(Field.ORDER_NUMBER)) && FOR_ORDERS.containsKey(operation)) {
             throw members.judged(members.has(Field.NUMBER) ? Field.NUMBER : Field.ORDER_NUMBER,
-                "is not a member of " + operation + "; for an order, use " + FOR_ORDERS.get(operation));
+                "is not a field of " + operation + "; for an order, use " + FOR_ORDERS.get(operation));
         }
         if (foreign != 0) {
-            throw members.judged(Field.ofSlot(Long.numberOfTrailingZeros(foreign)), "is not a member of " + operation);
+            throw members.judged(Field.ofSlot(Long.numberOfTrailingZeros(foreign)), "is not a field of " + operation);
         }
         final long missing = fields.required() & ~members.own();
         if (missing != 0) {

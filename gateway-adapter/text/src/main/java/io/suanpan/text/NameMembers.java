@@ -19,7 +19,7 @@ final class NameMembers {
             final Field field = NameFrames.field(kind);
             if (members.has(field)) {
                 if (subject != null || (members.hi(field) | members.lo(field)) == 0) {
-                    throw fault(members, field, subject == null ? "must not be 0" : "cannot stand beside " + subject.text());
+                    throw fault(members, field, subject == null ? "must not be 0" : "cannot be combined with " + subject.text());
                 }
                 subject = field;
             }
@@ -30,7 +30,7 @@ final class NameMembers {
         }
         if (members.has(Field.OWNER) && (members.has(Field.NAME) || subject != Field.ACCOUNT_ID)) {
             throw fault(members, Field.OWNER,
-                subject == Field.ACCOUNT_ID ? "cannot stand beside a name; send two commands" : "only an account has one");
+                subject == Field.ACCOUNT_ID ? "cannot be combined with a name; send two commands" : "only an account has one");
         }
         if (operation == Operation.SET_NAME && !members.has(Field.OWNER) && !members.has(Field.NAME)) {
             throw fault(members, Field.NAME, "is missing; set_name needs it, or an owner");

@@ -82,7 +82,7 @@ final class OrderMembers {
             Field.INCLUDES_FEES, "describes the amount of a fact of the channel; add \"by_channel\":true and an amount");
         final boolean isRaise = operation == Operation.RAISE_ORDER;
         require(!isRaise || (members.lo(Field.AMOUNT) | members.lo(Field.TIMEOUT_S)) != 0, Field.AMOUNT,
-            "must be at least 1, unless the raise has a timeout_s");
+            "must be at least 1, unless the call has a timeout_s");
         require(members.lo(Field.TIMEOUT_S) == 0 || isZero(Field.CAPTURE) || isRaise, Field.TIMEOUT_S,
             "only an authorization can expire; add \"capture\":false, or leave it out");
         require(!members.has(Field.PAYEES) || members.has(Field.AMOUNT), Field.AMOUNT, "is missing; it is the sum of payees");
@@ -103,7 +103,7 @@ final class OrderMembers {
             final String name = json.currentName();
             json.nextToken();
             if (!name.equals(ACCOUNT) && !name.equals(AMOUNT)) {
-                throw members.judged(side, place + CommandMembers.shown(name) + ": unknown member; a party has account and amount");
+                throw members.judged(side, place + CommandMembers.shown(name) + ": unknown field; a party has account and amount");
             }
             if (!number.decimal(json.getTextCharacters(), json.getTextOffset(), json.getTextLength()) || number.hi() != 0
                 || number.lo() < 1) {
@@ -122,7 +122,7 @@ final class OrderMembers {
 
     private List<Party> concludeSide(final Field single, final Field several, final List<Party> parties) throws TextFault {
         if (members.has(single) == members.has(several)) {
-            throw members.judged(single, members.has(single) ? "cannot stand beside " + several.text() + "; leave one of them out"
+            throw members.judged(single, members.has(single) ? "cannot be combined with " + several.text() + "; leave one of them out"
                 : "is missing; pay_order needs it, or " + several.text());
         }
 

@@ -20,16 +20,16 @@ class OrderMembersTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         PAY                                              | payee: is missing; pay_order needs it, or payees
         PAY,'payee':0                                    | payee: must be an integer from 1 to
-        PAY,'payee':2,'payees':[{'account':2,'amount':5}] | payee: cannot stand beside payees
+        PAY,'payee':2,'payees':[{'account':2,'amount':5}] | payee: cannot be combined with payees
         PAY,'payees':[]                                  | payees: must be an array of 1 to 10
         PAY,'payees':[{'account':2,'amount':4}]          | payees: their amounts must add up to amount, which is 5; they add up to 4
         PAY,'payees':[{'account':2}]                     | payees: party 1: amount: is missing
         PAY,'payees':[{'account':2,'amount':0}]          | payees: party 1: amount: must be an integer from 1
-        PAY,'payees':[{'id':2}]                          | payees: party 1: id: unknown member
+        PAY,'payees':[{'id':2}]                          | payees: party 1: id: unknown field
         PAY,'payees':[{'account':2,'account':3}]         | payees: party 1: account: appears twice
         PAY,'payee':2,'attempt':65537                    | attempt: must be an integer from 1 to 32
         PAY,'payee':2,'timeout_s':5                      | timeout_s: only an authorization can expire
-        PAY,'payee':2,'ledger':5                         | ledger: is not a member of pay_order
+        PAY,'payee':2,'ledger':5                         | ledger: is not a field of pay_order
         PAY,'metadata':{'a':1}                           | metadata: must be an object of strings
         PAY,'metadata':{'a':'\\t'}                       | metadata: must be an object of strings
         PAY,'metadata':{'a':'1','a':'2'}                 | metadata: a: appears twice
@@ -38,7 +38,7 @@ class OrderMembersTest {
         'op':'refund_order',STEP,'amount':0              | amount: must be at least 1
         'op':'refund_order',STEP,'fees':[]               | fees: must be proportional or none
         'op':'refund_order',STEP,'payees':[{'account':2,'amount':5}] | amount: is missing
-        'op':'refund_order',STEP,'amount':5,'payee':2,'payees':[{'account':2,'amount':5}] | payee: cannot stand beside payees
+        'op':'refund_order',STEP,'amount':5,'payee':2,'payees':[{'account':2,'amount':5}] | payee: cannot be combined with payees
         'op':'refund_order',STEP,'amount':1,'includes_fees':true | includes_fees: describes the amount of a fact of the channel
         'op':'close_dispute',STEP,'outcome':'open'       | outcome: must be won or lost
         'op':'set_rule','fees':[{'kept':1}]              | fees: fee 1: kept: must be true or false

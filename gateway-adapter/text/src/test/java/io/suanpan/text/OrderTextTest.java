@@ -86,9 +86,9 @@ class OrderTextTest {
         'op':'pay','amount':1                                 | rule: is missing; pay needs it
         'op':'pay','amount':1,'rule':'#0'                     | rule: must be 1 to 32 bytes
         'op':'lookup_rule','rule':'#1'                        | rule: must be 1 to 32 bytes
-        'op':'capture','whole':true,'amount':1                | whole: cannot stand beside amount
-        'op':'capture','whole':true,'rule':'r'                | whole: cannot stand beside rule
-        'op':'capture','whole':true,'final':false             | whole: cannot stand beside final
+        'op':'capture','whole':true,'amount':1                | whole: cannot be combined with amount
+        'op':'capture','whole':true,'rule':'r'                | whole: cannot be combined with rule
+        'op':'capture','whole':true,'final':false             | whole: cannot be combined with final
         'op':'refund','fees':[]                               | fees: must be proportional or none
         'op':'refund','fees':'all'                            | fees: must be an array of at most 15 objects; of a refund
         'op':'set_rule','rule':'r','fees':'none'              | fees: must be an array of at most 15 objects
@@ -96,7 +96,7 @@ class OrderTextTest {
         'fees':[7]                                            | fees: fee 1: must be a JSON object
         'fees':[{'code':2}]                                   | fees: fee 1: credit_account_id: is missing
         'fees':[{'code':2,'code':2}]                          | fees: fee 1: code: appears twice
-        'fees':[{'rate':2}]                                   | fees: fee 1: rate: unknown member
+        'fees':[{'rate':2}]                                   | fees: fee 1: rate: unknown field
         'fees':[{'rate_ppm':0.6}]                             | fees: fee 1: rate_ppm: must be an integer from 0 to 1000000
         'fees':[{'rate_ppm':4294967297}]                      | fees: fee 1: rate_ppm: must be an integer from 0 to 1000000
         'fees':[{'min':null}]                                 | fees: fee 1: min: must be an integer

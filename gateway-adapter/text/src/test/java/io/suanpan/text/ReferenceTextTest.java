@@ -58,10 +58,10 @@ class ReferenceTextTest {
         "{'op':'transfer','amount':1,'reference':'\\ud800'} | reference: must be 1 to 100 bytes of UTF-8 without control characters",
         "{'op':'transfer','amount':1,'attempt':2}          | attempt: needs a reference",
         "{'op':'transfer','amount':1,'attempt':0,'reference':'A'} | attempt: must be an integer from 1 to 4294967295",
-        "{'op':'transfer','amount':1,'attempt':2,'reference':'A','id':7} | attempt: cannot stand beside an id; leave the id out, or use a new one",
-        "{'op':'transfer','amount':1,'attempt':2,'reference':'A','previous_id':7} | previous_id: cannot stand beside an attempt; it follows from the reference",
+        "{'op':'transfer','amount':1,'attempt':2,'reference':'A','id':7} | attempt: cannot be combined with an id; leave the id out, or use a new one",
+        "{'op':'transfer','amount':1,'attempt':2,'reference':'A','previous_id':7} | previous_id: cannot be combined with an attempt; it follows from the reference",
         "{'op':'entry','legs':[{'amount':1,'previous_id':7}]} | leg 1: previous_id: a leg must have none; that of the entry is that of all legs",
-        "{'op':'open_account','reference':'A'}             | reference: is not a member of open_account",
+        "{'op':'open_account','reference':'A'}             | reference: is not a field of open_account",
         "{'op':'entry','legs':[{'amount':1,'reference':'A'}]} | leg 1: reference: a leg must have none; the reference of the entry is that of all legs",
         "[{'op':'refund','reference':'A'},{'op':'refund','reference':'A'},{'op':'refund','reference':'A'}] | an array can have at most 5 commands; a reference counts as one",
     })

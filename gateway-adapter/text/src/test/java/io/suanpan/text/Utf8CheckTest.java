@@ -33,7 +33,7 @@ class Utf8CheckTest {
         "\u0080 | not UTF-8 at column 1: unexpected byte 0x80",
         // A mistake before it is told first, and text that is UTF-8 is judged as any other.
         "{'op':'hold','amount':-1,'id':'\u0080'} | amount: must be an integer from 0 to 9223372036854775807",
-        "{'gr\u00c3\u00b6\u00c3\u009fe':1} | gr??e: unknown member",
+        "{'gr\u00c3\u00b6\u00c3\u009fe':1} | gr??e: unknown field",
     })
     void shouldNameTheMemberThatIsNotUtf8(final String line, final String message) {
         assertEquals(message, assertThrows(TextFault.class, () -> parse(line)).getMessage());

@@ -452,7 +452,7 @@ public final class BlockFiles implements AutoCloseable {
     /** Exception for damage. Throws another one if the cause is none. */
     public RuntimeException unreadable(final String reason, final Exception cause) {
         if (RocksFaults.isShortage(cause)) {
-            throw unusable("cannot be read now: " + reason + ". Raise the limits of this process", cause);
+            throw unusable("cannot be read now: " + reason + ". Increase the limits of this process", cause);
         }
         if (RocksFaults.isFailedRead(cause)) {
             throw unusable("cannot be read now: " + reason + ". Check the disk, and try again. If the fault stays, stop the node, move this"
@@ -463,7 +463,7 @@ public final class BlockFiles implements AutoCloseable {
 
     public RuntimeException unwritable(final Throwable cause) {
         return unusable("cannot be written: " + cause.getMessage()
-            + ". If the disk is full or faulty, mend that; then restart", cause);
+            + ". If the disk is full or faulty, fix that; then restart", cause);
     }
 
     /** Exception for a fault that is no damage. */

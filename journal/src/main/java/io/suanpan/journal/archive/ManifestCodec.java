@@ -75,7 +75,7 @@ final class ManifestCodec {
                 if (json.nextToken() == JsonToken.START_OBJECT && name.equals("parameters")) {
                     readParameters(json, parameters);
                 } else {
-                    require(json.currentToken().isScalarValue(), "has an unknown member: " + name);
+                    require(json.currentToken().isScalarValue(), "has an unknown field: " + name);
                     members.put(name, json.getText());
                 }
             }
@@ -107,7 +107,7 @@ final class ManifestCodec {
         final ArchiveManifest manifest = new ArchiveManifest(text(members, "file"), begin, end, number(members, "first_timestamp"),
             number(members, "entries"), number(members, "raw_bytes"), text(members, "raw_sha256"), number(members, "archive_bytes"),
             text(members, "archive_sha256"), (int) number(members, "schema_version"), parameters);
-        require(members.isEmpty(), "has an unknown member: " + members.keySet());
+        require(members.isEmpty(), "has an unknown field: " + members.keySet());
         return manifest;
     }
 

@@ -40,7 +40,7 @@ public final class CycleFiles {
             DurableFiles.force(path);
         } catch (final IOException e) {
             if (!(e instanceof NoSuchFileException && path.toString().endsWith(SUFFIX))) {
-                throw new UncheckedIOException("cannot force " + path, e);
+                throw new UncheckedIOException("cannot sync " + path, e);
             }
         }
     }

@@ -57,7 +57,7 @@ public final class UnwrittenPages {
                 PageCache.drop(file);
             }
         } catch (final IOException e) {
-            throw new IOException("cannot force " + file + ": " + e.getMessage(), e);
+            throw new IOException("cannot sync " + file + ": " + e.getMessage(), e);
         }
     }
 

@@ -92,7 +92,7 @@ public final class QueueForcer implements Runnable, AutoCloseable {
         requireHealthy();
         while (forcedPosition < position) {
             if (!thread.isAlive()) {
-                throw new IllegalStateException("the thread that forces the journal has ended");
+                throw new IllegalStateException("the thread that syncs the journal has ended");
             }
             LockSupport.unpark(thread);
             LockSupport.parkNanos(WAIT_NS);
@@ -103,7 +103,7 @@ public final class QueueForcer implements Runnable, AutoCloseable {
     private void requireHealthy() {
         final Throwable cause = failure;
         if (cause != null) {
-            throw new IllegalStateException("the journal cannot be forced: " + cause.getMessage(), cause);
+            throw new IllegalStateException("the journal cannot be synced to disk: " + cause.getMessage(), cause);
         }
     }
 

@@ -88,7 +88,7 @@ public final class UnforcedFiles implements AutoCloseable {
             }
         } catch (final ClosedByInterruptException e) {
             hasNewName = true;
-            throw new UncheckedIOException("the force of " + forced + " was interrupted", e);
+            throw new UncheckedIOException("the fsync of " + forced + " was interrupted", e);
         } catch (final IOException e) {
             fail(forced, e);
             requireHealthy();
@@ -98,7 +98,7 @@ public final class UnforcedFiles implements AutoCloseable {
     /** Notes that the disk has refused a write. */
     void fail(final Path file, final IOException cause) {
         if (failure == null) {
-            failure = new UncheckedIOException("cannot force " + file + ": " + cause.getMessage(), cause);
+            failure = new UncheckedIOException("cannot sync " + file + ": " + cause.getMessage(), cause);
         }
     }
 

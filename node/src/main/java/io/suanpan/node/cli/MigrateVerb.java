@@ -48,7 +48,7 @@ public final class MigrateVerb extends Verb {
             }
             new Migration(settings, archives, out()::println, progress).from(from).run(data, to);
             if (RestoreMark.exists(to)) {
-                out().println("commands may be missing, so the books stay closed. Start a standalone node on " + to
+                out().println("commands may be missing, so the ledger stays read-only. Start a standalone node on " + to
                     + ", send them again, and run suanpan restore open (docs/operate/wrong-hashes.md)");
                 return ExitCode.NEEDS_PERSON;
             }

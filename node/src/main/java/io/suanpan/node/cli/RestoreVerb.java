@@ -51,7 +51,7 @@ public final class RestoreVerb extends RestoringVerb {
                 ? new NodeClient().get(node, BooksResource.PATH, wait.start(spec), node::toString)
                 : new NodeClient().post(node, action.path(), wait.start(spec), node::toString);
             if (response.statusCode() == NOT_FOUND) {
-                throw VerbException.failed(node + " runs an older build, which never closes its books", null);
+                throw VerbException.failed(node + " runs an older build, which is never read-only after recovery", null);
             }
             out().print(response.body());
             return response.statusCode() == OK ? ExitCode.OK : ExitCode.FAILED;

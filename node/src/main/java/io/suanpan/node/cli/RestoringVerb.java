@@ -104,7 +104,7 @@ abstract class RestoringVerb extends Verb {
         steps.add("If anything was answered after that end, run this command again with its --events or --requests, before any start.");
         steps.addAll(result.replayed().gaps());
         if (!closes) {
-            steps.add("STOP ALL CLIENTS FIRST: these rules cannot close the books, so the node takes payments as soon as it starts.");
+            steps.add("STOP ALL CLIENTS FIRST: these rules have no read-only state, so the node takes payments as soon as it starts.");
         }
         if (!result.rules().has(RuleChange.CLOSED_BOOKS_KEEP_HOLDS)) {
             steps.add("Make sure that no capture is missing: under these rules, holds that are due expire as soon as the node starts.");

@@ -21,13 +21,13 @@ final class NightMeters {
             Meter.gauges("suanpan_night_behind_seconds", "Age of the oldest closed book date that lacks a step; 0 = none does.",
                 samples -> STEPS.forEach(step -> samples.add(DAY_S * behind(nights.get(), step, bookDate.getAsInt()), step.text())),
                 "step"),
-            Meter.gauges("suanpan_night_stopped", "Book dates at which a step needs a person.",
+            Meter.gauges("suanpan_night_stopped", "Book dates at which a step needs an operator.",
                 samples -> Stream.concat(STEPS.stream(), Stream.of(Step.DIFFERENCES))
                     .forEach(step -> samples.add((double) stopped(nights.get(), step), step.text())),
                 "step"),
-            Meter.gauge("suanpan_open_differences", "Differences to the channels' bills that are not cleared.",
+            Meter.gauge("suanpan_open_differences", "Breaks between the books and the channels' bills that are open.",
                 () -> (double) nights.get().stream().mapToLong(night -> night.note(Step.DIFFERENCES).count()).sum()),
-            Meter.gauge("suanpan_oldest_difference_seconds", "Age of the oldest open difference; 0 = there is none.",
+            Meter.gauge("suanpan_oldest_difference_seconds", "Age of the oldest open break; 0 = there is none.",
                 () -> nights.get().stream().filter(night -> night.note(Step.DIFFERENCES).count() > 0).findFirst()
                     .map(night -> DAY_S * (bookDate.getAsInt() - night.bookDate())).orElse(0.0)));
     }

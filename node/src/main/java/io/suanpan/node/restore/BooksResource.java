@@ -93,7 +93,7 @@ public final class BooksResource extends ChangeResource<BooksResource.Action> {
             return "unchanged";
         }
         if (action == Action.CLOSE && !node.status().ledger().rules().has(RuleChange.IDENTITY)) {
-            throw new RefusedActException("only version 3 of the rules can close the books. Stop the clients instead");
+            throw new RefusedActException("only version 3 of the rules can make the books read-only. Stop the clients instead");
         }
         final String lacking = action == Action.OPEN ? inArchive(lineage) : null;
         if (lacking != null) {

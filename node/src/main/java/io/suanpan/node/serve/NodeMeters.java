@@ -43,7 +43,7 @@ final class NodeMeters {
      */
     void common(final WatchedNode node, final LongSupplier recoveryNs, final LongSupplier snapshotMs) throws IOException {
         role(node::role).results(node.status(), node.host().reads().results()).history(node::history);
-        add(Meter.counter("suanpan_quick_orders_total", "New orders that the ledger has paid by its quick path.",
+        add(Meter.counter("suanpan_quick_orders_total", "New orders that the ledger has paid by its fast path.",
             () -> (double) node.host().progress().paidQuickly()));
         add(Meter.gauge("suanpan_account_names", "Names and owners of accounts. The size of the table accounts is their limit.",
             node.host()::accountNames));
@@ -100,7 +100,7 @@ final class NodeMeters {
     }
 
     NodeMeters commits(final CommitStatus commits, final long ringBytes) {
-        add(Meter.histogram("suanpan_journal_force_duration_seconds", "Time to write a journal entry and force it to disk.",
+        add(Meter.histogram("suanpan_journal_force_duration_seconds", "Time to write a journal entry and sync it to disk (fsync).",
             commits.forces()));
         add(Meter.gauge("suanpan_commit_ring_used_bytes", "Part of the commit ring that the journal's files do not have on disk yet.",
             commits::usedBytes));

@@ -207,7 +207,7 @@ public final class EmbeddedNode implements AutoCloseable {
             StandstillWatch.log("takes no more commands", fault);
         } finally {
             watching.countDown();
-            node.engine().ring().abandon(new IllegalStateException("the node stands still: " + fault + "; see the threads in its log"));
+            node.engine().ring().abandon(new IllegalStateException("the node has stalled: " + fault + "; see the threads in its log"));
         }
     }
 

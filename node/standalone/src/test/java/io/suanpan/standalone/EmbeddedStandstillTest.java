@@ -67,7 +67,7 @@ class EmbeddedStandstillTest {
         limitMs = LIMIT_MS;
 
         assertSame(assertInstanceOf(UnknownOutcomeException.class, failureOf(waiting)).getCause(), engine.status().fault());
-        assertTrue(engine.status().fault().getMessage().contains("stands still"));
+        assertTrue(engine.status().fault().getMessage().contains("has stalled"));
         assertFalse(engine.status().isRunning());
         assertThrows(StoppedException.class, () -> engine.execute(PAYMENT));
         assertInstanceOf(IllegalStateException.class, failureOf(inThread(node::close)));

@@ -131,7 +131,7 @@ public final class LogDirectory implements AutoCloseable {
                 lock.cleanlyClosed(Boot.id());
             }
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot force the log in " + directory, e);
+            throw new UncheckedIOException("cannot sync the log in " + directory, e);
         }
     }
 

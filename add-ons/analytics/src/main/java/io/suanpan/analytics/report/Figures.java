@@ -80,7 +80,7 @@ final class Figures {
     void list(final NightResults.Excerpt list) {
         html.add("h3", list.title());
         if (list.count() <= 0) {
-            html.add("p class='note'", list.count() == 0 ? "None." : "The night has not written this list.");
+            html.add("p class='note'", list.count() == 0 ? "None." : "The end-of-day run has not written this list.");
             return;
         }
         final List<Boolean> isNumber = list.columns().stream().map(name -> name.matches("rows|in_the_bill|booked|.*(matched|amount)"))

@@ -136,7 +136,7 @@ public final class ReportPage {
         if (nights != null) {
             final NightResults results = new NightResults(nights, date, ledger);
             results.lists(2 * TOP).forEach(figures::list);
-            html.add("h3", "Proof of the bank's balance").add("pre class='wide'", results.proof());
+            html.add("h3", "Bank reconciliation").add("pre class='wide'", results.proof());
         }
     }
 

@@ -60,7 +60,7 @@ final class TopicSetup {
     boolean prepare(final String name, final boolean isCursor) throws IOException, InterruptedException {
         try {
             final int found = await(admin.describeTopics(List.of(name)).allTopicNames()).get(name).partitions().get(0).replicas().size();
-            warnIf(found < copies, name, "Raise its copies from " + found + " to " + copies + " with kafka-reassign-partitions.sh");
+            warnIf(found < copies, name, "Increase its replicas from " + found + " to " + copies + " with kafka-reassign-partitions.sh");
             checkSettings(name, isCursor);
             return true;
         } catch (final UnknownTopicOrPartitionException e) {

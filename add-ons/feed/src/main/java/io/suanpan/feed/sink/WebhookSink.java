@@ -161,7 +161,7 @@ public final class WebhookSink implements Sink {
         if (status == TOO_LARGE && count > 1 && answer.askedPauseMs() == 0) {
             LOG.info("The webhook at {} gets smaller arrays after {}", client.host(), failure);
         } else {
-            backoff.await(failure + (status == TOO_LARGE ? ". Raise the receiver's limit for bodies" : ""), answer.askedPauseMs());
+            backoff.await(failure + (status == TOO_LARGE ? ". Increase the receiver's limit for bodies" : ""), answer.askedPauseMs());
         }
         return false;
     }

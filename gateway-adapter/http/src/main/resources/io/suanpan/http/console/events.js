@@ -31,10 +31,10 @@ const GROUPS = {
     converted: () => t('The standalone node became a cluster'),
   }],
   restores: [t('Restores'), {
-    restored: () => marked('warn', t('The books were restored, and closed for payments')),
+    restored: () => marked('warn', t('The books were restored, and are read-only')),
     opened: () => t('The books were opened for payments'),
     open: () => t('Opening of the books was requested'),
-    close: () => t('Closing of the books was requested'),
+    close: () => t('Read-only mode was requested'),
     resend: () => t('Lost commands were sent again'),
   }],
   upgrades: [t('Upgrades'), {
@@ -42,7 +42,7 @@ const GROUPS = {
     upgrade: () => t('Newer rules were requested'),
     rules_switched: event => t('The ledger follows version {0} of the rules', event.rules),
   }],
-  acts: [t('Acts of operators'), {
+  acts: [t('Operator actions'), {
     freeze: ofAccount(t('Frozen:')),
     unfreeze: ofAccount(t('Unfrozen:')),
     set_limit: ofAccount(t('Credit limit set:')),
@@ -54,7 +54,7 @@ const GROUPS = {
     purge: () => t('A purge of the log was requested'),
     grow: () => t('Larger tables were requested'),
     tables_grown: () => t('The tables have grown'),
-    night: () => t('The work of a night was reported'),
+    night: () => t('An end-of-day run has reported its steps'),
     key_accepted: event => t('Key accepted: {0}', keyOf(event)),
     key_revoked: event => t('Key revoked: {0}', keyOf(event)),
   }],

@@ -130,7 +130,7 @@ function waitingRules(metrics) {
   const faults = rules < newest && use('/v1/rules', 60000).data?.known_faults;
   return faults && ['warn', t('Newer rules wait'), [
     t('The ledger follows version {0}. Run “suanpan upgrade” for version {1}.', rules, newest),
-    faults.length > 0 && [' ', t('It mends: {0}.', faults.join('; '))]]];
+    faults.length > 0 && [' ', t('It fixes: {0}.', faults.join('; '))]]];
 }
 
 function banner(node) {

@@ -18,7 +18,7 @@ const STATES = {
   paid: ['ok', t('Paid out')], debited: ['ok', t('Paid out')],
   rejected: ['bad', t('Rejected, not yet confirmed')], given_back: ['bad', t('Rejected, back on the account')],
   returning: ['bad', t('On its way back')], returned: ['bad', t('Returned, back on the account')],
-  unclear: ['bad', t('Needs a person')], mismatched: ['bad', t('Needs a person')],
+  unclear: ['bad', t('Needs an operator')], mismatched: ['bad', t('Needs an operator')],
   carried: ['unknown', t('Carried forward: too little to pay')], expected: ['warn', t('Expected')],
   late: ['bad', t('Overdue: not settled yet')], held_back: ['bad', t('Held back')], paused: ['warn', t('Paused')],
   withheld: ['warn', t('Withheld')],
@@ -27,7 +27,7 @@ const STATES = {
 /** @type {Record<string, string>} */
 const ARREARS = { bad_row: t('Its row in the list of merchants is not valid.'), bad_account: t('An account of its row does not fit.'),
   bank_short: t('The bank account has too little money.'), declined: t('An account is frozen, closed or at its limit.'),
-  unclear_payout: t('An earlier payout waits for a person, or for money.'), lost_reserve: t('Its row no longer names its reserve account.'),
+  unclear_payout: t('An earlier payout waits for an operator, or for money.'), lost_reserve: t('Its row no longer names its reserve account.'),
   unlisted: t('No list of merchants has this account.') };
 
 /** @typedef {Record<string, any>} Row */
@@ -84,10 +84,10 @@ const figures = (node, { account, terms, reserve, payday: day }) => tiles([
 
 /** @type {(found: Row) => any} */
 const conditions = ({ account, terms, reserve }) => panel(t('Terms'), null,
-  !terms ? note(t('No night has listed this account as a merchant, or the key does not see its plan.')) : facts([
+  !terms ? note(t('No end-of-day run has listed this account as a merchant, or the key does not see its plan.')) : facts([
     terms.held_back && [t('Held back'), ARREARS[terms.held_back], 'bad'],
     [t('Cycle'), cycleOf(terms)],
-    terms.minimum > 0 && [t('Least payout'), money(terms.minimum, account.ledger)],
+    terms.minimum > 0 && [t('Minimum payout'), money(terms.minimum, account.ledger)],
     terms.reservePercent > 0 && [t('Kept in the reserve'), reserveOf(terms)],
     reserve && [t('Reserve account'), accountLink(reserve.id)]]));
 

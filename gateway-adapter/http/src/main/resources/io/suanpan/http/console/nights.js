@@ -30,11 +30,11 @@ function view({ book_date: today, nights: noted }, lateS) {
   const total = open.reduce((sum, night) => sum + night.differences_count, 0);
   const plans = useOnce(`plans ${JSON.stringify(noted)}`, loadPlans);
   return [
-    tiles([[t('Book date'), today ?? t('not set')], [t('Open differences'), count(total), total > 0 && 'warn'],
+    tiles([[t('Book date'), today ?? t('not set')], [t('Open breaks'), count(total), total > 0 && 'warn'],
       [t('Age of the oldest, in days'), today && open.length ? count(days(open[0].book_date, today)) : NONE]]),
     panel(t('Book dates'), null, today && when(plans, runs => dates(today, noted, lateS, runs)),
-      note(noted.length ? t('The output of “suanpan night” names each cause and each difference.')
-        : t('No night has run yet. “suanpan night” reconciles, settles and checks the bank.'))),
+      note(noted.length ? t('The output of “suanpan night” names each cause and each break.')
+        : t('There was no end-of-day run yet. “suanpan night” reconciles, settles and checks the bank.'))),
     plans.data?.flat().length > 0 && amounts(plans.data.flat()),
   ];
 }
@@ -63,8 +63,8 @@ function dates(today, noted, lateS, plans) {
     closed(t('Reconciled'), night => state(night, 'reconciled', t('Bills missing: {0}', night.reconciled_count))),
     closed(t('Settled'), night => state(night, 'settled', t('Payouts: {0}', count(night.settled_count)))),
     closed(t('Paid out'), night => paidOut(night, plans)),
-    closed(t('Bank proved'), night => state(night, 'proved')),
-    closed(t('Open differences'), night => differences(night, days(night.book_date, today))),
+    closed(t('Bank reconciled'), night => state(night, 'proved')),
+    closed(t('Open breaks'), night => differences(night, days(night.book_date, today))),
   ]);
 }
 
@@ -79,7 +79,7 @@ function paidOut(night, plans) {
   const troubled = runs.filter(run => run.day === day && (run.failed > 0 || run.isWatched));
   if (troubled.length) {
     return troubled.map(run =>
-      badge('warn', run.failed > 0 ? t('{0} failed', money(run.failed, run.ledger)) : t('Some are in doubt')));
+      badge('warn', run.failed > 0 ? t('{0} failed', money(run.failed, run.ledger)) : t('Some are unclear')));
   }
   const isPaid = runs.length === plans.length && runs.every(run => run.isAnswered || !run.total);
   return state(isPaid ? { paid_out: runs.some(run => run.day === day) ? 'done' : 'covered' } : night, 'paid_out');
@@ -103,7 +103,7 @@ function amounts(runs) {
 function state(night, step, detail) {
   /** @type {Record<string, string[]>} */
   const looks = { done: ['ok', t('Done')], covered: ['ok', t('By a later date')], waiting: ['warn', t('Waiting')],
-    stopped: ['bad', t('Needs a person')], off: ['unknown', t('Not in the plan')] };
+    stopped: ['bad', t('Needs an operator')], off: ['unknown', t('Not in the plan')] };
   const [level, text] = looks[night[step]] ?? ['warn', t('Not run')];
   const atS = night[`${step}_at_s`];
   return [h('span', { title: atS > 0 && localTime(atS * 1000).slice(0, 19) }, badge(level, text)),
@@ -114,5 +114,5 @@ function state(night, step, detail) {
 function differences({ reconciled, differences: step, differences_count: open, carried_count: carried }, age) {
   return [open > 0 ? [badge('warn', count(open)), h('small', ' ', t('Days open: {0}', age))] : reconciled === 'done' ? '0' : NONE,
     carried > 0 && h('small', ' · ', t('Carried over: {0}', count(carried))),
-    step === 'stopped' && [' ', badge('bad', t('Needs a person'))]];
+    step === 'stopped' && [' ', badge('bad', t('Needs an operator'))]];
 }

@@ -9,7 +9,7 @@ export const marked = (level, text) => level ? h(`span.marked.${level}`, text) :
 export const empty = text => h('p.empty', text);
 /** Says that there is nothing, unless the bounds of the key can hide something. */
 export const none = ({ key }, text) =>
-  empty(key.bounds ? marked('warn', t('This key sees nothing here. Its bounds may hide it: {0}', key.bounds)) : text);
+  empty(key.bounds ? marked('warn', t('This key sees nothing here. Its restrictions may hide it: {0}', key.bounds)) : text);
 export const note = (...text) => h('p.note', text);
 export const loading = () => h('p.empty.loading', t('Loading…'));
 export const button = (text, onclick, attributes) => h('button', { type: 'button', onclick, ...attributes }, text);

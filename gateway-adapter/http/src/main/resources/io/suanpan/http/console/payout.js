@@ -64,7 +64,7 @@ const reasons = ({ withheld_for: claims, ledger }) => panel(t('Why money is with
     [t('Order'), ({ order_number: number, scope }) => number && h('a', { href: href({ page: 'order', number, scope }) }, h('bdi', number))],
     [t('Reason'), claim => [CAUSES[claim.cause] ?? claim.cause, claim.booked && h('small', ' ', t('A later payout lists its posting.'))]],
     [t('Amount'), claim => money(claim.amount, ledger), 'number']]),
-  note(t('These are the largest differences at that time. No more is withheld than was due.')));
+  note(t('These are the largest breaks at that time. No more is withheld than was due.')));
 
 /** @type {(calls: Row[], ledger: number) => any} */
 const postings = (calls, ledger) => table(t('Postings'), calls, [

@@ -36,7 +36,7 @@ const TERMS = {
   already_reversed: t('Reversed before it arrived'),
   book_date_must_advance: t('The book date is already this date or later'),
   book_date_too_far: t('This book date is too far ahead'),
-  out_of_bounds: t('Outside the bounds of the key'),
+  out_of_bounds: t('Outside the restrictions of the key'),
   names_exhausted: t('There is no room for more names'),
   rule_not_found: t('Fee rule does not exist'),
   book_date_not_closed: t('This book date is not closed'),

@@ -17,7 +17,7 @@ public final class DifferenceException extends RuntimeException {
 
     private static String cure(final Saved saved, final String difference) {
         if (difference.contains("_exhausted")) {
-            return "A table is full: raise its size in the section ledger of --config.";
+            return "A table is full: increase its size in the section ledger of --config.";
         }
         return "The files lack something before it, such as a payment, a fee rule, a day-cut or a payout: add that"
             + (saved.source() == Saved.Source.EVENT && !saved.isDeclined() ? "." : ", or see --incomplete in docs/operate/restore.md.");

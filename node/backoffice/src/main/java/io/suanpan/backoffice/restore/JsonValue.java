@@ -133,7 +133,7 @@ record JsonValue(JsonToken token, String text, Map<String, JsonValue> members, L
         for (int i = 0; i < name.length(); i++) {
             final char c = name.charAt(i);
             if (c < ' ' || c > '~' || c == '"' || c == '\\') {
-                throw new IllegalArgumentException(BadInputException.quote(name) + " is no member of a command, answer or event");
+                throw new IllegalArgumentException(BadInputException.quote(name) + " is no field of a command, answer or event");
             }
         }
         return name;

@@ -95,7 +95,7 @@ final class SavedFiles implements Closeable {
                 }
             } catch (final JsonProcessingException e) {
                 throw new BadInputException(input.name(), parser.currentLocation().getLineNr(),
-                    "is not JSON, or has a member twice. If a crash has cut the last line off, remove that line");
+                    "is not JSON, or has a field twice. If a crash has cut the last line off, remove that line");
             } catch (final IllegalArgumentException | DateTimeException e) {
                 throw new BadInputException(input.name(), line, e.getMessage());
             }
@@ -180,7 +180,7 @@ final class SavedFiles implements Closeable {
 
     private void addExchange(final JsonValue exchange, final String place) throws IOException {
         require(exchange.members().containsKey("request") && exchange.members().containsKey("answer"),
-            "must be an object with the members request and answer. Name files of events with --events");
+            "must be an object with the fields request and answer. Name files of events with --events");
         final JsonValue answer = body(exchange.at("answer"));
         final List<JsonValue> commands = withRoute(body(exchange.at("request")), answer).asList();
         if (answer.equals(JsonValue.NULL) || (answer.has("status") && !answer.has(Saved.RESULT))) { // none, or an error of HTTP

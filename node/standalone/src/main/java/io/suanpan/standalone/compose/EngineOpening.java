@@ -286,7 +286,7 @@ public final class EngineOpening {
                 } else {
                     LoggerFactory.getLogger(EngineOpening.class)
                         .warn("THIS DIRECTORY COMES FROM A BACKUP, so payments may be missing. The node"
-                            + " takes payments all the same, because only version 3 of the rules can close the books; see suanpan upgrade");
+                            + " takes payments all the same, because its rules have no read-only state; see suanpan upgrade");
                 }
                 RestoreMark.remove(data);
             }

@@ -40,7 +40,7 @@ final class BooksWatch {
         if (isReady && lineage.isClosed() != wasClosed) {
             wasClosed = lineage.isClosed();
             if (wasClosed) {
-                LOG.warn("THE BOOKS ARE CLOSED after a restore, and refuse payments. They end at {}. Run suanpan restore status",
+                LOG.warn("THE LEDGER IS READ-ONLY after recovery, and refuses payments. It ends at {}. Run suanpan restore status",
                     new BooksMark(0, lineage.keptSequence(), lineage.keptTimestamp()).describe());
             } else {
                 LOG.info("An operator has opened the books");

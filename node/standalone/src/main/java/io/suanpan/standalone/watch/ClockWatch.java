@@ -52,7 +52,7 @@ final class ClockWatch {
             instant(time - ahead), Math.abs(ahead) / NS_IN_S, ahead > 0 ? "behind" : "ahead of", instant(time));
         return clocks + (ahead > 0
             ? "The clock was set back, or it was ahead when the last commands were journaled. The node's time never goes back: it runs more"
-                + " slowly until the clock has caught up. If the clock is wrong, set it right; otherwise there is nothing to do."
+                + " slowly until the clock has caught up. If the clock is wrong, correct it; otherwise there is nothing to do."
             : "The clock was set forward, or the machine was suspended. The node keeps its own time, so that no hold expires too early. If"
                 + " the clock stays ahead for 30 s, the node's time runs at double speed until it has caught up. If the clock is wrong, set"
                 + " it right; otherwise there is nothing to do.");

@@ -107,7 +107,7 @@ final class DayCutWatch {
         answer = null;
         if (results.stream().anyMatch(result -> result.code() == ResultCode.BOOK_DATE_TOO_FAR)) {
             notBefore = now.plus(RETRY_DECLINED);
-            warn(schedule.dateAt(now), "it is too far ahead of the date in UTC. Raise node.max-days-ahead");
+            warn(schedule.dateAt(now), "it is too far ahead of the date in UTC. Increase node.max-days-ahead");
         }
     }
 

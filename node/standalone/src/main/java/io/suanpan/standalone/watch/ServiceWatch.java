@@ -54,7 +54,7 @@ public final class ServiceWatch {
             return "version " + rules.number() + ", the newest of this build";
         }
         return "version " + rules.number() + ". Version " + RulesVersion.NEWEST.number() + " waits for `suanpan upgrade`"
-            + (rules.faults().isEmpty() ? "" : ", and mends: " + String.join("; ", rules.faults()));
+            + (rules.faults().isEmpty() ? "" : ", and fixes: " + String.join("; ", rules.faults()));
     }
 
     /** Warns at most once a minute. */

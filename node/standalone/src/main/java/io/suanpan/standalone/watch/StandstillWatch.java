@@ -125,8 +125,8 @@ public final class StandstillWatch implements AutoCloseable {
      * @param consequence what the node does now
      */
     public static void log(final String consequence, final String fault) {
-        final Thread words = new Thread(() -> LOG.error("THE NODE STANDS STILL, and {}: {}. If this repeats, check disk and network,"
-            + " or raise node.standstill-timeout. Its threads:\n{}", consequence, fault, threads()));
+        final Thread words = new Thread(() -> LOG.error("THE NODE HAS STALLED, and {}: {}. If this repeats, check disk and network,"
+            + " or increase node.standstill-timeout. Its threads:\n{}", consequence, fault, threads()));
         words.setDaemon(true);
         words.start();
         try {
