@@ -52,7 +52,7 @@ public final class StatementRow extends Transfer {
         return new Read<>(IN_BULK, Answer::body, Layout.wrap(new byte[Layout.COMMAND_BYTES]).putLong(0, first).putInt(COUNT, count));
     }
 
-    /** Number of its role in its order; 0 = it has none, or the node is too old to say. */
+    /** Number of its role, such as sale or fee; 0 = it has none, or the node is too old to say. */
     @Internal
     public int role() {
         return role;

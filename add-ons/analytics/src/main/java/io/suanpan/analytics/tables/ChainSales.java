@@ -4,6 +4,7 @@ import io.suanpan.backoffice.events.PaymentEvent;
 import io.suanpan.backoffice.postings.Movement;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.ledger.books.Posting;
+import io.suanpan.engine.ledger.books.PostingRole;
 import io.suanpan.engine.ledger.orders.OrderView;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -84,11 +85,12 @@ final class ChainSales {
         return null;
     }
 
-    /** The ledger gives commands with ids no roles. As it reads an entry, a leg is no sale if another one credits its debit account. */
+    /** Without a {@link PostingRole}, the legs are read as the ledger reads an entry: one is no sale if another credits its payer. */
     private static void giveRoles(final List<Leg> legs, final OrderView order) {
+        final boolean isFirstTheSale = PostingRole.ofCommand(legs.get(0).posting.ruleVersion() != 0) == PostingRole.SALE;
         boolean hasSale = false;
         for (final Leg leg : legs) {
-            if (legs.get(0).posting.ruleVersion() == 0 && first(legs, other -> other.credit() == leg.debit()) == null) {
+            if (!isFirstTheSale && first(legs, other -> other.credit() == leg.debit()) == null) {
                 leg.role = Role.SALE;
                 hasSale = true;
             }

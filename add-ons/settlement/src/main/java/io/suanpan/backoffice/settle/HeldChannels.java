@@ -91,7 +91,7 @@ final class HeldChannels {
         call.clear();
     }
 
-    /** A commission or a plain transfer does not show which channel has paid it. */
+    /** A commission, or the posting of a command with an id, does not show which channel has paid it. */
     private boolean isHeld(final long account, final StatementRow credit) {
         if (!Standing.isPosting(credit) || credit.bookDate().isAfter(last) || Step.of(credit.id(), account) != null
             || Step.of(credit.otherId(), account) != null) {
@@ -102,6 +102,6 @@ final class HeldChannels {
             return !credit.bookDate().isBefore(since);
         }
         final PostingRole role = Codes.role(credit);
-        return role != PostingRole.SALE && role != PostingRole.FEE_RETURN;
+        return credit.step() == null || (role != PostingRole.SALE && role != PostingRole.FEE_RETURN);
     }
 }

@@ -87,6 +87,30 @@ class MerchantRowsTest extends OnLedger {
         assertEquals(Map.of("payments", 1_000L), books.statements(books.today.minusDays(1)).get(2));
     }
 
+    /** A plain transfer can be a deposit, so only its code makes it a sale. */
+    @Test
+    void shouldKeepAReserveOfAPayWithACodeOfItsOwn() throws IOException {
+        final String plan = Acquirer.DAILY + ", terms.default.reserve { percent = 10, days = 9 }";
+        final Acquirer books = acquirer(plan).merchant("default", true);
+        books.send(Command.setRule("own", Fee.to(books.control, 2).ratePpm(10_000)));
+        books.send(ofOwnCode(books, Command.pay("own"), 10_000));
+        books.send(Acquirer.identified(Command.capture(books.send(ofOwnCode(books, Command.hold(), 2_000)).id())).rule("own"));
+        books.send(ofOwnCode(books, Command.transfer(), 500));
+        books.night();
+        assertEquals(Map.of(1, Map.of("payments", 12_000L, "fees", -120L, "other", 500L, "reserve_kept", -1_200L)),
+            books.statements(books.today.minusDays(1)));
+
+        books.plan(plan + ", codes.payments = [1]");
+        books.send(ofOwnCode(books, Command.pay("own"), 10_000));
+        books.night();
+        assertEquals(Map.of(1, Map.of("other", 10_000L, "fees", -100L)), books.statements(books.today.minusDays(1)));
+    }
+
+    private static Command ofOwnCode(final Acquirer books, final Command command, final long amount) {
+        return Acquirer.identified(command).debitAccountId(books.channel).creditAccountId(books.account(1)).amount(amount).ledger(156)
+            .code(77);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldHoldBackAMerchantWhoseRowsHaveAGap(final boolean isOfCache) throws IOException {

@@ -10,7 +10,7 @@ import java.util.Locale;
  * positions of the constants.
  */
 public enum PostingRole {
-    /** No call on an order has made it, so only its code tells its meaning. */
+    /** Only its code tells its meaning: a command with an id has made it, and it is not the sale of a command with a fee rule. */
     NONE,
     /** From a payer to a payee. Also the hold for that, its raise and its release. */
     SALE,
@@ -71,8 +71,21 @@ public enum PostingRole {
     /** The same for a record of any table. */
     public static PostingRole of(final RecordTable records, final int at) {
         final int step = OrderMarks.step(records, at);
-        return step == 0 ? NONE : of(records.role(at), OrderEvent.Kind.ofNumber(step),
+        if (step == 0) {
+            return ofCommand(RecordRows.rule(records.words, at) != FeeRules.NONE);
+        }
+        return of(records.role(at), OrderEvent.Kind.ofNumber(step),
             records.kind(at) == REFUND_KIND || (records.kind(at) == REVERSE_KIND && records.status(at) == Reversed.POSTING.number()));
+    }
+
+    /**
+     * The same for a posting of a command with an id. {@code pay} and a {@code capture} with a rule charge the fees of a sale, so their
+     * first leg is one. A plain transfer can also be a deposit or a payout.
+     *
+     * @param hasRule whether the posting names a fee rule, as only such a first leg does
+     */
+    public static PostingRole ofCommand(final boolean hasRule) {
+        return hasRule ? SALE : NONE;
     }
 
     /** The same for a row of an earlier release, which has only its step. The fee of a rule then looks like a part of the sale. */

@@ -13,8 +13,8 @@ import java.util.SortedSet;
  *
  * @param payout  code of payouts and marks
  * @param reserve code of transfers to and from reserves
- * @param named   codes that the plan itself lists. They count before the roles of an order's postings
- * @param areNamed whether it lists the codes of payments. Otherwise the sale of an order is one with any code
+ * @param named   codes that the plan itself lists. They count before the roles of postings
+ * @param areNamed whether it lists the codes of payments. Otherwise a posting with the role of a sale is one with any code
  */
 public record Codes(SortedSet<Integer> payments, SortedSet<Integer> fees, SortedSet<Integer> chargebacks, int payout, int reserve,
     Set<Integer> named, boolean areNamed) {
