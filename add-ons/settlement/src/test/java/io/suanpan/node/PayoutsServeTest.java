@@ -5,6 +5,7 @@ import static io.suanpan.node.ApiDescription.object;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code GET /v1/payouts} after a night whose bill lacks a sale. */
 class PayoutsServeTest {
     private static final String LIST = "/v1/payouts";
+    private static final String SETTLEMENTS = "/v1/settlements";
 
     @TempDir
     private Path home;
@@ -43,6 +45,16 @@ class PayoutsServeTest {
             assertEquals(List.of(payout), read("?limit=1&next=" + read("?limit=1").get("next")).get("payouts"));
             assertEquals(List.of(List.of(), List.of()), List.of(ids("?to_date=2026-11-26"), ids("?account_id=21&from_date=2026-11-28")));
             assertEquals("2026-12-02", object(read("?account_id=23&payday_of=2026-11-27").get("terms")).get("payday"));
+            assertEquals(ApiDescription.json("""
+                [{"control_account_id":3,"settlements":[{"book_date":"2026-11-27","ledger":156,"total":7810,"payments":16500,
+                  "refunds":-1000,"fees":-150,"answered":false,"in_doubt":false}]}]"""), plans());
+            assertTrue(PayoutNumber.parse("20261127-21").holdId().toString().startsWith(payout.get("own_id_prefix") + "00-"));
+
+            settleWith("--decide", "20261127-22", "--as", "rejected");
+            assertEquals("false true", flags());
+            settleWith("--decide", "20261127-21", "--as", "paid");
+            night();
+            assertEquals("true false 500", flags() + ' ' + settlement().get("failed"));
         }
         key = key("--accounts", "22");
         final String ofScope = key("--scopes", "tea");
@@ -52,6 +64,7 @@ class PayoutsServeTest {
             node = opened;
             assertEquals(List.of(List.of("20261127-22"), List.of("20261127-22")), List.of(ids(""), ids("?account_id=22")));
             assertEquals(List.of(403, 403, 404), Stream.of("/20261127-21", "?account_id=21", "/20261126-22").map(this::status).toList());
+            assertEquals(List.of(), plans());
             for (final String foreign : List.of("/20261127-21", "?account_id=21")) {
                 assertTrue(get(foreign).body().contains("out_of_bounds"), foreign);
                 api.requireDescribed(foreign.startsWith("/") ? LIST + "/{id}" : LIST, "get", get(foreign));
@@ -87,11 +100,39 @@ class PayoutsServeTest {
         Files.writeString(home.resolve("plan.conf"), """
             ledger = 156, bank-account = 2, control-account = 3, merchants = merchants.csv, output = out, calendar.holidays = [2026-12-01]
             terms { default.cycle = "T+0", slow.cycle = "T+2", kept { cycle = "T+0", reserve { percent = 10, days = 9 } } }""");
-        final Path plan = Files.writeString(home.resolve("night.conf"), """
+        Files.writeString(home.resolve("night.conf"), """
             first-date = 2026-11-27, settlement.plans = [plan.conf]
             channels.pay { account = 1, ledger = 156, format = csv, map = map.conf, bill = "{date}.csv", stop-above = 0 }""");
-        final Program.Ended night = Program.ask("night", "--plan", plan.toString(), "--node", "127.0.0.1:" + node.port());
+        night();
+    }
+
+    private void night() {
+        final Program.Ended night = Program.ask("night", "--plan", home.resolve("night.conf").toString(), "--node",
+            "127.0.0.1:" + node.port());
         assertEquals(0, night.exitCode(), night::toString);
+    }
+
+    private void settleWith(final String... options) throws IOException {
+        final Object port = object(ApiDescription.json(node.get("/v1/nights").body())).get("tcp_port");
+        final Program.Ended ended = Program.ask(Stream.concat(
+            Stream.of("settle", "--plan", home.resolve("plan.conf").toString(), "--node", "127.0.0.1:" + port), Stream.of(options))
+            .toArray(String[]::new));
+        assertEquals(0, ended.exitCode(), ended::toString);
+    }
+
+    private List<Object> plans() {
+        final HttpResponse<String> answer = request(SETTLEMENTS);
+        assertEquals(200, answer.statusCode(), answer::body);
+        api.requireDescribed(SETTLEMENTS, "get", answer);
+        return array(object(ApiDescription.json(answer.body())).get("plans"));
+    }
+
+    private Map<String, Object> settlement() {
+        return object(array(object(plans().get(0)).get("settlements")).get(0));
+    }
+
+    private String flags() {
+        return settlement().get("answered") + " " + settlement().get("in_doubt");
     }
 
     private String key(final String bound, final String value) {
@@ -119,8 +160,12 @@ class PayoutsServeTest {
     }
 
     private HttpResponse<String> get(final String rest) {
+        return request(LIST + rest);
+    }
+
+    private HttpResponse<String> request(final String path) {
         try {
-            return key == null ? node.get(LIST + rest) : node.send(node.request(LIST + rest).header("Authorization", "Bearer " + key));
+            return key == null ? node.get(path) : node.send(node.request(path).header("Authorization", "Bearer " + key));
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }

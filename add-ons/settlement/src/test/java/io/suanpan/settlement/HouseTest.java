@@ -16,6 +16,11 @@ class HouseTest extends HouseRules {
     }
 
     @Test
+    void shouldEncodeTheStateOfSettlementsInOnePackage() {
+        requireOnlyOwnerUses(".*[.](userData[0-9]+|get(Most|Least)SignificantBits)[(].*", "settle", "settle.stored");
+    }
+
+    @Test
     void shouldUseTheServerOnlyForSubcommandsAndPayouts() {
         requireUsedOnlyBy("io.suanpan.node..", "cli", "serve");
         requireUsedOnlyBy("io.suanpan.http..", "cli", "serve");

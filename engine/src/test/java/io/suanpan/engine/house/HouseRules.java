@@ -98,6 +98,13 @@ public abstract class HouseRules {
             .should().dependOnClassesThat().resideInAPackage(used).check(classes);
     }
 
+    /** Fails when a package, or one below it other than the owner, uses some members. Names are below the root package. */
+    protected final void requireOnlyOwnerUses(final String members, final String room, final String owner) {
+        noClasses().that().resideInAPackage(root + '.' + room + "..").and().resideOutsideOfPackage(root + '.' + owner).should()
+            .accessTargetWhere(DescribedPredicate.describe(members, access -> access.getTarget().getFullName().matches(members)))
+            .check(classes);
+    }
+
     /** For a module of background work, which would starve on a busy host if it yielded at each step. */
     protected final void requireCourtesyInsteadOfYield() {
         requireNoUse("java.lang.Thread.yield.*");

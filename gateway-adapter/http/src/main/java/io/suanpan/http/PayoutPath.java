@@ -15,9 +15,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Answers to {@code GET /v1/payouts} and the paths below it. A thread of its own waits for the ledger. Thread-safe. */
+/** Answers to {@code /v1/payouts}, the paths below it, and {@code /v1/settlements}. Its own thread waits for the ledger. Thread-safe. */
 final class PayoutPath {
     private static final String PATH = "/v1/payouts";
+    private static final String SETTLEMENTS = "/v1/settlements";
     private static final Set<String> PARAMETERS = Set.of("account_id", "from_date", "to_date", "payday_of", "limit", "next");
     private static final int MOST_PAYOUTS = 100;
     private static final int MOST_WAITING = 64;
@@ -41,7 +42,7 @@ final class PayoutPath {
     }
 
     static boolean has(final String path) {
-        return path.equals(PATH) || path.startsWith(PATH + '/');
+        return path.equals(PATH) || path.startsWith(PATH + '/') || path.equals(SETTLEMENTS);
     }
 
     /** A request needs room for one lookup in the rate of its key. The source then counts the reads that it makes. */
@@ -49,6 +50,9 @@ final class PayoutPath {
         final Consumer<JsonBytes> fields;
         if (path.equals(PATH)) {
             fields = page(exchange.key(), query);
+        } else if (path.equals(SETTLEMENTS)) {
+            query.only(Freshness::has);
+            fields = json -> source.writeSettlements(exchange.key(), json);
         } else {
             query.only(Freshness::has);
             fields = json -> source.writeOne(exchange.key(), path.substring(PATH.length() + 1), json);

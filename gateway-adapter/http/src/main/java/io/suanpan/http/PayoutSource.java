@@ -35,4 +35,7 @@ public interface PayoutSource {
 
     /** Writes the fields of the payout with a long or short id. */
     void writeOne(AccessKey key, String id, JsonBytes json);
+
+    /** Writes the fields with the totals of each plan's recent settlements. */
+    void writeSettlements(AccessKey key, JsonBytes json);
 }

@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.stored.AttributionNote;
 import io.suanpan.backoffice.settle.stored.Board;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.Command;
@@ -30,9 +31,6 @@ final class BearingNotes {
     /** Suspense accounts, each with the time at which the next has replaced it; null = not read yet. */
     private Map<Long, Long> suspenses;
 
-    /** Item for which a transfer counts, with the account of its channel. A transfer that fits several items is an item itself. */
-    record Note(UUID item, long channel, LocalDate since) {}
-
     BearingNotes(final Books books, final Channel channel, final Plan plan) {
         this.books = books;
         this.channel = channel;
@@ -54,15 +52,15 @@ final class BearingNotes {
     }
 
     /** Reads the notes that some transfers have, by their ids. */
-    Map<UUID, Note> read(final List<Transfer> transfers) {
-        final Map<UUID, Note> notes = new HashMap<>();
+    Map<UUID, AttributionNote> read(final List<Transfer> transfers) {
+        final Map<UUID, AttributionNote> notes = new HashMap<>();
         for (int first = 0; first < transfers.size(); first += Books.PORTION) {
             final List<Transfer> some = transfers.subList(first, Math.min(transfers.size(), first + Books.PORTION));
             final Iterator<Transfer> records = books.records(some.stream().map(transfer -> id(transfer.id())).toList()).iterator();
             for (final Transfer transfer : some) {
                 final Transfer note = records.next();
                 if (note.result() == Reason.OK) {
-                    notes.put(transfer.id(), new Note(note.userData128(), note.userData64(), LocalDate.ofEpochDay(note.userData32())));
+                    notes.put(transfer.id(), AttributionNote.of(note));
                 }
             }
         }
@@ -72,7 +70,7 @@ final class BearingNotes {
     /** Notes that a transfer counts for an item. The first note stands. */
     void add(final UUID transfer, final UUID item, final LocalDate since) {
         if (plan != null) {
-            unsent.add(Board.note(plan, id(transfer)).userData128(item).userData64(channel.account()).userData32((int) since.toEpochDay()));
+            unsent.add(new AttributionNote(item, channel.account(), since).toCommand(plan, id(transfer)));
         }
     }
 
@@ -98,7 +96,7 @@ final class BearingNotes {
         for (Transfer note = books.record(id(count)); note.result() != Reason.NOT_FOUND; note = books.record(id(++count))) {
             if (note.result() == Reason.OK) {
                 found.replace(newest, note.timestampNs());
-                newest = note.userData64();
+                newest = AttributionNote.suspenseAccount(note);
                 found.put(newest, Long.MAX_VALUE);
             }
         }
@@ -106,7 +104,7 @@ final class BearingNotes {
             found.put(channel.suspense(), Long.MAX_VALUE);
         }
         if (channel.suspense() != 0 && channel.suspense() != newest && plan != null) {
-            unsent.add(Board.note(plan, id(count)).userData64(channel.suspense()));
+            unsent.add(AttributionNote.ofSuspenseAccount(plan, id(count), channel.suspense()));
         }
         suspenses = found;
         return found;

@@ -2,7 +2,9 @@ package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.reconcile.OrderNumber;
+import io.suanpan.backoffice.settle.stored.AttributionNote;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.DecisionTag;
 import io.suanpan.client.Command;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Statement;
@@ -30,9 +32,6 @@ import java.util.stream.Stream;
  * and counts for one item. For one review.
  */
 final class Bearings {
-    /** Upper bits of {@code user_data_64} in the transfers of decisions. The others are a hash of the channel. */
-    private static final long MARK = 0x5E7724;
-    private static final int CHANNEL_BITS = 40;
     private static final int MOST_PARTS = 16;
 
     private final Books books;
@@ -41,7 +40,7 @@ final class Bearings {
     private final List<Transfer> unused = new ArrayList<>();
     /** Newest date of a correction, by the key of its item. */
     private final Map<Id128, LocalDate> corrected = new HashMap<>();
-    private final Map<UUID, BearingNotes.Note> notes = new HashMap<>();
+    private final Map<UUID, AttributionNote> notes = new HashMap<>();
     private final Set<UUID> seen = new HashSet<>();
     /** Next pages of the suspense accounts, each with the date of the oldest row so far. */
     private final List<Cursor> cursors = new ArrayList<>();
@@ -85,17 +84,16 @@ final class Bearings {
 
     /** Marks a transfer of a decision. A correction must have the id of its item. */
     static Command mark(final Channel channel, final Break item, final Command transfer) {
-        return transfer.userData64(mark(channel)).userData32((int) item.since().toEpochDay());
+        return tag(channel).writeTo(transfer, item.since());
     }
 
     static boolean isOfDecision(final Transfer transfer) {
-        return transfer.userData64() >>> CHANNEL_BITS == MARK;
+        return DecisionTag.isOn(transfer);
     }
 
     /** First date of the item of a transfer; null = no decision of this channel has made it. */
     static LocalDate since(final Channel channel, final Transfer transfer) {
-        return transfer.userData64() == mark(channel) && transfer.kind().equals("transfer") ? LocalDate.ofEpochDay(transfer.userData32())
-            : null;
+        return tag(channel).since(transfer);
     }
 
     /** All transfers that are known to belong to an item. A person can book its correction against the merchant. */
@@ -214,8 +212,8 @@ final class Bearings {
     }
 
     /** Channels can share an account, and a name can change. */
-    private static long mark(final Channel channel) {
-        return MARK << CHANNEL_BITS | OrderNumber.hash(channel.account() + " " + channel.codes()).lo() >>> (Long.SIZE - CHANNEL_BITS);
+    private static DecisionTag tag(final Channel channel) {
+        return new DecisionTag(OrderNumber.hash(channel.account() + " " + channel.codes()).lo());
     }
 
     private static UUID id(final UUID item, final long account, final int attempt) {

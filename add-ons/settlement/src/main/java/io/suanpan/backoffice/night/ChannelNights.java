@@ -17,6 +17,7 @@ import io.suanpan.backoffice.reconcile.WorkDirectory;
 import io.suanpan.backoffice.reconcile.bill.Bill;
 import io.suanpan.backoffice.reconcile.bill.KeyParts;
 import io.suanpan.backoffice.reconcile.bill.Kind;
+import io.suanpan.backoffice.settle.stored.AttributionNote;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Withholding.Held;
 import io.suanpan.client.Account;
@@ -205,7 +206,7 @@ final class ChannelNights {
     }
 
     /** Returns true if a channel of the plan has compared the date on which the item of a note began. */
-    boolean knowsItemOf(final BearingNotes.Note note) {
+    boolean knowsItemOf(final AttributionNote note) {
         return all.stream().anyMatch(each -> each.channel.account() == note.channel() && each.hasCompared(note.since()));
     }
 

@@ -7,6 +7,7 @@ import io.suanpan.backoffice.reconcile.ReconcileSettings;
 import io.suanpan.backoffice.reconcile.WorkDirectory;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.LinePlace;
+import io.suanpan.backoffice.settle.stored.PayoutNote;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.sheet.Sheet;
 import io.suanpan.backoffice.sheet.SheetFormat;
@@ -170,13 +171,12 @@ final class Transit {
     }
 
     private void onRow(final StatementRow row, final long mirror, final SortedLines records) throws IOException {
-        final PayoutNumber noted = PayoutNumber.ofNote(row.id());
+        final PayoutNote note = PayoutNote.of(row);
         final PayoutNumber number = payout(row, mirror);
         final long posted = posted(row, mirror);
         final boolean isLater = row.bookDate().isAfter(date);
-        if (noted != null) {
-            records.add(PayoutTrail.record(noted, Fact.NOTE, row.timestampNs(), row.userData128().getMostSignificantBits(),
-                row.userData128().getLeastSignificantBits(), row.userData64()));
+        if (note != null) {
+            records.add(PayoutTrail.record(note.payout(), Fact.NOTE, row.timestampNs(), note.debitLine(), note.creditLine(), note.fee()));
         } else if (number != null && row.amount() > 0) {
             onStep(number, row, posted, records);
         } else if (row.userData128().equals(BankRules.MARK)) {

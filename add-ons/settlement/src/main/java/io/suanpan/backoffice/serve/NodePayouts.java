@@ -6,6 +6,7 @@ import io.suanpan.backoffice.export.Selection;
 import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.PayoutView;
+import io.suanpan.backoffice.settle.stored.SettlementView;
 import io.suanpan.client.Transfer;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.command.Command;
@@ -59,12 +60,21 @@ final class NodePayouts implements PayoutSource, PayoutView.Source {
         new NodePayouts(node, key).one(key, id, json);
     }
 
+    @Override
+    public void writeSettlements(final AccessKey key, final JsonBytes json) {
+        final NodePayouts books = new NodePayouts(node, key);
+        new SettlementView(books, json).write(control -> books.mayRead(key, control));
+    }
+
+    private boolean mayRead(final AccessKey key, final long account) {
+        return key.bounds().isNone() || isFound(oneRow(key, account, PageFlags.REVERSED), ResultCode.OUT_OF_BOUNDS);
+    }
+
     private long page(final AccessKey key, final Selection page, final JsonBytes json) {
         final PayoutView view = new PayoutView(this, json);
         if (page.accountId() == 0) {
             return view.writeAll(page.fromDate(), page.place(), page.limit(),
-                number -> (page.toDate() == 0 || number.bookDate().toEpochDay() <= page.toDate())
-                    && (key.bounds().isNone() || isFound(oneRow(key, number.account(), PageFlags.REVERSED), ResultCode.OUT_OF_BOUNDS)));
+                number -> (page.toDate() == 0 || number.bookDate().toEpochDay() <= page.toDate()) && mayRead(key, number.account()));
         }
         final int today = node.status().ledger().bookDate();
         final ResultBatch oldest = oneRow(key, page.accountId(), 0);

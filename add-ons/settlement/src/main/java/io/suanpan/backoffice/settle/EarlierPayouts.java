@@ -1,9 +1,11 @@
 package io.suanpan.backoffice.settle;
 
+import io.suanpan.backoffice.settle.stored.Arrears;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Payout;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.PayoutReader;
+import io.suanpan.backoffice.settle.stored.PayoutRecord;
 import io.suanpan.backoffice.settle.stored.Remark;
 import io.suanpan.backoffice.settle.stored.ReturnsByHand;
 import io.suanpan.backoffice.settle.stored.Run;
@@ -16,6 +18,7 @@ import io.suanpan.client.Transfer;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,38 +46,42 @@ final class EarlierPayouts {
         this.isBooking = isBooking;
     }
 
-    /** Adds the payouts that have a question to a slip. Returns the reason why its merchant must not be paid; null = there is none. */
-    String check(final Slip slip) {
-        final Takings takings = slip.takings;
-        final long merchant = slip.merchant.account();
+    /** Returns the settlement with the payouts that need an operator. It has failed if one of them suspends the merchant. */
+    Slip check(final Slip slip) {
+        final Takings takings = slip.takings();
+        final long merchant = slip.merchant().account();
         final Transfer last = takings.endsAtStart && takings.balance() > 0 ? beforeStart(merchant) : takings.ofFormerPlan();
         if (last == null && takings.fromBank.isEmpty() && takings.cameBack.isEmpty()) {
-            return null;
+            return slip;
         }
-        final Runs runs = last == null ? schedule.runs : formerRuns.computeIfAbsent(last.userData64(), id -> new Runs(books, id));
+        final Runs runs = last == null ? schedule.runs
+            : formerRuns.computeIfAbsent(PayoutRecord.of(last).controlAccount(), id -> new Runs(books, id));
         final List<LocalDate> dates = Stream.concat(ReturnsByHand.dates(runs, schedule.date).stream(),
             last == null ? Stream.empty() : ReturnsByHand.dates(runs, Step.date(last.id())).stream()).distinct().toList();
         final List<StatementRow> rows = last == null ? takings.fromBank
-            : ReturnsByHand.rows(books, dates, merchant, last.userData128().getMostSignificantBits());
+            : ReturnsByHand.rows(books, dates, merchant, PayoutRecord.of(last).nextStatementNs());
         if (rows == null) {
-            return "the node lacks postings since its last settlement, which can repeat a returned payout. Rebuild the history";
+            return slip.failed(Arrears.UNCLEAR_PAYOUT,
+                "the node lacks postings since its last settlement, which can repeat a returned payout. Rebuild the history");
         }
         final List<LocalDate> ofOthers = new ArrayList<>(takings.cameBack);
         runs.all().stream().filter(run -> last != null && runs.isWatched(run, Remark.HARMLESS)).map(Run::bookDate).forEach(ofOthers::add);
         final List<Payout> payouts = read(ofOthers, merchant);
         final String problem = ReturnsByHand.after(books, isBooking ? schedule.plan : null, dates, merchant, rows, payouts::add);
-        payouts.forEach(payout -> slip.unclear.put(payout.number, payout));
-        return payouts.stream().filter(this::holdsBack).findFirst().map(this::describe).orElse(problem);
+        final Map<PayoutNumber, Payout> unclear = new LinkedHashMap<>();
+        Stream.concat(slip.claims().unclearPayouts().stream(), payouts.stream()).forEach(payout -> unclear.put(payout.number, payout));
+        return slip.with(new Slip.OpenClaims(List.copyOf(unclear.values()), slip.claims().ofHeldChannels()))
+            .failed(Arrears.UNCLEAR_PAYOUT, payouts.stream().filter(this::holdsBack).findFirst().map(this::describe).orElse(problem));
     }
 
     /** Later runs find the claims of a payout only among their own plan's runs. */
     private boolean holdsBack(final Payout payout) {
         return payout.holdsBackMerchant()
-            || (!payout.claims().isEmpty() && (payout.hold.userData64() != control || schedule.runs.of(payout.number.bookDate()) == null));
+            || (!payout.claims().isEmpty() && (payout.controlAccount() != control || schedule.runs.of(payout.number.bookDate()) == null));
     }
 
     private String describe(final Payout payout) {
-        final long plan = payout.hold.userData64();
+        final long plan = payout.controlAccount();
         return "payout " + payout.number + (plan == control ? "" : " of the plan with control-account " + plan) + ": "
             + Objects.toString(payout.problem(), payout.question());
     }
@@ -82,7 +89,7 @@ final class EarlierPayouts {
     /** Payouts that other plans have made on some dates. */
     private List<Payout> read(final List<LocalDate> dates, final long merchant) {
         return new PayoutReader(books).complete(records(dates.stream().distinct(), merchant)
-            .filter(hold -> hold.amount() > 0 && hold.userData64() != control)
+            .filter(hold -> hold.amount() > 0 && PayoutRecord.of(hold).controlAccount() != control)
             .map(hold -> new Payout(PayoutNumber.ofStep(hold.id(), merchant), hold)).collect(Collectors.toCollection(ArrayList::new)));
     }
 

@@ -76,18 +76,18 @@ final class Paper implements MerchantRows.Reader {
         this.plan = plan;
         this.run = run;
         this.slip = slip;
-        html = new Html(say("en", "zh-CN"), title() + ' ' + run.bookDate() + " · " + slip.merchant.party().name(), STYLE);
+        html = new Html(say("en", "zh-CN"), title() + ' ' + run.bookDate() + " · " + slip.merchant().party().name(), STYLE);
     }
 
     /** Writes all that stands before the postings from a time on. */
     Paper begin(final long recentNs) throws IOException {
         head();
         lines();
-        if (slip.merchant.reserveAccount() != 0) {
+        if (slip.merchant().reserveAccount() != 0) {
             reserve();
         }
-        if (slip.takings.firstDue() != null) {
-            olderOrders(slip.takings.firstDue().timestampNs(), Math.min(recentNs - 1, slip.takings.lastDue().timestampNs()));
+        if (slip.takings().firstDue() != null) {
+            olderOrders(slip.takings().firstDue().timestampNs(), Math.min(recentNs - 1, slip.takings().lastDue().timestampNs()));
         }
         head = html.take();
         return this;
@@ -95,7 +95,7 @@ final class Paper implements MerchantRows.Reader {
 
     @Override
     public void onRow(final StatementRow row, final OrderName of) throws IOException {
-        if (slip.takings.counts(row)) {
+        if (slip.takings().counts(row)) {
             onPosting(row, of);
         }
         if (rows >= ROWS_A_WRITE) {
@@ -104,7 +104,7 @@ final class Paper implements MerchantRows.Reader {
     }
 
     void finish() throws IOException {
-        if (slip.takings.firstDue() != null) {
+        if (slip.takings().firstDue() != null) {
             endOrder();
             total(say("Total", "合计"), "", "", money(amounts), money(fees), money(amounts + fees));
         }
@@ -125,17 +125,17 @@ final class Paper implements MerchantRows.Reader {
     }
 
     private void head() {
-        final Party party = slip.merchant.party();
+        final Party party = slip.merchant().party();
         html.raw("<header>").add("h1", title()).add("address", plan.issuer()).raw("</header><dl>");
-        fact(say("Merchant", "商户"), party.name() + " (" + slip.merchant.account() + ')');
-        fact(say("Number", "结算单号"), new PayoutNumber(run.bookDate(), slip.merchant.account(), false).toString());
-        fact(say("Period", "交易期间"), slip.takings.firstDue() == null ? say("no new transactions", "本期无新交易")
-            : Stream.of(slip.takings.firstDue(), slip.takings.lastDue()).map(this::date).distinct()
+        fact(say("Merchant", "商户"), party.name() + " (" + slip.merchant().account() + ')');
+        fact(say("Number", "结算单号"), new PayoutNumber(run.bookDate(), slip.merchant().account(), false).toString());
+        fact(say("Period", "交易期间"), slip.takings().firstDue() == null ? say("no new transactions", "本期无新交易")
+            : Stream.of(slip.takings().firstDue(), slip.takings().lastDue()).map(this::date).distinct()
                 .collect(Collectors.joining(say(" to ", " 至 "))));
-        fact(say("Payout", "付款金额"), slip.payout > 0 ? plan.money(slip.payout) : say("none this time", "本期不付款"));
-        if (slip.payout > 0) {
+        fact(say("Payout", "付款金额"), slip.payout() > 0 ? plan.money(slip.payout()) : say("none this time", "本期不付款"));
+        if (slip.payout() > 0) {
             fact(say("Planned payday", "预计付款日"), plan.workingDay(run.begin().bookDate()).toString());
-            fact(say("Bank account", "收款账户"), slip.isPaidElsewhere ? say("the one registered at that time", "当时登记的账户")
+            fact(say("Bank account", "收款账户"), slip.amounts().booking().isPaidElsewhere() ? say("the one registered at that time", "当时登记的账户")
                 : "•••• " + party.account().substring(Math.max(0, party.account().length() - SHOWN_DIGITS))
                     + (party.bank().isEmpty() ? "" : say(", bank ", "，开户行 ") + party.bank())
                     + (slip.hasNewBankAccount() ? say(" (changed since the last payout)", "（自上次付款后已变更）") : ""));
@@ -146,21 +146,23 @@ final class Paper implements MerchantRows.Reader {
     private void lines() {
         section(say("Summary", "结算汇总"), "", "", plan.currency());
         for (final Line line : Line.ALL) {
-            final long amount = slip.takings.lines[line.ordinal()] - (line == Line.FEES ? slip.takings.returnFees() : 0)
-                + (line == Line.CARRIED_FORWARD ? slip.withheld : 0);
-            if (line == Line.CARRIED_FORWARD && slip.withheld > 0) {
-                row(say("Withheld: not confirmed, or taken back, by the payment channel", "暂扣：支付渠道未确认或已扣回"), money(-slip.withheld));
+            final long amount = slip.statement().line(line) - (line == Line.FEES ? slip.takings().returnFees() : 0)
+                + (line == Line.CARRIED_FORWARD ? slip.statement().withheld : 0);
+            if (line == Line.CARRIED_FORWARD && slip.statement().withheld > 0) {
+                row(say("Withheld: not confirmed, or taken back, by the payment channel", "暂扣：支付渠道未确认或已扣回"),
+                    money(-slip.statement().withheld));
             }
             if (amount != 0) {
                 row(label(line, amount > 0), money(amount));
             }
-            if (line == Line.PAYOUTS_RETURNED && slip.takings.returnFees() != 0) {
-                row(say("The bank's fees for returned payouts", "银行退汇手续费"), money(slip.takings.returnFees()));
+            if (line == Line.PAYOUTS_RETURNED && slip.takings().returnFees() != 0) {
+                row(say("The bank's fees for returned payouts", "银行退汇手续费"), money(slip.takings().returnFees()));
             }
         }
-        total(say("Payout", "付款金额"), money(slip.payout));
-        if (slip.takings.notDue() != 0) {
-            html.add("p", say("Transactions that a later statement will list: ", "未到结算期的交易（列入后续结算单）：") + plan.money(slip.takings.notDue()));
+        total(say("Payout", "付款金额"), money(slip.payout()));
+        if (slip.takings().notDue() != 0) {
+            html.add("p",
+                say("Transactions that a later statement will list: ", "未到结算期的交易（列入后续结算单）：") + plan.money(slip.takings().notDue()));
         }
     }
 
@@ -183,19 +185,19 @@ final class Paper implements MerchantRows.Reader {
     }
 
     private void reserve() {
-        final Standing standing = Standing.before(books, slip.merchant.reserveAccount(), run.begunNs());
+        final Standing standing = Standing.before(books, slip.merchant().reserveAccount(), run.begunNs());
         final long before = standing == null ? 0 : standing.balance();
         section(say("Reserve", "保证金"), "", "", plan.currency());
         row(say("Before this statement", "结算前余额"), money(before));
-        row(say("Kept", "本期留存"), money(slip.kept));
-        row(say("Released", "本期释放"), money(-slip.released));
-        total(say("After this statement", "结算后余额"), money(before + slip.kept - slip.released));
+        row(say("Kept", "本期留存"), money(slip.figures().kept()));
+        row(say("Released", "本期释放"), money(-slip.figures().released()));
+        total(say("After this statement", "结算后余额"), money(before + slip.figures().kept() - slip.figures().released()));
     }
 
     private void olderOrders(final long fromNs, final long toNs) throws IOException {
         section(say("Orders and other transactions", "交易明细"), "orders", say("Date", "日期"), say("Number", "单号"), say("Type", "类型"),
             say("Amount", "金额"), say("Fees", "手续费"), say("Net", "净额"));
-        Statement next = fromNs > toNs ? null : Statement.of(slip.merchant.account()).fromNs(fromNs).toNs(toNs);
+        Statement next = fromNs > toNs ? null : Statement.of(slip.merchant().account()).fromNs(fromNs).toNs(toNs);
         while (next != null) {
             final Statement.Page page = books.read(next);
             final Map<UUID, OrderName> orders = OrderSteps.orders(books,
@@ -224,7 +226,7 @@ final class Paper implements MerchantRows.Reader {
         }
         if (isFee) {
             feeLeg = row;
-            fee += slip.takings.change(row);
+            fee += slip.takings().change(row);
         } else {
             posting = row;
             order = namesOrder(line) ? of : null;
@@ -234,7 +236,7 @@ final class Paper implements MerchantRows.Reader {
     private void endOrder() {
         final StatementRow row = posting != null ? posting : feeLeg;
         if (row != null) {
-            final long amount = posting == null ? 0 : slip.takings.change(posting);
+            final long amount = posting == null ? 0 : slip.takings().change(posting);
             html.raw("<tr><td>" + date(row) + CELL + Html.escape(number(row)) + CELL + type(row) + CELL + money(amount) + CELL + money(fee)
                 + CELL
                 + money(amount + fee) + "</td></tr>");
@@ -259,7 +261,7 @@ final class Paper implements MerchantRows.Reader {
     }
 
     private String type(final StatementRow row) {
-        final boolean isCredit = slip.takings.change(row) >= 0;
+        final boolean isCredit = slip.takings().change(row) >= 0;
         return switch (line(row)) {
             case PAYMENTS, REFUNDS -> switch (row.kind()) {
                 case "refund" -> row.step() == OrderEvent.Kind.REFUND_FAILED ? say("Refund that has failed", "退款失败退回")
@@ -274,7 +276,7 @@ final class Paper implements MerchantRows.Reader {
     }
 
     private Line line(final StatementRow row) {
-        return plan.codes().line(row, slip.takings.change(row));
+        return plan.codes().line(row, slip.takings().change(row));
     }
 
     private String date(final StatementRow row) {

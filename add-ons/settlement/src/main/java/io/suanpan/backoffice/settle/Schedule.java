@@ -4,6 +4,7 @@ import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.calculation.Terms;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Payout;
+import io.suanpan.backoffice.settle.stored.PayoutRecord;
 import io.suanpan.backoffice.settle.stored.Remark;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
@@ -99,7 +100,7 @@ final class Schedule {
 
     /** Beginning of the run that has made a record; that of the record itself, if the run is unknown. */
     long begunNs(final StatementRow record) {
-        final Run run = record.userData64() == plan.controlAccount() ? runs.of(Step.date(record.id())) : null;
+        final Run run = PayoutRecord.of(record).controlAccount() == plan.controlAccount() ? runs.of(Step.date(record.id())) : null;
         return run == null ? record.timestampNs() : run.begunNs();
     }
 

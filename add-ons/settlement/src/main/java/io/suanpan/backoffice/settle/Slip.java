@@ -2,13 +2,12 @@ package io.suanpan.backoffice.settle;
 
 import io.suanpan.backoffice.settle.calculation.Calculation;
 import io.suanpan.backoffice.settle.calculation.Claim;
-import io.suanpan.backoffice.settle.calculation.Terms;
 import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Arrears;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Payout;
-import io.suanpan.backoffice.settle.stored.PayoutNumber;
+import io.suanpan.backoffice.settle.stored.PayoutRecord;
 import io.suanpan.backoffice.settle.stored.Step;
 import io.suanpan.client.Account;
 import io.suanpan.client.Chain;
@@ -20,178 +19,235 @@ import io.suanpan.client.Request;
 import io.suanpan.client.Transfer;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Settlement of one merchant in one run: what was read, decided and booked. A {@link Portion} fills it, then the main thread reads it. */
-final class Slip {
-    /** Bit of a record's {@code user_data_32}: settlement sets the credit limit. The others show the bank account that was last paid. */
-    private static final int SETS_LIMIT = 1;
+/**
+ * Settlement of one merchant in one run. Each step of a {@link Portion} returns a copy with one more part. A part is null until then.
+ *
+ * @param takings   null = the merchant has no payday in this run. Only {@link ProceedsReader} changes it
+ * @param account   null if no step needs it
+ * @param failure   reason why the merchant is not settled; null = there is none
+ * @param statement only if the payout is booked
+ */
+record Slip(Merchant merchant, Takings takings, Account account, Reserve reserve, OpenClaims claims, Amounts amounts, Failure failure,
+    MerchantStatement statement) {
 
-    final Merchant merchant;
+    /**
+     * Rolling reserve of a merchant.
+     *
+     * @param account null = it has none
+     * @param matured sum of all credits that are due for release, including those that were released
+     */
+    record Reserve(Account account, long matured) {
+        static final Reserve NONE = new Reserve(null, 0);
 
-    /** Null = the merchant is not settled in this run. */
-    Takings takings;
-    /** Null = not read. */
-    Account account;
-    Account reserve;
-    /** Sum of all that went into the reserve and is due by now. */
-    long reserveDue;
-    /** Reason why the merchant could not be settled; null = there is none. */
-    String problem;
-    Arrears cause;
-    /** Whether the run before has not paid the merchant. */
-    boolean isOverdue;
-    /** Whether the ledger has the record, so that the amounts below are final. */
-    boolean isBooked;
-    /** Whether somebody has ended the payout's hold. */
-    boolean isEnded;
-    /** Whether the record was made for another bank account than the list has now. */
-    boolean isPaidElsewhere;
-    long due;
-    long released;
-    long kept;
-    long payout;
-    /** Part of the money carried forward that claims keep, and those claims. */
-    long withheld;
-    List<Claim> claims = List.of();
-    /** Claims for the money of {@link HeldChannels}. */
-    List<Claim> ofHeldChannels = List.of();
-    /** Earlier payouts that need a person. */
-    final Map<PayoutNumber, Payout> unclear = new LinkedHashMap<>(0);
-    private int bankAccount;
+        long balance() {
+            return account == null ? 0 : Books.free(account);
+        }
 
-    Slip(final Merchant merchant) {
-        this.merchant = merchant;
-        fail(Arrears.BAD_ROW, merchant.fault());
-    }
-
-    /** Holds the merchant back, unless the text is null. */
-    void fail(final Arrears newCause, final String text) {
-        if (text != null) {
-            cause = newCause;
-            problem = text;
+        long due() {
+            return account == null ? 0 : matured - account.debitsPosted();
         }
     }
 
-    boolean isOpen() {
-        return takings != null && problem == null;
+    /**
+     * Reasons to withhold money, other than the breaks of the bills.
+     *
+     * @param unclearPayouts earlier payouts that need an operator
+     * @param ofHeldChannels claims for the money of {@link HeldChannels}
+     */
+    record OpenClaims(List<Payout> unclearPayouts, List<Claim> ofHeldChannels) {}
+
+    /**
+     * Amounts of the settlement.
+     *
+     * @param held money that the account's holds reserve; 0 if another process has calculated the amounts
+     */
+    record Amounts(Calculation figures, long held, Booking booking) {
+        static final Amounts NONE = new Amounts(new Calculation(0, 0, 0, 0), 0, null);
+    }
+
+    /**
+     * State of a payout in the ledger. Once there is one, the amounts are final.
+     *
+     * @param isEnded         true if the payout's hold is captured or released
+     * @param isPaidElsewhere true if it was booked for another bank account than the list has now
+     */
+    record Booking(boolean isEnded, boolean isPaidElsewhere) {
+        static final Booking OPEN = new Booking(false, false);
+    }
+
+    /**
+     * Reason why a merchant is not settled.
+     *
+     * @param isUnexplained true if its postings or its control total do not add up
+     */
+    record Failure(Arrears cause, String text, boolean isUnexplained) {}
+
+    /** Begins the settlement of a row of the list. */
+    static Slip of(final Merchant merchant, final List<Payout> unclearPayouts) {
+        return new Slip(merchant, null, null, Reserve.NONE, new OpenClaims(unclearPayouts, List.of()), Amounts.NONE, null, null)
+            .failed(Arrears.BAD_ROW, merchant.fault());
+    }
+
+    Slip with(final Takings value) {
+        return new Slip(merchant, value, account, reserve, claims, amounts, failure, statement);
+    }
+
+    Slip with(final Account value) {
+        return new Slip(merchant, takings, value, reserve, claims, amounts, failure, statement);
+    }
+
+    Slip with(final Reserve value) {
+        return new Slip(merchant, takings, account, value, claims, amounts, failure, statement);
+    }
+
+    Slip with(final OpenClaims value) {
+        return new Slip(merchant, takings, account, reserve, value, amounts, failure, statement);
+    }
+
+    Slip with(final Amounts value) {
+        return new Slip(merchant, takings, account, reserve, claims, value, failure, statement);
+    }
+
+    Slip with(final Failure value) {
+        return new Slip(merchant, takings, account, reserve, claims, amounts, value, statement);
+    }
+
+    Slip with(final MerchantStatement value) {
+        return new Slip(merchant, takings, account, reserve, claims, amounts, failure, value);
+    }
+
+    /** The settlement with a failure, or unchanged if the text is null. */
+    Slip failed(final Arrears cause, final String text) {
+        return text == null ? this : with(new Failure(cause, text, false));
+    }
+
+    /** The settlement with the amounts of a calculation, which is not booked yet. */
+    Slip calculated(final Schedule schedule, final long most) {
+        final Calculation.Sums sums = takings.sums(account, reserve.balance(), reserve.due());
+        return with(new Amounts(Calculation.of(sums, merchant.terms(), allClaims(schedule), most), takings.held(account), null));
+    }
+
+    /** The settlement after the ledger has booked its amounts unchanged. */
+    Slip booked() {
+        return with(new Amounts(figures(), amounts.held, Booking.OPEN));
+    }
+
+    /** The settlement with the amounts of the ledger's records, whichever process has made them. */
+    Slip booked(final Transfer record, final Transfer release, final Transfer keep) {
+        final PayoutRecord data = PayoutRecord.of(record);
+        final Booking booking = new Booking(record.kind().equals("hold") && !record.isOpen(),
+            data.hasPayee() && data.payee() != merchant.party().fingerprint());
+        return with(new Amounts(new Calculation(data.due(), amount(release), amount(keep), record.amount()), amounts.held, booking));
+    }
+
+    /** Returns true if the merchant has a payday, and no step has failed. */
+    boolean isActive() {
+        return takings != null && failure == null;
+    }
+
+    boolean isBooked() {
+        return amounts.booking != null;
+    }
+
+    Calculation figures() {
+        return amounts.figures;
+    }
+
+    long payout() {
+        return figures().payout();
     }
 
     List<Claim> allClaims(final Schedule schedule) {
         final List<Claim> listed = schedule.claims(merchant.account());
-        return ofHeldChannels.isEmpty() && unclear.isEmpty() ? listed
-            : Stream.concat(Stream.concat(listed.stream(), ofHeldChannels.stream()),
-                unclear.values().stream().flatMap(each -> each.claims().stream()).distinct()).toList();
-    }
-
-    /** Calculates the amounts. Returns whether there is anything to book. */
-    boolean decide(final List<Claim> all, final long most) {
-        final Terms terms = merchant.terms();
-        final Calculation amounts = Calculation.of(
-            takings.sums(account, reserveBalance(), reserve == null ? 0 : reserveDue - reserve.debitsPosted()), terms, all, most);
-        due = amounts.due();
-        released = amounts.released();
-        kept = amounts.kept();
-        payout = amounts.payout();
-        return hasStatement() || (terms.setsLimit()
-            ? !hasSetLimit() && (takings.hasPrevious() || account.creditLimit() != terms.limit(reserveBalance())) : hasSetLimit());
-    }
-
-    /** Completes the statement, once the amounts are final. */
-    void close(final Schedule schedule) {
-        takings.close(due, released, kept, payout);
-        final List<Claim> all = allClaims(schedule);
-        if (!all.isEmpty()) {
-            final LocalDate cutoff = merchant.terms().cycle().cutoff(schedule.date, schedule.plan.calendar());
-            withheld = Math.max(0, Math.min(due + released - kept - payout, Calculation.withheld(all, cutoff, takings.laterDebits())));
-            claims = all.stream().filter(claim -> withheld > 0 && claim.reduces(cutoff) && (claim.isOpen() || takings.laterDebits() > 0))
-                .toList();
+        if (claims.ofHeldChannels.isEmpty() && claims.unclearPayouts.isEmpty()) {
+            return listed;
         }
+        return Stream.concat(Stream.concat(listed.stream(), claims.ofHeldChannels.stream()),
+            claims.unclearPayouts.stream().flatMap(payout -> payout.claims().stream()).distinct()).toList();
     }
 
-    /** Whether the merchant has anything to read. Otherwise a record only says who sets the credit limit. */
+    /** Returns true if a statement would show anything. */
     boolean hasStatement() {
-        return takings.hasPostings() || released > 0 || payout > 0;
+        return takings.hasPostings() || figures().released() > 0 || payout() > 0;
     }
 
-    /** Returns true if the statements of the run have the merchant. */
+    /** Returns true if the statements of the run include the merchant. */
     boolean isListed() {
-        return problem == null && isBooked && hasStatement();
+        return statement != null && hasStatement();
     }
 
+    /** Returns true if there is anything to book. Without a statement, a record only says whether settlement sets the credit limit. */
+    boolean needsRecord() {
+        if (hasStatement()) {
+            return true;
+        }
+        if (!merchant.terms().setsLimit()) {
+            return hasSetLimit();
+        }
+        return !hasSetLimit() && (takings.hasPrevious() || account.creditLimit() != creditLimit());
+    }
+
+    /** Credit limit that the terms ask for. */
+    long creditLimit() {
+        return merchant.terms().limit(reserve.balance());
+    }
+
+    /** Returns true if the last settlement has set the credit limit. */
     boolean hasSetLimit() {
-        return (takings.previousStamp() & SETS_LIMIT) != 0;
+        return takings.previousRecord().setsLimit();
     }
 
-    /** Whether earlier terms have left a credit limit. Without a stamp, only a limit equal to the reserve shows that. */
+    /** Returns true if earlier terms have left a credit limit. After release 0.3, only a limit equal to the reserve shows that. */
     boolean hasStaleLimit() {
-        return !merchant.terms().setsLimit() && account != null && account.creditLimit() != 0
-            && (hasSetLimit() || (takings.hasPrevious() && takings.previousStamp() == 0 && account.creditLimit() == reserveBalance()));
+        return !merchant.terms().setsLimit() && account != null && account.creditLimit() != 0 && (hasSetLimit()
+            || (takings.hasPrevious() && !takings.previousRecord().hasPayee() && account.creditLimit() == reserve.balance()));
     }
 
-    /** Whether the payout goes to another bank account than the last one. */
+    /** Returns true if the payout goes to another bank account than the last one. */
     boolean hasNewBankAccount() {
-        return payout > 0 && takings.previousStamp() != 0 && (takings.previousStamp() & ~SETS_LIMIT) != bankAccount();
-    }
-
-    long reserveBalance() {
-        return reserve == null ? 0 : Books.free(reserve);
+        final PayoutRecord last = takings.previousRecord();
+        return payout() > 0 && last.hasPayee() && last.payee() != merchant.party().fingerprint();
     }
 
     boolean movesReserve() {
-        return released > 0 || kept > 0;
+        return figures().released() > 0 || figures().kept() > 0;
     }
 
     /**
-     * Commands for the amounts, all or none. Each takes at most what its account has at that moment, whatever its credit limit: a refund
-     * that comes first makes the payout smaller.
+     * Commands that book the amounts, all or none. Each takes at most what its account has at that moment, whatever its credit limit: a
+     * refund that comes first makes the payout smaller.
      */
     Request<Outcome> commands(final Plan plan, final LocalDate date) {
         final long id = merchant.account();
-        final Command record = (payout > 0 ? move(Command.hold(), id, plan.bankAccount(), payout)
-            : Command.transfer().debitAccountId(plan.controlAccount()).creditAccountId(id).amount(0))
-            .id(Step.PAYOUT.id(date, id)).ledger(plan.ledger()).code(plan.codes().payout())
-            .userData128(new UUID(takings.cursorNs(), due)).userData64(plan.controlAccount()).userData32(stamp());
+        final Command record = payout() > 0 ? move(Command.hold(), id, plan.bankAccount(), payout())
+            : Command.transfer().debitAccountId(plan.controlAccount()).creditAccountId(id).amount(0);
+        recordData(plan).writeTo(record).id(Step.PAYOUT.id(date, id)).ledger(plan.ledger()).code(plan.codes().payout());
         if (!movesReserve()) {
             return record;
         }
         final List<Command> chain = new ArrayList<>();
-        if (released > 0) {
-            chain.add(move(Command.transfer(), merchant.reserveAccount(), id, released).id(Step.RELEASE.id(date, id)));
+        if (figures().released() > 0) {
+            chain.add(move(Command.transfer(), merchant.reserveAccount(), id, figures().released()).id(Step.RELEASE.id(date, id)));
         }
-        if (kept > 0) {
-            chain.add(move(Command.transfer(), id, merchant.reserveAccount(), kept).id(Step.KEEP.id(date, id)));
+        if (figures().kept() > 0) {
+            chain.add(move(Command.transfer(), id, merchant.reserveAccount(), figures().kept()).id(Step.KEEP.id(date, id)));
         }
         chain.forEach(command -> command.ledger(plan.ledger()).code(plan.codes().reserve()));
         chain.add(record);
         return Chain.of(chain);
     }
 
-    /** Takes the amounts from the ledger's records, whichever process has made them. */
-    void onRecords(final Transfer record, final Transfer release, final Transfer keep) {
-        isBooked = true;
-        isPaidElsewhere = record.userData32() != 0 && (record.userData32() & ~SETS_LIMIT) != bankAccount();
-        isEnded = record.kind().equals("hold") && !record.isOpen();
-        due = record.userData128().getLeastSignificantBits();
-        payout = record.amount();
-        released = release.result() == Reason.OK ? release.amount() : 0;
-        kept = keep.result() == Reason.OK ? keep.amount() : 0;
+    private PayoutRecord recordData(final Plan plan) {
+        final PayoutRecord last = takings.previousRecord();
+        final int payee = payout() == 0 && last.hasPayee() ? last.payee() : merchant.party().fingerprint();
+        return new PayoutRecord(plan.controlAccount(), takings.cursorNs(), figures().due(), payee, merchant.terms().setsLimit());
     }
 
-    private int stamp() {
-        final int paidTo = payout == 0 && takings.previousStamp() != 0 ? takings.previousStamp() & ~SETS_LIMIT : bankAccount();
-        return paidTo | (merchant.terms().setsLimit() ? SETS_LIMIT : 0);
-    }
-
-    private int bankAccount() {
-        if (bankAccount == 0) {
-            bankAccount = merchant.party().fingerprint();
-        }
-        return bankAccount;
+    private static long amount(final Transfer record) {
+        return record.result() == Reason.OK ? record.amount() : 0;
     }
 
     private static Command move(final Command command, final long from, final long to, final long amount) {

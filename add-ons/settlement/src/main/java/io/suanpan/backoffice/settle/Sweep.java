@@ -122,7 +122,7 @@ final class Sweep {
                 while (started < merchants.count() && open.size() <= WORKERS) {
                     final List<Merchant> next = merchants.next(Portion.MERCHANTS);
                     open.add(Workers.start(number -> {
-                        final List<Slip> slips = new Portion(books, local, schedule, kinds, pass, next).settle(recent, number);
+                        final List<Slip> slips = new Portion(books, local, schedule, kinds, pass).settle(next, recent, number);
                         if (statements != null) {
                             statements.writeOwn(slips.stream().filter(Slip::isListed).toList(), recent, number);
                         }
@@ -144,31 +144,32 @@ final class Sweep {
     }
 
     private void onSlip(final Slip slip, final StatementFiles statements, final BankFile payouts) throws IOException {
-        if (slip.problem != null) {
-            unexplained += slip.takings != null && slip.takings.isUnexplained ? 1 : 0;
-            problems.add(slip.merchant.account() == 0 ? "a row" : "account " + slip.merchant.account(), slip.problem);
+        if (slip.failure() != null) {
+            unexplained += slip.failure().isUnexplained() ? 1 : 0;
+            problems.add(slip.merchant().account() == 0 ? "a row" : "account " + slip.merchant().account(), slip.failure().text());
         } else {
-            slip.unclear.values().forEach(problems::ask);
+            slip.claims().unclearPayouts().forEach(problems::ask);
         }
         if (slip.isListed()) {
-            totals.onStatement(slip.takings.lines, slip.withheld);
+            totals.onStatement(slip.statement().lines(), slip.statement().withheld);
             if (statements != null) {
                 statements.add(slip);
             }
         }
-        if (slip.problem == null && slip.reserveBalance() > 0 && !runs.areWhole() && schedule.reserveDueNs(slip.merchant.terms()) == 0) {
-            problems.add("account " + slip.merchant.account(), "its reserve cannot be released, because the node forgets settlements"
+        if (slip.failure() == null && slip.reserve().balance() > 0 && !runs.areWhole()
+            && schedule.reserveDueNs(slip.merchant().terms()) == 0) {
+            problems.add("account " + slip.merchant().account(), "its reserve cannot be released, because the node forgets settlements"
                 + " before they are reserve.days old. Raise history.keep-for. The rest is settled");
         }
-        if (slip.isBooked && slip.payout > 0 && !slip.isEnded) {
-            totals.onPayout(slip.payout);
+        if (slip.isBooked() && slip.payout() > 0 && !slip.amounts().booking().isEnded()) {
+            totals.onPayout(slip.payout());
             if (slip.hasNewBankAccount()) {
-                final Party payee = slip.merchant.party();
-                changes.add("account " + slip.merchant.account(),
-                    plan.money(slip.payout) + " for " + payee.name() + " now go to " + (payee.account() + ' ' + payee.bank()).strip());
+                final Party payee = slip.merchant().party();
+                changes.add("account " + slip.merchant().account(),
+                    plan.money(slip.payout()) + " for " + payee.name() + " now go to " + (payee.account() + ' ' + payee.bank()).strip());
             }
             if (payouts != null) {
-                payouts.add(slip.merchant, slip.payout);
+                payouts.add(slip.merchant(), slip.payout());
             }
         }
     }

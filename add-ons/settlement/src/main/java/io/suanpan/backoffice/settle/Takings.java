@@ -1,9 +1,9 @@
 package io.suanpan.backoffice.settle;
 
 import io.suanpan.backoffice.settle.calculation.Calculation;
-import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.calculation.Line;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.PayoutRecord;
 import io.suanpan.backoffice.settle.stored.ReturnsByHand;
 import io.suanpan.backoffice.settle.stored.Standing;
 import io.suanpan.backoffice.settle.stored.Step;
@@ -21,8 +21,7 @@ import java.util.List;
  * Sums of one merchant's postings since its last settlement. Reads them backwards, and keeps no row.
  *
  * <p>The amount that is due follows from the account's balance, less the takings that are not due yet. So money that was paid is never due
- * again, and money that was not paid always is. The record of the last settlement only says where this statement begins: its
- * {@code user_data_128} has the time of the first posting that it left out, and the amount that was due then.
+ * again, and money that was not paid always is. The last {@link PayoutRecord} only says where this statement begins.
  */
 final class Takings {
     /** Rows of the first page, and of a first page that has no earliest time. */
@@ -34,16 +33,16 @@ final class Takings {
     private static final String LOST = "the node has lost postings of the account, or cannot read them, so its reserve is not known. "
         + "Rebuild the history. If that is impossible, settle the merchant once by terms without a reserve";
 
-    final long[] lines = new long[Line.ALL.size()];
+    /** True if the run before has failed to pay the merchant. */
+    final boolean isOverdue;
 
     /** Transfers from the bank account that can be returns of payouts, and their reversals. */
     final List<StatementRow> fromBank = new ArrayList<>();
     /** Book dates of the payouts whose money has come back. */
     final List<LocalDate> cameBack = new ArrayList<>();
-    /** True if the rows or the amounts do not add up. */
-    boolean isUnexplained;
     /** True if the plan's start has ended the reading before any record. */
     boolean endsAtStart;
+    private final long[] lines = new long[Line.ALL.size()];
     private final Schedule schedule;
     private final long account;
     /** Last book date that is due; null = {@link #cursorNs} is given. */
@@ -52,8 +51,6 @@ final class Takings {
     private long cursorNs;
     private long notDue;
     private long laterDebits;
-    /** Money that holds reserve, as {@link #free} has found it. */
-    private long held;
     private boolean hasPostings;
     private StatementRow newest;
     /** Posted balances before the oldest row so far. They show a row that is missing or wrong. */
@@ -63,6 +60,7 @@ final class Takings {
     private StatementRow firstDue;
     private StatementRow lastDue;
     private StatementRow previous;
+    private PayoutRecord previousRecord = PayoutRecord.NONE;
     private long formerReserve;
     private long returnFees;
     private long previousBegunNs;
@@ -81,14 +79,25 @@ final class Takings {
     private boolean isOfCache;
     private boolean isDone;
     private String problem;
+    private boolean isUnexplained;
 
-    /** Begins the sums for a cutoff, or again those of an existing record. */
-    Takings(final Schedule schedule, final long account, final LocalDate cutoff, final Transfer record) {
+    private Takings(final Schedule schedule, final long account, final LocalDate cutoff, final long cursorNs, final boolean isOverdue) {
         this.schedule = schedule;
         this.account = account;
-        this.cutoff = record == null ? cutoff : null;
-        cursorNs = record == null ? schedule.untilNs : record.userData128().getMostSignificantBits();
+        this.cutoff = cutoff;
+        this.cursorNs = cursorNs;
+        this.isOverdue = isOverdue;
         reachedNs = schedule.untilNs;
+    }
+
+    /** Begins the sums of the book dates up to a cutoff. */
+    static Takings upTo(final Schedule schedule, final long account, final LocalDate cutoff, final boolean isOverdue) {
+        return new Takings(schedule, account, cutoff, schedule.untilNs, isOverdue);
+    }
+
+    /** Begins the sums of a payout that is booked already. */
+    static Takings of(final Schedule schedule, final long account, final PayoutRecord booked) {
+        return new Takings(schedule, account, null, booked.nextStatementNs(), false);
     }
 
     boolean isDone() {
@@ -103,13 +112,12 @@ final class Takings {
         }
     }
 
-    /** Notes that those were all rows from a time on. Returns false if there were none: the pages then begin with the newest. */
-    boolean endRecent(final long sinceNs) {
+    /** Notes that those were all rows from a time on. If there were none, the pages begin with the newest. */
+    void endRecent(final long sinceNs) {
         if (newest != null) {
             reachedNs = sinceNs;
             isDone |= reachedNs <= floorNs;
         }
-        return newest != null;
     }
 
     /** Request for the next page. Without an earliest time, pages begin small, because older rows come from the disk. */
@@ -194,9 +202,13 @@ final class Takings {
         return hasPostings;
     }
 
-    /** {@code user_data_32} of the last record, as {@link Slip} has made it; 0 = none is known. */
-    int previousStamp() {
-        return previous == null ? 0 : previous.userData32();
+    /** Data of the last settlement; {@link PayoutRecord#NONE} if none was found. */
+    PayoutRecord previousRecord() {
+        return previousRecord;
+    }
+
+    LocalDate cutoff() {
+        return cutoff;
     }
 
     StatementRow firstDue() {
@@ -224,7 +236,7 @@ final class Takings {
 
     /** The last record, if another plan has made it; otherwise null. */
     Transfer ofFormerPlan() {
-        return previous == null || previous.userData64() == schedule.plan.controlAccount() ? null : previous;
+        return previous == null || previousRecord.controlAccount() == schedule.plan.controlAccount() ? null : previous;
     }
 
     /** Account of the newest movement of the reserve in the rows that were read; 0 = none. */
@@ -235,6 +247,11 @@ final class Takings {
     /** Reason why the sums are not known; null = they are. */
     String problem() {
         return problem;
+    }
+
+    /** Returns true if that reason is rows that do not add up. */
+    boolean isUnexplained() {
+        return isUnexplained;
     }
 
     /** End of a message about rows that do not add up. The cache is a copy of the history, so it can have the history's fault. */
@@ -274,38 +291,34 @@ final class Takings {
         return schedule.untilNs == Long.MAX_VALUE && newest != null ? newest.timestampNs() + 1 : schedule.untilNs;
     }
 
-    /** Control total of some amounts. Call it after {@link #sums}. */
-    long unexplained(final List<Claim> claims, final long posted, final long toReserve, final long payout, final long minimum,
-        final long most) {
-        return new MerchantTotal(posted, balance(), held, notDue, toReserve, payout, minimum, most).unexplained(claims, cutoff);
-    }
-
-    /** Input of the calculation. The account is as for {@link #free}. */
+    /** Input of the calculation. The account is as for {@link #held}. */
     Calculation.Sums sums(final Account now, final long reserve, final long reserveDue) {
-        return new Calculation.Sums(cutoff, free(now), lines[Line.PAYMENTS.ordinal()], notDue, laterDebits, reserve, reserveDue);
+        return new Calculation.Sums(cutoff, balance() - held(now), lines[Line.PAYMENTS.ordinal()], notDue, laterDebits, reserve,
+            reserveDue);
     }
 
     /**
-     * Balance less holds when the run began.
+     * Money that holds reserved when the run began.
      *
      * @param now the account, or null. A hold that expires has no row, so only the account shows that
      */
-    private long free(final Account now) {
+    long held(final Account now) {
         if (newest == null) {
-            held = standing == null ? 0 : standing.debitsPending();
-            return standing == null ? 0 : standing.balance() - held;
+            return standing == null ? 0 : standing.debitsPending();
         }
-        held = Math.min(newest.debitsPending(), now != null && endsAt(now) ? now.debitsPending() : Long.MAX_VALUE);
-        return newest.creditsPosted() - newest.debitsPosted() - held;
+        return Math.min(newest.debitsPending(), now != null && endsAt(now) ? now.debitsPending() : Long.MAX_VALUE);
     }
 
-    /** Completes the lines, so that they add up to the payout. */
-    void close(final long due, final long released, final long kept, final long payout) {
-        add(Line.HOLDS, previous == null ? -held : 0);
-        add(previous == null ? Line.BROUGHT_FORWARD : Line.HOLDS, due - Arrays.stream(lines).sum());
-        add(Line.RESERVE_RELEASED, released);
-        add(Line.RESERVE_KEPT, -kept);
-        add(Line.CARRIED_FORWARD, payout - (due + released - kept));
+    /** All lines of the statement, so that they add up to the payout. */
+    long[] statementLines(final Calculation figures, final long held) {
+        final long[] all = lines.clone();
+        all[Line.HOLDS.ordinal()] -= previous == null ? held : 0;
+        final long rest = figures.due() - Arrays.stream(all).sum();
+        all[(previous == null ? Line.BROUGHT_FORWARD : Line.HOLDS).ordinal()] += rest;
+        all[Line.RESERVE_RELEASED.ordinal()] = figures.released();
+        all[Line.RESERVE_KEPT.ordinal()] = -figures.kept();
+        all[Line.CARRIED_FORWARD.ordinal()] = figures.payout() - (figures.due() + figures.released() - figures.kept());
+        return all;
     }
 
     /** Returns true if the balances after a row are those before the row that follows it. */
@@ -348,9 +361,10 @@ final class Takings {
     private void onRecord(final StatementRow row) {
         if (previous == null) {
             previous = row;
+            previousRecord = PayoutRecord.of(row);
             previousBegunNs = schedule.begunNs(row);
-            floorNs = row.userData128().getMostSignificantBits();
-            add(Line.BROUGHT_FORWARD, row.userData128().getLeastSignificantBits() - row.amount());
+            floorNs = previousRecord.nextStatementNs();
+            add(Line.BROUGHT_FORWARD, previousRecord.due() - row.amount());
         }
     }
 

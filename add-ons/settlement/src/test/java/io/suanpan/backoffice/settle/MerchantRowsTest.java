@@ -117,9 +117,9 @@ class MerchantRowsTest extends OnLedger {
         final Acquirer books = acquirer(Acquirer.DAILY).merchants(1);
         List.of(100, 200, 300).forEach(amount -> books.pay(1, amount));
         final LocalDate date = books.cut();
-        final Takings takings = new Takings(new Schedule(books.plan(), Runs.read(books.client, books.control), date,
+        final Takings takings = Takings.upTo(new Schedule(books.plan(), Runs.read(books.client, books.control), date,
             new Clearance(Withholding.NONE, List.of(), null, null), Map.of()),
-            books.account(1), date, null);
+            books.account(1), date, false);
         final Statement all = Statement.of(books.account(1)).newestFirst();
         final List<StatementRow> rows = books.client.execute(all).rows();
         if (isOfCache) {

@@ -69,19 +69,19 @@ function dates(today, noted, lateS, plans) {
 }
 
 /**
- * The marks of the settlements are newer than the night's note: a person can book the bank's answers too.
+ * The settlements are newer than the night's note: a person can book the bank's answers too.
  * @type {(night: Night, plans: Night[][]) => any}
  */
 function paidOut(night, plans) {
   const day = dayOf(night.book_date);
   const runs = plans.flatMap(all => all[0]?.day <= day && all.find(run => run.day >= day) || []);
   if (!runs.length || night.paid_out === 'stopped') return state(night, 'paid_out');
-  const troubled = runs.filter(run => run.day === day && (run.failed > 0 || run.isWatched));
+  const troubled = runs.filter(run => run.day === day && (run.failed > 0 || run.in_doubt));
   if (troubled.length) {
     return troubled.map(run =>
       badge('warn', run.failed > 0 ? t('{0} failed', money(run.failed, run.ledger)) : t('Some are unclear')));
   }
-  const isPaid = runs.length === plans.length && runs.every(run => run.isAnswered || !run.total);
+  const isPaid = runs.length === plans.length && runs.every(run => run.answered || !run.total);
   return state(isPaid ? { paid_out: runs.some(run => run.day === day) ? 'done' : 'covered' } : night, 'paid_out');
 }
 

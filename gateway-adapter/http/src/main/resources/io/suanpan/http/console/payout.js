@@ -77,8 +77,8 @@ const postings = (calls, ledger) => table(t('Postings'), calls, [
   [t('Fees'), call => call.fee ? amount(call.fee, ledger) : NONE, 'number'],
   [t('Net'), call => h('b', money(call.gross + call.fee, ledger)), 'number']]);
 
-/** @type {(id?: string) => boolean} */
-const isOfSettlement = id => Boolean(id) && BigInt(idOf(id)) >> 104n === 0x5E771En;
+/** @type {(id: string | undefined, prefix: string) => boolean} */
+const hasPrefix = (id, prefix) => Boolean(id) && BigInt(idOf(id)).toString(16).padStart(32, '0').startsWith(prefix);
 
 /**
  * Adds up the postings of one command, oldest first. A fee goes the other way than the first, or has another code or receiver.
@@ -110,8 +110,8 @@ async function loadPage(found, to) {
   /** @type {Row[]} */
   const calls = [];
   for (const rows of whole) {
-    const posted = rows.filter(row => !PENDING.includes(row.kind) && row.reversed !== 'hold' && !isOfSettlement(row.id)
-      && !isOfSettlement(parentOf(row)));
+    const posted = rows.filter(row => !PENDING.includes(row.kind) && row.reversed !== 'hold'
+      && ![row.id, parentOf(row)].some(id => hasPrefix(id, found.own_id_prefix)));
     if (posted.length) calls.push(await addUp(posted, found.account));
   }
   return { ...page, calls, next: page.next && BigInt(whole.at(-1)?.[0].timestamp) - 1n };

@@ -1,13 +1,9 @@
-// Reads payouts from the node, and the sums of whole settlements from their marks. The classes Step, Remark and Notices define those.
-// A day is an epoch day.
-import { idOf, readInBounds } from './story.js';
+// Reads payouts and the totals of settlements from the node. A day is an epoch day.
+import { readInBounds } from './story.js';
 
 const DAY_MS = 86400000;
-const STEPS = { turn: 8, paidOut: 9, remark: 15 };
-const REMARKS = { watched: 1, closed: 3, sums: 6, failed: 7 };
 /** States in which the merchant's account has the money. */
 const STAYS = ['carried', 'withheld', 'given_back', 'returned'];
-const MARKS = 1000;
 /** Days in which a payout is searched: the longest cycle, and a month for an account without known terms. */
 const [MOST_DAYS, FEW_DAYS] = [600, 35];
 
@@ -17,64 +13,18 @@ const [MOST_DAYS, FEW_DAYS] = [600, 35];
 export const dayOf = date => Date.parse(date) / DAY_MS;
 /** @type {(day: number) => string} */
 export const dateOf = day => new Date(day * DAY_MS).toISOString().slice(0, 10);
-/** @type {(id: string) => bigint[]} */
-const halves = id => [BigInt(idOf(id)) >> 64n, BigInt(idOf(id))].map(half => BigInt.asIntN(64, half));
+
+/** @type {(run: Row) => Row} */
+const shownRun = run => ({ ...run, day: dayOf(run.book_date),
+  ...'fees' in run && { rest: BigInt(run.total) - BigInt(run.payments) - BigInt(run.refunds) - BigInt(run.fees) } });
 
 /**
- * Last version that was done. Versions have no gaps, so it takes growing steps to their end.
- * @type {(readVersion: (version: number) => Promise<Row | null>, most: number) => Promise<Row | undefined>}
- */
-async function newest(readVersion, most) {
-  let last;
-  let count = 0;
-  for (let end = most; count < end;) {
-    const version = Math.min(Math.max(0, 2 * count - 1), (count + end) >> 1);
-    const found = await readVersion(version);
-    if (found) [last, count] = [found, version + 1];
-    else end = version;
-  }
-  while (last && last.result !== 'ok') last = --count ? await readVersion(count - 1) : null;
-  return last ?? undefined;
-}
-
-/** @type {(place: number) => Promise<Row | undefined>} */
-const planNotice = place => newest(version =>
-  readInBounds(`/v1/transfers/${(0x5E771Fn << 40n | BigInt(version) << 16n | 0x8000n) << 64n | 1n << 63n | BigInt(place)}`), 1 << 24);
-
-/**
- * Recent finished settlements of a plan, oldest first.
- * @type {(control: string) => Promise<Row[]>}
- */
-async function loadRuns(control) {
-  const page = await readInBounds(`/v1/accounts/${control}/transfers`, { reversed: true, credits: true, limit: MARKS });
-  const runs = new Map();
-  for (const mark of page?.transfers.reverse() ?? []) {
-    const [high] = halves(mark.id);
-    const [day, kind, remark] = [high >> 16n & 0xFFFFFFn, high >> 8n & 15n, high >> 1n & 127n].map(Number);
-    if (high >> 40n === 0x5E771En) runs.set(day, { day, ledger: mark.ledger, ...runs.get(day), ...told(mark, kind, remark) });
-  }
-  return [...runs.values()].filter(run => 'total' in run).sort((a, b) => a.day - b.day)
-    .map(run => 'fees' in run ? { ...run, rest: run.total - run.payments - run.refunds - run.fees } : run);
-}
-
-/** @type {(mark: Row, kind: number, remark: number) => Row | undefined} */
-function told(mark, kind, remark) {
-  const number = BigInt.asIntN(64, BigInt(mark.user_data_64));
-  const [payments, refunds] = halves(mark.user_data_128);
-  if (kind === STEPS.turn && mark.user_data_32) return { total: number };
-  if (kind === STEPS.paidOut) return { isAnswered: true };
-  return kind !== STEPS.remark ? {} : { [REMARKS.watched]: { isWatched: true }, [REMARKS.closed]: { isWatched: false },
-    [REMARKS.sums]: { payments, refunds, fees: number }, [REMARKS.failed]: { failed: number, isWatched: false } }[remark];
-}
-
-/**
- * Settlements of each plan of the night. None if the key does not see all plans.
+ * Recent settlements of each plan of the end-of-day run, oldest first. None if the key does not see all plans.
  * @type {() => Promise<Row[][]>}
  */
 export async function loadPlans() {
-  const length = (await planNotice(1))?.user_data_32 ?? 0;
-  const plans = await Promise.all(Array.from({ length }, (_, i) => planNotice(i + 1)));
-  return plans.every(Boolean) ? Promise.all(plans.map(plan => loadRuns(plan?.debit_account_id))) : [];
+  const { plans = [] } = await readInBounds('/v1/settlements') ?? {};
+  return plans.map((/** @type {Row} */ plan) => plan.settlements.map(shownRun));
 }
 
 /** @type {(payout: Row) => Row} */

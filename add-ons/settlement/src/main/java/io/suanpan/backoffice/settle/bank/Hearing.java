@@ -9,6 +9,7 @@ import io.suanpan.backoffice.settle.stored.Payout;
 import io.suanpan.backoffice.settle.stored.PayoutBook;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.PayoutReader;
+import io.suanpan.backoffice.settle.stored.PayoutRecord;
 import io.suanpan.backoffice.settle.stored.PayoutState;
 import io.suanpan.backoffice.settle.stored.Remark;
 import io.suanpan.backoffice.settle.stored.Run;
@@ -110,8 +111,7 @@ final class Hearing implements Closeable {
         readRuns();
         final Run run = runs.of(number.bookDate());
         final Transfer hold = books.records(List.of(number.holdId())).get(0);
-        if (run == null || run.state() == Run.State.BEGUN
-            || (number.isFile() ? number.account() : isPayout(hold) ? hold.userData64() : 0) != plan.controlAccount()) {
+        if (run == null || run.state() == Run.State.BEGUN || !isOfPlan(number, hold)) {
             throw new SettleException(number + " is no payout and no bank file of this plan. Look for a typo, and check --plan");
         }
         dates.add(run.bookDate());
@@ -151,11 +151,16 @@ final class Hearing implements Closeable {
         runs = new Runs(books, plan.controlAccount());
     }
 
-    /** Last day whose returns a person may have booked. Release 5dd34a37, whose holds have no stamp, has left all of them to persons. */
+    private boolean isOfPlan(final PayoutNumber number, final Transfer hold) {
+        return number.isFile() ? number.account() == plan.controlAccount()
+            : isPayout(hold) && PayoutRecord.of(hold).controlAccount() == plan.controlAccount();
+    }
+
+    /** Last day whose returns a person may have booked. Release 0.3, whose holds name no payee, has left all of them to persons. */
     private LocalDate bookedByHand(final LocalDate proved) {
         final boolean[] isOld = new boolean[1];
         runs.all().stream().filter(run -> run.payouts() > 0).reduce((earlier, later) -> later)
-            .ifPresent(run -> runs.payouts(run, hold -> isOld[0] |= hold.userData32() == 0));
+            .ifPresent(run -> runs.payouts(run, hold -> isOld[0] |= !PayoutRecord.of(hold).hasPayee()));
         return isOld[0] && runs.last().bookDate().isAfter(proved) ? runs.last().bookDate() : proved;
     }
 
@@ -343,7 +348,7 @@ final class Hearing implements Closeable {
                 : Effect.OF_OTHER_PLANS);
         } else if (!isPayout(hold)) {
             problem(verdict, "the ledger has no such payout");
-        } else if (hold.userData64() != plan.controlAccount()) {
+        } else if (!isOfPlan(verdict.number(), hold)) {
             count(Effect.OF_OTHER_PLANS);
         } else if (run == null || run.state() == Run.State.BEGUN) {
             problem(verdict, "its settlement is not finished, so no bank file has it");

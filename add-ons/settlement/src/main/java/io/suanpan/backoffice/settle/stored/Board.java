@@ -49,7 +49,7 @@ public final class Board {
     }
 
     /** Note without data. */
-    public static Command note(final Plan plan, final UUID id) {
+    static Command note(final Plan plan, final UUID id) {
         return Command.transfer().id(id).debitAccountId(plan.controlAccount()).creditAccountId(account(plan.ledger())).amount(0)
             .ledger(plan.ledger()).code(plan.codes().payout());
     }

@@ -41,6 +41,14 @@ final class NoticeReader {
             .orElse(null);
     }
 
+    /** Control accounts of the plans of the end-of-day run; none if one of them is not published. */
+    List<Long> plans() {
+        final int count = newest(Notices.Kind.PLAN, 1, 0).map(Transfer::userData32).orElse(0);
+        final List<Long> controls = IntStream.rangeClosed(1, count).mapToObj(place -> newest(Notices.Kind.PLAN, place, 0))
+            .flatMap(Optional::stream).map(Transfer::debitAccountId).toList();
+        return controls.size() == count ? controls : List.of();
+    }
+
     /** First payday for the takings of a book date whose settlement is still to come; null = none is known. */
     LocalDate payday(final Published of, final LocalDate takings, final LocalDate settled) {
         final Cycle cycle = of.terms.cycle();

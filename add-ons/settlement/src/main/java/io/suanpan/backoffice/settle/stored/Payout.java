@@ -65,9 +65,10 @@ public final class Payout {
         state = PayoutState.values()[newer.userData32() & ((1 << STATE_BITS) - 1)];
         reach = Reach.values()[newer.userData32() >>> STATE_BITS & ((1 << REACH_BITS) - 1)];
         evidence = newer.userData32() >>> (STATE_BITS + REACH_BITS);
-        fee = newer.userData64();
-        debitLine = newer.userData128().getMostSignificantBits();
-        creditLine = newer.userData128().getLeastSignificantBits();
+        final PayoutNote lines = PayoutNote.of(newer);
+        fee = lines.fee();
+        debitLine = lines.debitLine();
+        creditLine = lines.creditLine();
     }
 
     /** Returns true if the hold was ended without a note: by a plain answer, an earlier release or a person. */
@@ -146,6 +147,11 @@ public final class Payout {
     public void become(final PayoutState next) {
         state = next;
         isChanged = true;
+    }
+
+    /** Control account of the plan that has made it. */
+    public long controlAccount() {
+        return PayoutRecord.of(hold).controlAccount();
     }
 
     public PayoutState state() {
@@ -250,7 +256,7 @@ public final class Payout {
     }
 
     Command blankNote(final UUID id) {
-        return Command.transfer().id(id).debitAccountId(hold.userData64()).creditAccountId(hold.creditAccountId()).amount(0)
+        return Command.transfer().id(id).debitAccountId(controlAccount()).creditAccountId(hold.creditAccountId()).amount(0)
             .ledger(hold.ledger()).code(hold.code());
     }
 

@@ -101,9 +101,4 @@ public record PayoutNumber(LocalDate bookDate, long account, boolean isFile) {
     public String toString() {
         return bookDate.getYear() * 10_000 + bookDate.getMonthValue() * 100 + bookDate.getDayOfMonth() + (isFile ? "-C" : "-") + account;
     }
-
-    /** Payout whose note a row of the bank's mirror is; null = it is no note. {@link Payout#toNote} says what that has. */
-    public static PayoutNumber ofNote(final UUID id) {
-        return Step.of(id, Step.account(id)) == Step.NOTE ? new PayoutNumber(Step.date(id), Step.account(id), false) : null;
-    }
 }

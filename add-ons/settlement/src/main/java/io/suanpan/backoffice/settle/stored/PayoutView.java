@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 
 /** Payouts and terms as JSON, from what the settlements have left in the ledger. It calculates no amount again. For one request. */
 public final class PayoutView {
-    /** Marks in which the newest settlement is searched. */
-    private static final int MARKS = 1_000;
+    /** Newest marks of a plan that a request reads. */
+    static final int MARKS = 1_000;
     private static final int DATES_A_PAGE = 400;
     private static final int NOTES_A_PAGE = 2_000;
     /** A plan needs a number of ISO 4217. */
@@ -140,31 +140,34 @@ public final class PayoutView {
     }
 
     private void write(final PayoutNumber number, final Transfer record) {
+        final PayoutRecord data = PayoutRecord.of(record);
         json.name("id").text(number.toString()).name("account_id").unsigned(number.account()).name("ledger").plain(record.ledger())
             .name("book_date").text(number.bookDate().toString()).name("amount").unsigned(record.amount())
-            .name("timestamp").unsigned(record.timestampNs()).name("takings_until").unsigned(record.userData128().getMostSignificantBits());
+            .name("timestamp").unsigned(record.timestampNs()).name("takings_until").unsigned(data.nextStatementNs())
+            .name("own_id_prefix").text(Step.idPrefix());
         if (record.amount() == 0) {
             json.name("state").text("carried");
         } else {
             final Payout payout = reader.complete(List.of(new Payout(number, record))).get(0);
+            final LocalDate payday = notices.workingDay(data.controlAccount(), record.bookDate());
             json.name("state").text(word(payout.state())).name("payday")
-                .text(Objects.requireNonNullElse(notices.workingDay(record.userData64(), record.bookDate()), record.bookDate()).toString());
+                .text(Objects.requireNonNullElse(payday, record.bookDate()).toString());
             if (payout.state().freesMoney()) {
                 Stream.of(Step.GIVE_BACK, Step.RETURN).flatMap(step -> reader.done(payout, step).stream()).mapToLong(Transfer::timestampNs)
                     .max().ifPresent(timeNs -> json.name("back_at").unsigned(timeNs));
             }
         }
-        writeLines(number, record);
+        writeLines(number, record, data);
     }
 
-    private void writeLines(final PayoutNumber number, final Transfer record) {
-        final Breakdown parts = Breakdown.read(books, record.userData64(), number);
+    private void writeLines(final PayoutNumber number, final Transfer record, final PayoutRecord data) {
+        final Breakdown parts = Breakdown.read(books, data.controlAccount(), number);
         final List<Transfer> moves = books
             .records(Stream.of(Step.RELEASE, Step.KEEP).map(step -> step.id(number.bookDate(), number.account())).toList());
         final long[] reserve = moves.stream().mapToLong(move -> move.result() == Reason.OK ? move.amount() : 0).toArray();
         moves.stream().filter(move -> move.result() == Reason.OK).findAny().ifPresent(move -> json.name("reserve_account_id")
             .unsigned(move.debitAccountId() == number.account() ? move.creditAccountId() : move.debitAccountId()));
-        final long due = record.userData128().getLeastSignificantBits();
+        final long due = data.due();
         final long withheld = parts == null ? 0 : parts.withheld();
         json.name("lines").startObject();
         if (parts == null) {

@@ -1,5 +1,7 @@
 package io.suanpan.backoffice.settle.stored;
 
+import java.util.UUID;
+
 /** Fact about a run, with a number. It is a mark of {@link Step#REMARK}, and can be made many times. Ledgers store the positions. */
 public enum Remark {
     /** The bank has accepted the file. */
@@ -27,5 +29,12 @@ public enum Remark {
     /** The decision to pay by the books, from the epoch day in the number on. The plan or a person has made it. */
     UNRECONCILED,
     /** Number of merchants whose control totals have failed. */
-    UNEXPLAINED
+    UNEXPLAINED;
+
+    private static final Remark[] ALL = values();
+
+    /** Kind that an id of {@link Step#REMARK} names; null = a later release has added it. */
+    static Remark of(final UUID id) {
+        return Step.attempt(id) < ALL.length ? ALL[Step.attempt(id)] : null;
+    }
 }

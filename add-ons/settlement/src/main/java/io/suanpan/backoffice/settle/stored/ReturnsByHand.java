@@ -132,7 +132,7 @@ public final class ReturnsByHand {
             return;
         }
         if (plan != null) {
-            final Runs runs = new Runs(books, payout.hold.userData64());
+            final Runs runs = new Runs(books, payout.controlAccount());
             final Run run = runs.of(payout.number.bookDate());
             books.require("a note on a payout", payout.suspects.ask(payout, suspects));
             books.require("a mark", run == null ? List.of() : List.of(runs.remark(plan, run, Remark.WATCHED, 0)));

@@ -245,7 +245,8 @@ public final class Runs {
         final LocalDate date = run.bookDate();
         final Statement rows = Statement.of(run.bankAccount()).creditsOnly().fromNs(fromNs).toNs(toNs);
         final boolean isWhole = books.walk(rows, row -> {
-            if (row.amount() > 0 && row.userData64() == control && row.id().equals(Step.PAYOUT.id(date, row.debitAccountId()))) {
+            if (row.amount() > 0 && PayoutRecord.of(row).controlAccount() == control
+                && row.id().equals(Step.PAYOUT.id(date, row.debitAccountId()))) {
                 reader.accept(row);
             }
         });
@@ -285,8 +286,8 @@ public final class Runs {
             restored = row;
         } else if (row.id().equals(Step.REMARK.id(LocalDate.EPOCH, Step.account(row.id()), Remark.WITHHELD.ordinal()))) {
             withholdings.put(row.timestampNs(), row);
-        } else if (Step.of(row.id(), Step.account(row.id())) == Step.REMARK && Step.attempt(row.id()) < Remark.values().length) {
-            final Remark remark = Remark.values()[Step.attempt(row.id())];
+        } else if (Step.of(row.id()) == Step.REMARK && Remark.of(row.id()) != null) {
+            final Remark remark = Remark.of(row.id());
             remarks.computeIfAbsent(Step.date(row.id()), date -> new EnumMap<>(Remark.class))
                 .merge(remark, remark == Remark.WATCHED ? 1 : row.userData64(), (old, own) -> remark == Remark.WATCHED ? old + own : own);
         }

@@ -10,7 +10,7 @@ import java.util.UUID;
 
 /**
  * Keeps the starts of statements true in books that are restored from files. The record of a payout has the time at which the merchant's
- * next statement starts, see {@code Takings}: soon after a day-cut, or at the beginning of its run. A restore can delay commands by
+ * next statement starts, see {@link PayoutRecord}: soon after a day-cut, or at the beginning of its run. A restore can delay commands by
  * microseconds. A posting that moved past that time would count in two statements, so the time moves with the day-cut or the run.
  */
 public final class StatementStarts implements PayoutTimes {
@@ -30,7 +30,6 @@ public final class StatementStarts implements PayoutTimes {
     }
 
     private static Step step(final Id128 id) {
-        final UUID uuid = new UUID(id.hi(), id.lo());
-        return Step.of(uuid, Step.account(uuid));
+        return Step.of(new UUID(id.hi(), id.lo()));
     }
 }

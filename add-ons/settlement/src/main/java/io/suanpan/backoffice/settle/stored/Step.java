@@ -55,6 +55,11 @@ public enum Step {
     private static final long LOW_62 = -1L >>> 2;
     private static final Step[] ALL = values();
 
+    /** Beginning of all these ids, as UUIDs in text. */
+    static String idPrefix() {
+        return Long.toHexString(PREFIX);
+    }
+
     public UUID id(final LocalDate date, final long account) {
         return id(date, account, 0);
     }
@@ -70,6 +75,11 @@ public enum Step {
         final long hi = id.getMostSignificantBits();
         final int step = (int) (hi >>> 8 & 15);
         return hi >>> 40 == PREFIX && id.equals(ALL[step].id(date(id), account, attempt(id))) ? ALL[step] : null;
+    }
+
+    /** Step of an id of any account; null = no settlement has made it. */
+    static Step of(final UUID id) {
+        return of(id, account(id));
     }
 
     public static long account(final UUID id) {

@@ -3,6 +3,8 @@ package io.suanpan.backoffice.settle.stored;
 import io.suanpan.client.Command;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
+import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.ledger.books.Posting;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -25,6 +27,8 @@ final class Suspects {
     /** {@code user_data_32} of an answer. A question has 0. */
     private static final int IS_RETURN = 1;
     private static final int IS_DEPOSIT = 2;
+    /** Version of the UUIDs of the notes. */
+    private static final int NAME_BASED = 3;
 
     final List<Transfer> open;
     /** Transfers that a person has called other money. */
@@ -60,6 +64,12 @@ final class Suspects {
             .filter(row -> ReturnsByHand.net(row) > 0
                 && (booking == null || row.timestampNs() > booking.timestampNs() || row.id().equals(booking.userData128())))
             .toList(), answers.keySet().stream().filter(id -> answers.get(id) == IS_DEPOSIT).collect(Collectors.toSet()), booking, count);
+    }
+
+    /** Returns true if a transfer of 0 has the form of these notes. Their ids are hashes, so only the form shows it. */
+    static boolean isNote(final UUID id, final Posting posting) {
+        return id.version() == NAME_BASED && posting.merchantReference().isEmpty() && !posting.userData128().equals(Id128.ZERO)
+            && posting.userData64() == 0 && posting.userData32() >= 0 && posting.userData32() <= IS_DEPOSIT;
     }
 
     /** Returns true if no transfer was ever in question. */
