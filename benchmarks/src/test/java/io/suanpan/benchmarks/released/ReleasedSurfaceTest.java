@@ -143,18 +143,25 @@ class ReleasedSurfaceTest {
         }
     }
 
-    private static List<String> corrected(final String start) throws IOException {
-        return Files.readAllLines(Survey.RELEASED.resolve("corrected.txt")).stream().filter(line -> line.startsWith(start))
-            .map(line -> line.substring(start.length())).toList();
+    private static List<String> corrected(final Path directory, final String start) throws IOException {
+        final Path file = directory.resolve("corrected.txt");
+        return !Files.exists(file) ? List.of()
+            : Files.readAllLines(file).stream().filter(line -> line.startsWith(start)).map(line -> line.substring(start.length())).toList();
+    }
+
+    /** Facts that must stand in place of wrong ones. */
+    private static Surface right(final Path directory, final String name) throws IOException {
+        final Surface right = new Surface();
+        corrected(directory, name + " + ").forEach(fact -> right.add(fact.split(": ", 2)[0], fact.split(": ", 2)[1]));
+        return right;
     }
 
     private static void assertKept(final List<Path> releases, final String name, final Surface now, final List<String> skipped)
         throws IOException {
-        final Surface right = new Surface();
-        corrected(name + " + ").forEach(fact -> right.add(fact.split(": ", 2)[0], fact.split(": ", 2)[1]));
-        final List<String> wrong = corrected(name + " - ");
-        final List<String> broken = new ArrayList<>(right.brokenBy(now));
+        final List<String> wrong = corrected(Survey.RELEASED, name + " - ");
+        final List<String> broken = new ArrayList<>(right(Survey.RELEASED, name).brokenBy(now));
         for (final Path release : releases) {
+            broken.addAll(right(release, name).brokenBy(now));
             final Path file = release.resolve("contradicted.txt");
             final List<String> contradicted = Files.exists(file) ? Files.readAllLines(file) : List.of();
             Surface.read(release.resolve(name + ".tsv")).brokenBy(now).stream().filter(fact -> wrong.stream().noneMatch(fact::matches))

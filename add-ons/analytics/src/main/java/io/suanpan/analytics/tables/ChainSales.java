@@ -2,6 +2,7 @@ package io.suanpan.analytics.tables;
 
 import io.suanpan.backoffice.events.PaymentEvent;
 import io.suanpan.backoffice.postings.Movement;
+import io.suanpan.backoffice.settle.stored.Notes;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.ledger.books.Posting;
 import io.suanpan.engine.ledger.books.PostingRole;
@@ -51,8 +52,10 @@ final class ChainSales {
             legs.add(leg);
             if (payment.isCall()) {
                 leg.role = Role.ofCall(leg.posting, payment.order());
+            } else if (made.size() == 1 && Notes.isNote(leg.posting)) {
+                leg.role = Role.NOTE;
             }
-            if (leg.posting.kind() == Operation.TRANSFER || leg.posting.kind() == Operation.CAPTURE) {
+            if (leg.role != Role.NOTE && (leg.posting.kind() == Operation.TRANSFER || leg.posting.kind() == Operation.CAPTURE)) {
                 paid.add(leg);
             }
         }

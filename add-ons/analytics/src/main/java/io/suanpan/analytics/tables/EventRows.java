@@ -98,7 +98,8 @@ final class EventRows {
         }
         if (payment.operation() == Operation.FAIL_REFUND) {
             addFailure(payment, posted);
-        } else if (!posted.isEmpty() && payment.operation() != Operation.DISPUTE_ORDER && payment.operation() != Operation.CLOSE_DISPUTE) {
+        } else if (!posted.isEmpty() && posted.get(0).role != Role.NOTE && payment.operation() != Operation.DISPUTE_ORDER
+            && payment.operation() != Operation.CLOSE_DISPUTE) {
             addSummary(payment, posted);
         }
     }

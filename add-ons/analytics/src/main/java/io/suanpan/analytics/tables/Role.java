@@ -20,7 +20,9 @@ enum Role {
     /** Fee of a dispute. */
     DISPUTE_FEE,
     /** Gives the receiver of a fee what it lacks for a refund. */
-    COVER;
+    COVER,
+    /** Transfer of 0 in which settlement stores its state. It is no payment. */
+    NOTE;
 
     final String text = name().toLowerCase(Locale.ROOT);
 

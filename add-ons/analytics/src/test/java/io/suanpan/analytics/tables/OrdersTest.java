@@ -33,6 +33,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
@@ -127,6 +128,30 @@ class OrdersTest {
             assertEquals(List.of("[pay_order, 1000, 63]"),
                 TablesTest.rows(books, "select operation, amount, fees from payments where order_number = 'A'"));
         }
+    }
+
+    /** The notes are a run's mark, one on the account of notes, and a question about a return. */
+    @Test
+    void shouldListNoNoteOfSettlementAsAPayment() throws Exception {
+        final long notes = 0x5E771FL << 32 | 156;
+        try (NodeEngine node = open("")) {
+            node.engine().execute(List.of(Command.of(Operation.OPEN_ACCOUNT).id(notes).ledger(156).code(2909).build(),
+                leg(1, 2, 0, 11).id(uuid("5e771e00-512d-8700-8000-000000000002")).build(), leg(2, notes, 0, 11).id(1).build(),
+                leg(2, 1, 0, 11).id(uuid("00000000-0000-3000-8000-000000000001")).userData128(Id128.of(9)).build(),
+                leg(1, 2, 0, 11).id(2).userData128(Id128.of(9)).build(),
+                leg(1, 3, 5, 12).id(uuid("5e771e00-512d-8100-8000-000000000001")).build()));
+        }
+        try (Database books = exportAndLoad()) {
+            assertEquals(List.of("[2, 0]", "[3, 5]"), TablesTest.rows(books, "select credit_account_id, amount from payments order by 1"));
+            assertEquals(List.of("[2, 1]", "[3, 1]"),
+                TablesTest.rows(books, "select account_id, payments from volume_by_merchant order by 1"));
+            assertEquals(List.of("[note, 3]", "[sale, 2]"),
+                TablesTest.rows(books, "select role, count(*) from postings group by 1 order by 1"));
+        }
+    }
+
+    private static Id128 uuid(final String text) {
+        return Id128.of(UUID.fromString(text));
     }
 
     private NodeEngine open(final String more) {
