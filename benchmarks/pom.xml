@@ -16,6 +16,10 @@
     <properties>
         <test.campaign-jit>${test.quick-jit}</test.campaign-jit>
         <test.default-forks>2</test.default-forks>
+        <!-- The folders of perf-reports from which suanpan plan calculates. The jar has their figures. -->
+        <plan.orders>2027-01-02-orders</plan.orders>
+        <plan.crossing>2026-12-31-crossing</plan.crossing>
+        <plan.night>2027-01-02-night</plan.night>
     </properties>
 
     <dependencies>
@@ -128,6 +132,32 @@
     </dependencies>
 
     <build>
+        <resources>
+            <resource>
+                <directory>src/main/resources</directory>
+            </resource>
+            <resource>
+                <directory>${house}/perf-reports/${plan.orders}</directory>
+                <targetPath>io/suanpan/benchmarks/plan/orders</targetPath>
+                <includes>
+                    <include>results.json</include>
+                </includes>
+            </resource>
+            <resource>
+                <directory>${house}/perf-reports/${plan.crossing}</directory>
+                <targetPath>io/suanpan/benchmarks/plan/crossing</targetPath>
+                <includes>
+                    <include>results.json</include>
+                </includes>
+            </resource>
+            <resource>
+                <directory>${house}/perf-reports/${plan.night}</directory>
+                <targetPath>io/suanpan/benchmarks/plan/night</targetPath>
+                <includes>
+                    <include>results.json</include>
+                </includes>
+            </resource>
+        </resources>
         <plugins>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>

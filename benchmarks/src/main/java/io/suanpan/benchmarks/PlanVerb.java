@@ -5,6 +5,7 @@ import static io.suanpan.benchmarks.BenchOptions.require;
 import io.suanpan.benchmarks.load.Traffic;
 import io.suanpan.benchmarks.plan.Calibration;
 import io.suanpan.benchmarks.plan.Plan;
+import io.suanpan.benchmarks.plan.Published;
 import io.suanpan.benchmarks.plan.Wish;
 import io.suanpan.benchmarks.remote.CrossingRun;
 import io.suanpan.benchmarks.report.Environment;
@@ -33,36 +34,41 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code suanpan plan}: calculates the machines for a load. */
-@Command(name = "plan", sortOptions = false, usageHelpAutoWidth = true, customSynopsis = "suanpan plan --payments=N [OPTIONS]",
-    descriptionHeading = "%n", description = {"Calculates which machines a load needs.",
-        "It first measures this machine and the disk of the working directory, for about four minutes.", ""},
+@Command(name = "plan", sortOptions = false, usageHelpAutoWidth = true, customSynopsis = "suanpan plan --orders=N [OPTIONS]",
+    descriptionHeading = "%n", description = {"Calculates which machines a load needs. The defaults are those of an acquirer.",
+        "It answers at once from Suanpan's own measurements, unless you add --measure or --from.", ""},
     footer = {"", "Exit codes: 0 yes or probably, 1 any other answer, 2 usage."})
 public final class PlanVerb extends Verb {
     private static final double DAY_SECONDS = 86_400;
     private static final double TOLERANCE = 0.2;
 
-    @Option(names = "--payments", paramLabel = "N", description = "Payments a second at the peak.")
+    @Option(names = "--orders", paramLabel = "N", description = "Orders a second at the peak.")
+    private double orders;
+
+    @Option(names = "--payments", hidden = true, paramLabel = "N",
+        description = "Deprecated: --orders with the defaults --measure, --legs 1, --p99 10ms, --crossing 10, and --remember as --keep.")
     private double payments;
 
-    @Option(names = "--legs", paramLabel = "N", defaultValue = "1", description = "Transfers in each payment (default ${DEFAULT-VALUE}).")
+    @Option(names = "--legs", paramLabel = "N", defaultValue = "3",
+        description = "Postings of each order: the sale and its fees (default ${DEFAULT-VALUE}).")
     private int legs;
 
-    @Option(names = "--p99", paramLabel = "TIME", defaultValue = "10ms", converter = DurationText.class,
-        description = "Time within which 99 %% of the payments must be answered (default ${DEFAULT-VALUE}).")
+    @Option(names = "--p99", paramLabel = "TIME", defaultValue = "50ms", converter = DurationText.class,
+        description = "Time within which 99 %% of the orders must be answered (default ${DEFAULT-VALUE}).")
     private double p99Seconds;
 
     @Option(names = "--accounts", paramLabel = "N", defaultValue = "1000000", description = "Accounts (default ${DEFAULT-VALUE}).")
     private long accounts;
 
-    @Option(names = "--daily", paramLabel = "N", description = "Payments a day (default: a tenth of the peak rate, all day).")
+    @Option(names = "--daily", paramLabel = "N", description = "Orders a day (default: a tenth of the peak rate, all day).")
     private double daily;
 
     @Option(names = "--keep", paramLabel = "TIME", defaultValue = "5y", converter = DurationText.class,
         description = "Time for which the journal is kept (default ${DEFAULT-VALUE}).")
     private double keepSeconds;
 
-    @Option(names = "--remember", paramLabel = "TIME", converter = DurationText.class,
-        description = "Time for which a node can refund a payment and recognises its id, for example 180d (default: as --keep).")
+    @Option(names = "--remember", paramLabel = "TIME", defaultValue = "180d", converter = DurationText.class,
+        description = "Time for which a node can refund an order and recognises its number (default ${DEFAULT-VALUE}).")
     private double rememberSeconds;
 
     @Option(names = "--numbers", paramLabel = "rising|random", defaultValue = "rising",
@@ -77,7 +83,7 @@ public final class PlanVerb extends Verb {
         description = "Duration of an fsync on the disk that you plan to use (default: as measured).")
     private double forceSeconds;
 
-    @Option(names = "--crossing", paramLabel = "PERCENT", defaultValue = "10",
+    @Option(names = "--crossing", paramLabel = "PERCENT", defaultValue = "0",
         description = "If one cluster is not enough: share of cross-shard payments (default ${DEFAULT-VALUE}).")
     private double crossingPercent;
 
@@ -85,11 +91,14 @@ public final class PlanVerb extends Verb {
         description = "Report folder of your bench --crossing (default: the figures of Suanpan's own run).")
     private Path crossingFrom;
 
+    @Option(names = "--measure", description = "First measures this machine and the disk of the working directory, for about four minutes.")
+    private boolean measures;
+
     @Option(names = "--seconds", order = Verb.RARE, paramLabel = "SECONDS", defaultValue = "5",
-        description = "Duration of each measured period (default ${DEFAULT-VALUE}).")
+        description = "With --measure: duration of each measured period (default ${DEFAULT-VALUE}).")
     private double seconds;
 
-    @Option(names = "--from", paramLabel = "DIR", description = "Measures nothing, and uses this report folder of plan or bench.")
+    @Option(names = "--from", paramLabel = "DIR", description = "Uses the measurements in this report folder of plan or bench.")
     private Path from;
 
     @Option(names = "--check", order = Verb.RARE, paramLabel = "DIR",
@@ -109,33 +118,54 @@ public final class PlanVerb extends Verb {
             require(from != null && choice.format() == OutputFormat.TEXT, "--check", "needs --from, and prints only text");
             return check(read("--from", from), read("--check", check));
         }
-        final Wish wish = wish();
+        require(!measures || from == null, "--measure and --from", "use only one of them");
+        final boolean hasPayments = isGiven("--payments");
+        if (hasPayments) {
+            useDefaultsOfPayments();
+        }
+        final Wish wish = wish(hasPayments ? "--payments" : "--orders");
+        require(measures || !isGiven("--seconds"), "--seconds", "needs --measure");
         require(!Files.isRegularFile(report), "--report", "must be a directory");
         final List<Report> crossing = crossingFrom == null ? List.of() : crossingRuns();
-        final Calibration calibration = with(from == null ? calibrate(wish) : read("--from", from), crossing);
+        final Calibration calibration = with(calibration(wish), crossing);
         final Report plan = new Plan(wish, calibration).report();
-        out().append(choice.format() == OutputFormat.JSON ? Json.write(plan.members()) + '\n' : ReportText.of(plan))
-            .flush();
+        final String text = hasPayments ? ReportText.of(plan) : ReportText.answer(plan);
+        out().append(choice.format() == OutputFormat.JSON ? Json.write(plan.members()) + '\n' : text).flush();
         final ReportFolder folder = new ReportFolder(report, LocalDate.now(ZoneId.systemDefault()), "plan", ReportOptions.command(spec),
             calibration.source().environment());
         ReportOptions.announce(spec, folder.write(Stream.concat(Stream.of(plan), calibration.reports().stream()).toList()));
         return plan.isGood() ? ExitCode.OK : ExitCode.FAILED;
     }
 
-    private Wish wish() {
+    private boolean isGiven(final String option) {
+        return spec.commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    /** A command line of an earlier release must ask the same question as before. */
+    private void useDefaultsOfPayments() {
+        require(!isGiven("--orders"), "--orders and --payments", "use only one of them");
+        orders = payments;
+        measures = true;
+        legs = isGiven("--legs") ? legs : 1;
+        p99Seconds = isGiven("--p99") ? p99Seconds : 0.01;
+        crossingPercent = isGiven("--crossing") ? crossingPercent : 10;
+        rememberSeconds = isGiven("--remember") ? rememberSeconds : keepSeconds;
+    }
+
+    private Wish wish(final String rateOption) {
         require(legs >= 1 && legs <= Traffic.MOST_LEGS, "--legs", "must be 1 to " + Traffic.MOST_LEGS);
-        require(payments >= 0.01 && payments * legs <= 1e9, "--payments", "is required, and must be 0.01 to 1000000000 / --legs");
+        require(orders >= 0.01 && orders * legs <= 1e9, rateOption, "is required, and must be 0.01 to 1000000000 / --legs");
         require(p99Seconds >= 1e-6 && p99Seconds <= 60, "--p99", "must be 1us to 60s");
         require(accounts >= 2 && accounts <= 100_000_000_000L, "--accounts", "must be 2 to 100000000000");
-        require(daily >= 0 && daily <= payments * DAY_SECONDS, "--daily", "must be 0 to --payments × 86400");
+        require(daily >= 0 && daily <= orders * DAY_SECONDS, "--daily", "must be 0 to " + rateOption + " × 86400");
         require(keepSeconds >= DAY_SECONDS, "--keep", "must be at least 1d");
-        require(rememberSeconds == 0 || rememberSeconds >= DAY_SECONDS, "--remember", "must be at least 1d");
+        require(rememberSeconds >= DAY_SECONDS, "--remember", "must be at least 1d");
         require(members == 1 || members == 3 || members == 5, "--members", "must be 1, 3 or 5");
         require(numbers.matches("rising|random"), "--numbers", "must be rising or random");
         require(crossingPercent >= 0 && crossingPercent <= 100, "--crossing", "must be 0 to 100");
         require(seconds >= 0.01 && seconds <= 600, "--seconds", "must be 0.01 to 600");
-        return new Wish(payments, legs, p99Seconds * 1e6, accounts, daily, keepSeconds / DAY_SECONDS,
-            (rememberSeconds > 0 ? rememberSeconds : keepSeconds) / DAY_SECONDS, members, forceSeconds * 1e6, crossingPercent / 100,
+        return new Wish(orders, legs, p99Seconds * 1e6, accounts, daily, keepSeconds / DAY_SECONDS,
+            rememberSeconds / DAY_SECONDS, members, forceSeconds * 1e6, crossingPercent / 100,
             numbers.equals("random"));
     }
 
@@ -155,6 +185,17 @@ public final class PlanVerb extends Verb {
         final Results source = calibration.source();
         return Calibration.of(new Results(source.title(), source.command(), source.environment(),
             Stream.concat(source.runs().stream(), more.stream()).toList()));
+    }
+
+    private Calibration calibration(final Wish wish) throws IOException, InterruptedException {
+        if (from != null) {
+            return read("--from", from);
+        }
+        if (measures) {
+            return calibrate(wish);
+        }
+        err().println("This plan uses Suanpan's report " + Published.ORDERS.title() + ". Add --measure to use this machine's speed.");
+        return Calibration.of(Published.ORDERS);
     }
 
     private Calibration calibrate(final Wish wish) throws IOException, InterruptedException {

@@ -120,7 +120,11 @@ class BenchVerbTest {
         "bench search --p99 10ms --fast                    | Unknown option",
         "bench --legs 3 search --p99 10ms                  | must follow the word search",
         "bench render nowhere                              | nowhere contains no results.json",
-        "plan                                              | --payments: is required",
+        "plan                                              | --orders: is required",
+        "plan --payments 0                                 | --payments: is required",
+        "plan --orders 5 --payments 5                      | --orders and --payments: use only one",
+        "plan --orders 5 --measure --from plans            | --measure and --from: use only one",
+        "plan --orders 5 --seconds 60                      | --seconds: needs --measure",
         "plan --payments 5 --from nowhere                  | --from: nowhere contains no results.json",
         "bench fast                                        | Unmatched argument",
     })
@@ -399,8 +403,8 @@ class BenchVerbTest {
     /** The verdict depends on the speed of the machine; the checks of the runs and the arithmetic do not. */
     @Test
     void shouldPlanTheSameFromItsOwnCalibration() throws IOException {
-        final String plan = "plan --payments 10 --legs 3 --accounts 500 --p99 30s --report " + directory;
-        final int exitCode = run(plan + " --seconds 0.1");
+        final String plan = "plan --orders 10 --accounts 500 --p99 30s --report " + directory;
+        final int exitCode = run(plan + " --measure --seconds 0.1");
         final String first = out.toString();
         assertTrue(words().contains("a standalone node through its TCP port"), () -> out + "\n" + err);
         try (Stream<Path> folders = Files.list(directory)) {

@@ -101,6 +101,11 @@ public record Calibration(Results source, Report engine, Report port, Report clu
         return Math.max(1, run.number("legs"));
     }
 
+    /** Most legs of a measured payment. */
+    int mostLegs() {
+        return (int) Stream.of(engine, port, cluster).filter(Objects::nonNull).mapToDouble(Calibration::legs).max().orElseThrow();
+    }
+
     /** Highest throughput of a run, in transfers a second. */
     public static double ceiling(final Report run) {
         return run.number(run.isSearch() ? "ceiling_per_s" : "tps") * transfersACommand(run);

@@ -41,7 +41,11 @@ final class Capacity {
         this.calibration = calibration;
         this.crossings = Crossings.of(calibration.crossing());
         this.hasLeaderStages = wish.isCluster() && Stages.of(calibration.cluster()).areKnown();
-        this.stages = Stages.of(hasLeaderStages ? calibration.cluster() : calibration.engine());
+        this.stages = hasLeaderStages ? Stages.of(calibration.cluster()).withFollowers(followersFactor()) : Stages.of(calibration.engine());
+    }
+
+    private double followersFactor() {
+        return hasLeaderStages ? (wish.members() - 1) / (calibration.cluster().number("members") - 1) : 1;
     }
 
     double forceUs() {
@@ -74,14 +78,15 @@ final class Capacity {
 
     /** Says what decides the number of machines. */
     String reason() {
-        final String limit = "One leader carries " + number(leaderRate() / wish.legs()) + " payments/s (calculated)"
+        final String limit = "One leader carries " + number(leaderRate() / wish.legs()) + " orders/s (calculated)"
             + (stages.areKnown() ? "; its slowest stage is the " + stages.slowest() : "") + ".";
         if (leaders() == 1) {
             return (wish.isCluster() ? "Availability decides the number of machines, not the rate. " : "One node is enough. ") + limit;
         }
         return (leaders() - 1) * LedgerContext.MAX_RECORDS < wish.accounts()
             ? "The accounts decide the number of machines: a leader holds " + number(LedgerContext.MAX_RECORDS) + ". " + limit
-            : "The rate decides the number of machines. " + limit + " Crossings multiply the leaders' work by " + number(split()) + ".";
+            : "The rate decides the number of machines. " + limit
+                + (split() > 1 ? " Cross-shard payments multiply the leaders' work by " + number(split()) + "." : "");
     }
 
     private double usable() {
@@ -97,6 +102,16 @@ final class Capacity {
         final double byAccounts = Math.ceil((double) wish.accounts() / LedgerContext.MAX_RECORDS);
         return byAccounts == 1 && wish.transfers() <= leaderRate() ? 1
             : (long) Math.max(byAccounts, Math.ceil(split() * wish.transfers() / leaderRate()));
+    }
+
+    /** Machines with a node. */
+    long machines() {
+        return leaders() * wish.members();
+    }
+
+    /** Machines with a node, and those for crossings. */
+    long allMachines() {
+        return machines() + coordinators();
     }
 
     /** Factor by which crossings raise the work of all leaders. */
@@ -147,10 +162,9 @@ final class Capacity {
         return step.holds(wish.p99Us() - slowerUs());
     }
 
-    /** Transfers a second that a port carries. A port works for each request, so smaller payments give fewer transfers. */
+    /** Transfers a second that a port carries. */
     private double portRate() {
-        final double rate = steps().isEmpty() ? USABLE * Calibration.ceiling(calibration.port()) : proof().map(Step::rate).orElse(0.0);
-        return rate * Math.min(1, wish.legs() / Calibration.legs(calibration.port()));
+        return steps().isEmpty() ? USABLE * Calibration.ceiling(calibration.port()) : proof().map(Step::rate).orElse(0.0);
     }
 
     /** Returns true if the runs have missed the limit. Without a run at a fixed rate, that of a node at full speed counts. */
@@ -161,6 +175,11 @@ final class Capacity {
 
     double headRoom() {
         return (calibration.port() == null ? leaderRate() : Math.min(leaderRate(), portRate())) / load();
+    }
+
+    /** Rounded down, so that it promises no more than there is. */
+    String headRoomText() {
+        return number(Math.floor(10 * headRoom()) / 10) + " ×";
     }
 
     Section explain() {
@@ -176,9 +195,10 @@ final class Capacity {
                 isDiskKnown ? "Median for 4 KiB on the measured disk" : "The report does not contain this time");
         if (stages.areKnown()) {
             section.add("CPU for a payment", time(stages.totalNs() * wish.legs() / 1e3),
-                wish.legs() == Calibration.legs(engine) ? MEASURED : EXTRAPOLATED,
+                wish.legs() == Calibration.legs(engine) && followersFactor() <= 1 ? MEASURED : EXTRAPOLATED,
                 (hasLeaderStages ? "Threads of the leader in run " + calibration.cluster().name() : "Threads in run " + engine.name())
-                    + ": " + stages.text(wish.legs()))
+                    + (followersFactor() > 1 ? ", with " + number(followersFactor()) + " × its replication" : "") + ": "
+                    + stages.text(wish.legs()))
                 .add("a core for each stage", rate(engineRate()), CALCULATED, "The slowest stage (" + stages.slowest()
                     + "), and one forced write for " + number(calibration.entryCommands()) + " transfers");
         } else if (slowerUs() > 0) {

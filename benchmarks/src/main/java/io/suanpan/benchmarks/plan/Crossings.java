@@ -11,12 +11,9 @@ import io.suanpan.benchmarks.report.Report;
  * @param isMeasured whether the user has measured it
  */
 record Crossings(double rate, double nodeCost, double aloneP50Us, boolean isMeasured) {
-    /** Figures of the report that {@code docs/performance.md} names. */
-    static final Crossings OURS = new Crossings(625, 20.4, 4_866, false);
-
-    /** Takes the figures of a run; null = there is none. */
-    static Crossings of(final Report run) {
-        return run == null ? OURS
-            : new Crossings(run.number("tps"), Math.max(1, run.number("node_cost")), run.number("alone_p50_us"), true);
+    /** Takes the figures of the user's run; null = those of the published one. */
+    static Crossings of(final Report own) {
+        final Report run = own == null ? Published.CROSSING : own;
+        return new Crossings(run.number("tps"), Math.max(1, run.number("node_cost")), run.number("alone_p50_us"), own != null);
     }
 }

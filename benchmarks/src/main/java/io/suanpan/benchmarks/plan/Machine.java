@@ -15,8 +15,6 @@ import org.agrona.BitUtil;
 
 /** Size of each machine of a plan. The sizes of records are those of docs/operate/plan.md. Immutable. */
 final class Machine {
-    /** CPU time of node and tool for an order, in the report of the night that {@code docs/performance.md} names. */
-    static final double NIGHT_NS = 26_300;
     private static final double HOUR_SECONDS = 3_600;
     private static final double GIB = 1 << 30;
     private static final double RESERVE = 1.25;
@@ -68,7 +66,12 @@ final class Machine {
     }
 
     long memoryGib() {
-        return powerOfTwo(((tableBytes + BUFFER_BYTES) / HEAP_SHARE + cacheBytes()) * RESERVE / GIB);
+        return powerOfTwo(memoryBytes(wish.rememberDays()) / GIB);
+    }
+
+    /** Memory that is needed some days after the start. */
+    double memoryBytes(final double days) {
+        return ((tableBytes + BUFFER_BYTES) / HEAP_SHARE + cacheBytes(days)) * RESERVE;
     }
 
     /** Payments of one leader. A crossing counts by its records. */
@@ -76,8 +79,8 @@ final class Machine {
         return dailyTransfers / wish.legs();
     }
 
-    private double cacheBytes() {
-        return dailyKeys() * ageing.cachedDays() * Ageing.CACHE_BYTES;
+    private double cacheBytes(final double days) {
+        return dailyKeys() * Math.min(days, ageing.cachedDays()) * Ageing.CACHE_BYTES;
     }
 
     private static long powerOfTwo(final double least) {
@@ -99,7 +102,11 @@ final class Machine {
     }
 
     double historyBytes() {
-        return (dailyTransfers * historyBytesATransfer() + dailyIndexBytes()) * wish.rememberDays();
+        return dailyHistoryBytes() * wish.rememberDays();
+    }
+
+    private double dailyHistoryBytes() {
+        return dailyTransfers * historyBytesATransfer() + dailyIndexBytes();
     }
 
     private double dailyIndexBytes() {
@@ -111,7 +118,18 @@ final class Machine {
     }
 
     double diskBytes() {
-        return RESERVE * (historyBytes() + LOCAL_JOURNAL_DAYS * dailyJournalBytes() + SNAPSHOTS * tableBytes + logBytes());
+        return diskBytes(Double.MAX_VALUE);
+    }
+
+    /** Disk that is needed some days after the start. */
+    double diskBytes(final double days) {
+        return RESERVE * (Math.min(days, wish.rememberDays()) * dailyHistoryBytes()
+            + Math.min(days, LOCAL_JOURNAL_DAYS) * dailyJournalBytes() + SNAPSHOTS * tableBytes + logBytes());
+    }
+
+    /** Disk that one more day of history takes. */
+    double dailyDiskBytes() {
+        return RESERVE * dailyHistoryBytes();
     }
 
     /** Journals of all leaders, one copy. */
@@ -121,7 +139,7 @@ final class Machine {
 
     /** Time of the night for one leader's day. */
     double nightSeconds() {
-        return wish.dailyPayments() / capacity.leaders() * NIGHT_NS / 1e9 / cores();
+        return wish.dailyPayments() / capacity.leaders() * Published.NIGHT_NS / 1e9 / cores();
     }
 
     Section explainMachine() {
@@ -131,7 +149,7 @@ final class Machine {
             .add("cores", Long.toString(cores()), EXTRAPOLATED, calibration.cores() + " measured cores × " + number(capacity.load()) + " / "
                 + rate(ceiling()) + " at full speed / " + Capacity.USABLE + " + " + otherCores() + " for "
                 + (wish.isCluster() ? "replication, " : "") + "snapshots and the system; rounded up to a power of two")
-            .add("filters of old ids", bytes(cacheBytes()), CALCULATED, number(dailyKeys()) + " payments × "
+            .add("filters of old ids", bytes(cacheBytes(wish.rememberDays())), CALCULATED, number(dailyKeys()) + " payments × "
                 + Math.round(ageing.cachedDays()) + " days × " + Ageing.CACHE_BYTES + " bytes of page cache, for " + ageing.numbers())
             .add("memory", memoryGib() + " GB", CALCULATED, "((" + bytes(tableBytes) + " of tables + " + bytes(BUFFER_BYTES)
                 + " of buffers) / " + HEAP_SHARE + " for the heap's share + filters) × " + RESERVE + "; rounded up. The tables hold "
@@ -171,7 +189,8 @@ final class Machine {
             .add("restart", time(snapshotUs + 1e6 * capacity.load() * HOUR_SECONDS / replayRate), EXTRAPOLATED,
                 "Tables / 1 GB/s + one hour at the peak rate / " + rate(replayRate) + " of replay")
             .add("night", number(Math.ceil(nightSeconds() / 60)) + " min", EXTRAPOLATED, number(wish.dailyPayments() / capacity.leaders())
-                + " payments a day of each leader × " + time(NIGHT_NS / 1e3) + " of CPU time in Suanpan's own run of bench --night / "
+                + " payments a day of each leader × " + time(Published.NIGHT_NS / 1e3)
+                + " of CPU time in Suanpan's own run of bench --night / "
                 + cores() + " cores, if all stay busy. That needs a fast disk, and a bill in as many files")
             .add("second site", bits(CommandFrame.BYTES), CALCULATED, rate(capacity.load()) + " × " + CommandFrame.BYTES
                 + " bytes, and one such machine as standby, for each leader"

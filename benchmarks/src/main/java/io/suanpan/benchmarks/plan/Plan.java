@@ -3,8 +3,8 @@ package io.suanpan.benchmarks.plan;
 import static io.suanpan.benchmarks.plan.Section.Basis.ASSUMED;
 import static io.suanpan.benchmarks.plan.Section.Basis.PUBLISHED;
 import static io.suanpan.benchmarks.plan.Section.bytes;
+import static io.suanpan.benchmarks.plan.Section.count;
 import static io.suanpan.benchmarks.plan.Section.number;
-import static io.suanpan.benchmarks.plan.Section.rate;
 import static io.suanpan.benchmarks.plan.Section.time;
 
 import io.suanpan.benchmarks.report.Report;
@@ -28,15 +28,17 @@ public final class Plan {
     /** Share of the machine that other programs may take during a calibration. */
     private static final double BUSY_SHARE = 0.25;
 
+    private final int askedLegs;
     private final Wish wish;
     private final Calibration calibration;
     private final Capacity capacity;
 
     private record Peak(String name, double rate, String text, Section.Basis basis, String counted) {}
 
-    /** Prepares a plan. */
-    public Plan(final Wish wish, final Calibration calibration) {
-        this.wish = wish;
+    /** Prepares a plan. An order has costs that do not shrink with its legs, so it never counts fewer legs than were measured. */
+    public Plan(final Wish asked, final Calibration calibration) {
+        this.askedLegs = asked.legs();
+        this.wish = asked.with(asked.payments(), Math.max(asked.legs(), calibration.mostLegs()), asked.crossing());
         this.calibration = calibration;
         this.capacity = new Capacity(wish, calibration);
     }
@@ -46,25 +48,22 @@ public final class Plan {
         final Report report = Report.of("plan", new Report("plan").members());
         if (!capacity.isDiskFastEnough()) {
             return report.put("unmet", true).put("answer", "No: this disk is too slow for p99 within " + time(wish.p99Us()))
-                .put("remarks", List.of(question(), "A payment waits for up to two forced writes of " + time(capacity.forceUs())
-                    + " each. More machines do not help. You need a disk that forces a write in " + time(wish.p99Us() / 4) + "."));
+                .put("remarks", List.of(question(), "An order waits for up to two fsyncs of " + time(capacity.forceUs())
+                    + " each. More machines do not help. You need a disk with an fsync in " + time(wish.p99Us() / 4) + "."));
         }
         final Machine machine = new Machine(wish, calibration, capacity);
-        return report.put("unmet", isDisturbed() || capacity.isUnshown()).put("answer", answer(machine)).put("remarks", remarks(machine))
-            .put("leaders", capacity.leaders()).put("machines", machines()).put("crossing_machines", capacity.coordinators())
+        report.put("unmet", isDisturbed() || capacity.isUnshown()).put("answer", answer(machine)).put("remarks", remarks(machine))
+            .put("leaders", capacity.leaders()).put("machines", capacity.machines()).put("crossing_machines", capacity.coordinators())
             .put("cores", machine.cores()).put("night_seconds", Math.round(machine.nightSeconds()))
             .put("memory_bytes", machine.memoryGib() << 30).put("disk_bytes", Math.round(machine.diskBytes()))
             .put("archive_bytes", Math.round(machine.archiveBytes())).put("head_room", capacity.headRoom())
             .put("sections", Stream.of(capacity.explain(), machine.explainMachine(), machine.explainDisk(), machine.explainOperation(),
                 ladder()).map(Section::members).toList());
+        return isDisturbed() ? report : new Outlook(wish, calibration, capacity, machine).addTo(report);
     }
 
     private boolean isDisturbed() {
         return calibration.engine().number("other_cores") > BUSY_SHARE * calibration.cores();
-    }
-
-    private long machines() {
-        return capacity.leaders() * wish.members();
     }
 
     private String answer(final Machine machine) {
@@ -72,31 +71,30 @@ public final class Plan {
             return "No reliable answer: other programs took " + Unit.CORES.text(calibration.engine().number("other_cores"))
                 + " during the measurement. Repeat it on a quiet machine";
         }
-        final String purchase = machines() + (machines() == 1 ? " machine" : " machines") + " of " + machine.cores() + " cores, "
-            + machine.memoryGib() + " GB, " + bytes(machine.diskBytes()) + " of disk that forces in " + time(capacity.forceUs())
-            + (capacity.coordinators() == 0 ? "" : ", and " + capacity.coordinators() + " more for crossings");
+        final String purchase = count(capacity.machines(), "machine") + " of " + machine.cores() + " cores, "
+            + machine.memoryGib() + " GB, " + bytes(machine.diskBytes()) + " of disk with an fsync in " + time(capacity.forceUs())
+            + (capacity.coordinators() == 0 ? "" : ", and " + capacity.coordinators() + " more for cross-shard payments");
         if (capacity.isUnshown()) {
             return "Not shown on the measured machine. Test " + purchase;
         }
         final boolean isShown = capacity.proof().isPresent() && capacity.slowerUs() == 0 && capacity.leaders() == 1;
-        return (isShown ? "Yes: " : "Probably: ") + purchase + "; head-room " + number(Math.floor(10 * capacity.headRoom()) / 10) + " ×";
+        return (isShown ? "Yes: " : "Probably: ") + purchase + "; head-room " + capacity.headRoomText();
     }
 
     private String question() {
-        return "You asked for " + Unit.NONE.text(wish.payments()) + " payments a second of " + wish.legs()
-            + (wish.legs() == 1 ? " leg" : " legs") + " between " + Unit.NONE.text((double) wish.accounts())
-            + " accounts, forced to disk, 99 % answered within " + time(wish.p99Us()) + ".";
+        return "You asked for " + Unit.NONE.text(wish.payments()) + " orders a second of " + count(askedLegs, "leg") + " between "
+            + count(wish.accounts(), "account") + ", synced to disk, 99 % answered within " + time(wish.p99Us()) + "."
+            + (askedLegs < wish.legs() ? " The plan counts " + wish.legs() + " legs, because smaller orders were not measured." : "");
     }
 
     private List<String> remarks(final Machine machine) {
         final List<String> remarks = new ArrayList<>(List.of(reason(machine), question(), measured(), notMeasured(machine)));
         if (capacity.leaders() > 1) {
-            remarks.add("One leader is not enough. Split the owners over " + capacity.leaders()
-                + (wish.isCluster() ? " clusters" : " nodes") + ", each with " + rate(capacity.load()) + ". The plan assumes that "
-                + number(100 * wish.crossing()) + " % of the payments cross between two of them (--crossing), and does not hold these to "
-                + "the limit of latency. If payers and payees are unrelated, " + number(100 - 100.0 / capacity.leaders()) + " % cross.");
+            remarks.add("Split the merchants over " + capacity.leaders() + " shards. An acquirer needs no cross-shard payments: each shard "
+                + "has its own account for each channel. If wallets pay merchants on any shard, " + number(100 - 100.0 / capacity.leaders())
+                + " % of the orders cross. The limit of latency does not apply to those.");
         }
-        remarks.add("The disk is for " + number(wish.dailyPayments()) + " payments a day" + (wish.daily() > 0 ? "" : " (assumed)")
+        remarks.add("The disk is for " + number(wish.dailyPayments()) + " orders a day" + (wish.daily() > 0 ? "" : " (assumed)")
             + ". The journal also needs an archive of " + bytes(machine.archiveBytes()) + ".");
         return remarks;
     }

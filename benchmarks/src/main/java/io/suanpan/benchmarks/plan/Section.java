@@ -46,6 +46,10 @@ final class Section {
         return Unit.NONE.text(Unit.round(value)).replaceFirst("(\\.\\d)0$", "$1");
     }
 
+    static String count(final long count, final String thing) {
+        return Unit.NONE.text((double) count) + " " + thing + (count == 1 ? "" : "s");
+    }
+
     static String rate(final double transfers) {
         return number(transfers) + " transfers/s";
     }

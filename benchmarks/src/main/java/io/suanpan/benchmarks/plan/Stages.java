@@ -21,6 +21,13 @@ record Stages(Map<String, Double> ns) {
         return new Stages(ns);
     }
 
+    /** The times of a leader that has this many times the followers. Fewer followers give no gain, because none was measured. */
+    Stages withFollowers(final double times) {
+        final Map<String, Double> more = new TreeMap<>(ns);
+        more.computeIfPresent("replication", (stage, time) -> time * Math.max(1, times));
+        return new Stages(more);
+    }
+
     boolean areKnown() {
         return totalNs() > 0;
     }

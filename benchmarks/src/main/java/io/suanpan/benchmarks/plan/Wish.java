@@ -35,4 +35,10 @@ public record Wish(
     boolean isCluster() {
         return members > 1;
     }
+
+    /** The same wish with another load. */
+    Wish with(final double otherPayments, final int otherLegs, final double otherCrossing) {
+        return new Wish(otherPayments, otherLegs, p99Us, accounts, daily, keepDays, rememberDays, members, forceUs, otherCrossing,
+            hasRandomNumbers);
+    }
 }

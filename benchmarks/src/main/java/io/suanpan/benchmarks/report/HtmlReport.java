@@ -56,6 +56,7 @@ final class HtmlReport {
             if (i > 0 || !results.hasLead()) {
                 page.add(run.isGood() ? "h2" : "h2 class='bad'", "Run " + run.name() + ": " + run.headline());
             }
+            PlanSummary.write(run, page);
             run.remarks().forEach(remark -> page.add("p", remark));
             if (run.isSummary()) {
                 page.plots(List.of(Plots.orders(run)));

@@ -30,11 +30,7 @@ public final class ReportText {
      */
     public static String of(final Report report) {
         final ReportText page = new ReportText();
-        page.text.append(report.headline()).append("\n\n");
-        for (final String remark : report.remarks()) {
-            page.wrap("", remark);
-            page.text.append('\n');
-        }
+        page.text.append(answer(report));
         if (report.isSummary()) {
             report.parts("sections").forEach(page::section);
             return page.text.toString();
@@ -60,6 +56,22 @@ public final class ReportText {
         for (final Report check : checks) {
             page.text.append(check.isTrue("passed") ? "  ok      " : "  FAILED  ")
                 .append(check.text("name")).append(": ").append(check.text("detail")).append('\n');
+        }
+        return page.text.toString();
+    }
+
+    /** Writes the headline and the sentences below it, without the figures. */
+    public static String answer(final Report report) {
+        final ReportText page = new ReportText();
+        page.text.append(report.headline()).append("\n\n");
+        if (!report.list(PlanSummary.ASSUMPTIONS).isEmpty()) {
+            page.text.append(PlanSummary.HEADING).append(":\n");
+            report.list(PlanSummary.ASSUMPTIONS).forEach(assumption -> page.text.append("- ").append(assumption).append('\n'));
+            page.text.append('\n');
+        }
+        for (final String remark : report.remarks()) {
+            page.wrap("", remark);
+            page.text.append('\n');
         }
         return page.text.toString();
     }

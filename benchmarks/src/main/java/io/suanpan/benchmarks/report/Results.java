@@ -28,9 +28,8 @@ public record Results(String title, String command, Map<String, String> environm
         if (!Files.isRegularFile(file)) {
             throw new IOException(folder + " contains no " + ReportFolder.RESULTS);
         }
-        final Report all = Report.read("results", Files.readString(file));
-        final Report byName = all.part("runs");
-        final List<Report> runs = byName.members().keySet().stream().map(byName::part).toList();
+        final Results parsed = parse(Files.readString(file));
+        final List<Report> runs = parsed.runs();
         if (runs.isEmpty() || !runs.stream().allMatch(run -> run.name().matches("[\\w.-]+"))) {
             throw new IOException(file + " contains no runs, or a run whose name is no file name");
         }
@@ -42,9 +41,21 @@ public record Results(String title, String command, Map<String, String> environm
                 }
             }
         }
+        return new Results(folder.toRealPath().getFileName().toString(), parsed.command(), parsed.environment(), runs);
+    }
+
+    /**
+     * Reads the text of a {@code results.json}. The runs have no logs of latencies.
+     *
+     * @throws IOException if it is no JSON object
+     */
+    public static Results parse(final String json) throws IOException {
+        final Report all = Report.read("results", json);
+        final Report byName = all.part("runs");
         final Map<String, String> environment = new LinkedHashMap<>();
         all.part("environment").members().forEach((name, value) -> environment.put(name, String.valueOf(value)));
-        return new Results(folder.toRealPath().getFileName().toString(), all.text("command"), environment, runs);
+        return new Results(all.text("date") + "-" + all.text("name"), all.text("command"), environment,
+            byName.members().keySet().stream().map(byName::part).toList());
     }
 
     /** Names the processor and its number of cores. */

@@ -5,12 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.benchmarks.report.PlanSummary;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.report.ReportText;
 import io.suanpan.benchmarks.report.Results;
 import io.suanpan.benchmarks.report.Step;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -28,7 +27,7 @@ class PlanTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         // payments, p99, accounts, members, forced write
-        "20000  | 10000 | 50000000  | 3 | 0    | true  | Yes: 3 machines of 8 cores, 32 GB, 75.8 TB of disk that forces in 200 µs; head-room 3 ×",
+        "20000  | 10000 | 50000000  | 3 | 0    | true  | Yes: 3 machines of 8 cores, 32 GB, 75.8 TB of disk with an fsync in 200 µs; head-room 3 ×",
         "20000  | 10000 | 1000000   | 1 | 0    | true  | Yes: 1 machine of 4 cores,",
         "20000  | 10000 | 1000000   | 3 | 1000 | true  | Probably: 3 machines",
         "20000  | 10000 | 130000000 | 3 | 0    | true  | Probably: 9 machines",
@@ -51,7 +50,7 @@ class PlanTest {
         final Report plan = new Plan(half, of(engine, crossing.put("node_cost", 9))).report();
         assertEquals(20, plan.number("leaders")); // 5 × 1,749,000 / (500,000 × 0.9 for old books)
         assertEquals(292, plan.number("crossing_machines")); // 291,500 / 1,000
-        assertTrue(plan.headline().contains("and 292 more for crossings"), plan::headline);
+        assertTrue(plan.headline().contains("and 292 more for cross-shard payments"), plan::headline);
         assertTrue(ReportText.of(new Plan(half, of(engine)).report()).contains("Suanpan's own run"));
         assertEquals(0, plan(3, of(engine, crossing)).number("crossing_machines"));
     }
@@ -65,19 +64,54 @@ class PlanTest {
     }
 
     @Test
-    void shouldAssumeThePublishedPriceOfACrossing() throws IOException {
-        final Crossings published = Crossings.of(Results.read(Path.of("../perf-reports/2026-12-31-crossing")).runs().get(0));
-        assertEquals(published.rate(), Crossings.OURS.rate(), 1);
-        assertEquals(published.nodeCost(), Crossings.OURS.nodeCost(), 0.1);
-        assertEquals(published.aloneP50Us(), Crossings.OURS.aloneP50Us(), 10);
+    void shouldTimeTheNightByThePublishedRun() {
+        final Report plan = new Plan(new Wish(20_000, 3, 10_000, 1_000_000, 8e7, 400, 30, 3, 0, 0, false), of(engine, port)).report();
+        assertTrue(Published.NIGHT_NS > 0);
+        assertEquals(Published.NIGHT_NS / 100, plan.number("night_seconds"), 0.5); // 80,000,000 orders on 8 cores
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 3", "2, 3", "3, 3", "6, 6"})
+    void shouldCountNoFewerLegsThanWereMeasured(final int legs, final int counted) {
+        final Calibration measured = of(staged("node", 100_000, 9_800).put("history_bytes_per_order", 150));
+
+        final Report plan = new Plan(new Wish(15_000, legs, 10_000, 1_000_000, 1e8, 100, 10, 1, 0, 0, false), measured).report();
+
+        assertEquals(9.0 / counted, plan.number("head_room"), 1e-9); // 45,000 orders of three legs
+        assertTrue(ReportText.of(plan).contains(counted + "00,000,000 transfers × 50 bytes"), () -> ReportText.of(plan));
+        assertEquals(legs < 3, plan.list("remarks").toString().contains("The plan counts 3 legs"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 3, 6", "3, 5, 3", "5, 3, 6"}) // 0.5 × 0.9 / (4.8 or 9.6 µs + 0.2 µs), for 15,000 orders
+    void shouldCountTheReplicationToMoreFollowersAndNoGainFromFewer(final int measured, final int members, final double headRoom) {
+        final Report cluster = staged("cluster", 30_000, 1).put("members", measured).put(Report.STAGES, Map.of("replication", 4_800));
+
+        final Report plan = new Plan(new Wish(15_000, 3, 10_000, 1_000_000, 1e6, 100, 10, members, 0, 0, false),
+            of(staged("node", 100_000, 4_800), cluster)).report();
+
+        assertEquals(headRoom, plan.number("head_room"), 0.1);
     }
 
     @Test
-    void shouldTimeTheNightByThePublishedRun() throws IOException {
-        assertEquals(Results.read(Path.of("../perf-reports/2027-01-02-night")).runs().get(0).number("night_cpu_ns_per_order"),
-            Machine.NIGHT_NS, 100);
-        final Report plan = new Plan(new Wish(20_000, 3, 10_000, 1_000_000, 8e7, 400, 30, 3, 0, 0, false), of(engine, port)).report();
-        assertEquals(263, plan.number("night_seconds")); // 80,000,000 × 26.3 µs / 8 cores
+    void shouldShowHowTheAnswerChangesWithLoadTimeAndAssumptions() {
+        final Report plan = new Plan(new Wish(400_000, 3, 10_000, 1_000_000, 3e8, 400, 100, 3, 0, 0, true), of(engine, crossing)).report();
+
+        // A leader carries 400,000 transfers/s.
+        assertEquals(List.of("132000: 3", "266000: 6", "400000: 9", "532000: 12", "666000: 15", "800000: 18"),
+            plan.parts(PlanSummary.BY_LOAD).stream()
+                .map(step -> (long) step.number("orders_per_s") + ": " + (long) step.number("machines")).toList());
+        assertEquals(List.of("Cross-shard payments are 0 % of the orders (--crossing). With 10 %: 52 machines.",
+            "An order has 3 legs (--legs). With 4: 12 machines.",
+            "Nodes remember 100 days (--remember), at 300,000,000 orders a day (--daily). A day fills 23.9 GB of disk."),
+            plan.list(PlanSummary.ASSUMPTIONS));
+        final List<Report> days = plan.parts(PlanSummary.BY_DAY);
+        final Report half = days.get(days.size() / 4);
+        final Report last = days.get(days.size() - 1);
+        assertEquals(List.of(50.0, 200.0), List.of(half.number("days"), last.number("days")));
+        assertEquals(plan.number("disk_bytes"), last.number("disk_bytes"));
+        assertEquals(50 * 1e8 * (3 * 60 + 11) * 1.25, last.number("disk_bytes") - half.number("disk_bytes"), 2);
+        assertEquals(50 * 1e8 * 3 * 1.25, last.number("memory_bytes") - half.number("memory_bytes"), 2);
     }
 
     @Test
@@ -85,6 +119,7 @@ class PlanTest {
         engine.put("other_cores", 1.4);
         final Report plan = plan(3, of(engine, port));
         assertTrue(plan.headline().startsWith("No reliable answer") && !plan.isGood(), plan::headline);
+        assertEquals(List.of(), plan.list(PlanSummary.TILES));
     }
 
     @Test
@@ -94,10 +129,10 @@ class PlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"50000, Probably: 9 machines", "1000, Not shown"})
-    void shouldNotExpectLessLatencyOfAClusterThanItsNodeHad(final int p99Us, final String answer) throws IOException {
+    @CsvSource({"50000, Probably", "1000, Not shown"})
+    void shouldNotExpectLessLatencyOfAClusterThanItsNodeHad(final int p99Us, final String answer) {
         final Report plan = new Plan(new Wish(256_000, 3, p99Us, 1_000_000, 1.5e9, 30, 30, 3, 0, 0, false),
-            Calibration.of(Results.read(Path.of("../perf-reports/2027-01-02-orders")))).report();
+            Calibration.of(Published.ORDERS)).report();
 
         assertTrue(plan.headline().startsWith(answer), plan::headline);
         assertEquals(answer.startsWith("Probably"), plan.isGood());
@@ -158,7 +193,7 @@ class PlanTest {
             final String first = plan.list("remarks").get(0).toString();
             assertEquals(machines, plan.number("machines"));
             assertTrue(first.startsWith(reason) && first.contains("slowest stage is the ledger"), first);
-            assertEquals(accounts == 1_000_000, first.contains("45,000 payments/s (calculated)"), first); // 0.5 × 0.9 / 10 µs
+            assertEquals(accounts == 1_000_000, first.contains("45,000 orders/s (calculated)"), first); // 0.5 × 0.9 / 10 µs
         }
     }
 
