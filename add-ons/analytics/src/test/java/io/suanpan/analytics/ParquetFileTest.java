@@ -40,7 +40,7 @@ class ParquetFileTest {
 
     private void compare(final Duck duck, final int rows, final int nullPercent) throws IOException, SQLException {
         final List<ColumnType> types = List.of(ColumnType.values());
-        final ParquetFile file = new ParquetFile(types.stream().map(type -> new Column(type.name(), type)).toList());
+        final ParquetFile file = new ParquetFile(types.stream().map(type -> new Column(type.name(), type)).toList(), "day");
         final List<String> expected = new ArrayList<>();
         for (int row = 0; row < rows; row++) {
             final StringJoiner line = new StringJoiner("|");
@@ -57,6 +57,12 @@ class ParquetFileTest {
         assertEquals(expected, duck.list(types.stream().map(type -> type == ColumnType.TIME ? "epoch_us(time)" : type.name())
             .map(column -> "coalesce(" + column + "::varchar, 'null')").collect(Collectors.joining(" || '|' || ", "select ", from)),
             row -> row.getString(1)));
+        assertEquals(List.of("[Int64, UInt64, datetime64[us], object, object, object, boolean, large_string[pyarrow]] day"),
+            duck.list("select '[' || array_to_string(decode(value) ->> '$.columns[*].numpy_type', ', ') || '] ' || (decode(value) ->> "
+                + "'$.partition_columns[0].name') from parquet_kv_metadata(" + Duck.literal(path) + ") where key = 'pandas'",
+                row -> row.getString(1)));
+        assertEquals(List.of(), duck.list("select path_in_schema from parquet_metadata(" + Duck.literal(path)
+            + ") where encodings like '%DELTA%'", row -> row.getString(1)), "fastparquet misreads these columns");
         if (rows > 0 && nullPercent < 100) {
             duck.run("create or replace table copied as" + from);
             for (final String column : List.of("NUMBER", "TEXT", "WORD")) {

@@ -19,12 +19,11 @@ public final class Column {
     byte[] least;
     byte[] most;
     int nulls;
-    /** Numbers; of texts, the lengths that they share with the one before. */
-    private final Deltas numbers = new Deltas();
-    private final Deltas lengths = new Deltas();
     private final Bytes bytes = new Bytes();
     private long[] nullRows = new long[0];
     private int count;
+    private long leastNumber;
+    private long mostNumber;
     private byte[] last = NOTHING;
     private Object lastValue;
     private int lastWord;
@@ -46,7 +45,9 @@ public final class Column {
 
     /** Adds an integer or a time. */
     public void number(final long value) {
-        numbers.add(value);
+        leastNumber = count == 0 ? value : Math.min(leastNumber, value);
+        mostNumber = count == 0 ? value : Math.max(mostNumber, value);
+        bytes.fixed(value, Long.BYTES);
         count++;
     }
 
@@ -78,15 +79,10 @@ public final class Column {
 
     /** Adds the text of a value, in UTF-8. It keeps the array. */
     public void text(final Object value, final byte[] text) {
-        final int mismatch = Arrays.mismatch(last, text);
-        final int shared = mismatch < 0 ? text.length : mismatch;
-        numbers.add(shared);
-        lengths.add(text.length - shared);
-        bytes.add(text, shared, text.length);
         bound(text);
         last = text;
         lastValue = value;
-        count++;
+        repeat();
     }
 
     /** Value of the last text in this row group; null = none. */
@@ -96,8 +92,7 @@ public final class Column {
 
     /** Adds the last text again. */
     public void repeat() {
-        numbers.add(last.length);
-        lengths.add(0);
+        bytes.fixed(last.length, Integer.BYTES).add(last, 0, last.length);
         count++;
     }
 
@@ -114,18 +109,12 @@ public final class Column {
         }
         switch (type) {
             case NUMBER, TIME -> {
-                numbers.moveTo(page);
-                least = new Bytes().fixed(numbers.least, Long.BYTES).array;
-                most = new Bytes().fixed(numbers.most, Long.BYTES).array;
-            }
-            case UNSIGNED -> numbers.moveTo(page);
-            case TEXT -> {
-                numbers.moveTo(page);
-                lengths.moveTo(page);
                 page.take(bytes);
+                least = new Bytes().fixed(leastNumber, Long.BYTES).array;
+                most = new Bytes().fixed(mostNumber, Long.BYTES).array;
             }
             case WORD -> writeWords(page);
-            case SUM, FLAG -> page.take(bytes);
+            case UNSIGNED, TEXT, SUM, FLAG -> page.take(bytes);
         }
     }
 

@@ -1,15 +1,18 @@
 package io.suanpan.analytics.parquet;
 
-/** Types of columns, with the numbers that {@code parquet.thrift} gives their physical type, converted type and encoding. */
+/**
+ * Types of columns, with the numbers that {@code parquet.thrift} gives their physical type, converted type and encoding. None has a
+ * delta encoding: fastparquet reads large differences wrongly, without an error.
+ */
 public enum ColumnType {
     /** Signed integer of 64 bits. */
-    NUMBER(2, 18, 5),
+    NUMBER(2, 18, 0),
     /** Unsigned integer of 64 bits. */
-    UNSIGNED(2, 14, 5),
+    UNSIGNED(2, 14, 0),
     /** Microseconds since 1970, in UTC. */
-    TIME(2, 10, 5),
-    /** Text that often begins like the one before it. */
-    TEXT(6, 0, 7),
+    TIME(2, 10, 0),
+    /** Any text. */
+    TEXT(6, 0, 0),
     /** Text from a small set. */
     WORD(6, 0, 8),
     /** Integer of 38 digits. */

@@ -25,6 +25,7 @@ public final class ParquetFile {
     private static final int LEVEL = 1;
 
     private final Column[] columns;
+    private final String partition;
     private final List<Bytes> chunks = new ArrayList<>();
     private final List<Struct> groups = new ArrayList<>();
     private final Bytes page = new Bytes();
@@ -34,9 +35,14 @@ public final class ParquetFile {
     /** Size that the pages would have without compression. */
     private long plainBytes;
 
-    /** Begins a file with empty columns. */
-    public ParquetFile(final List<Column> columns) {
+    /**
+     * Begins a file with empty columns.
+     *
+     * @param partition column of texts or nulls whose value is in the name of the file's folder; null = none
+     */
+    public ParquetFile(final List<Column> columns, final String partition) {
         this.columns = columns.toArray(Column[]::new);
+        this.partition = partition;
     }
 
     /** Column by its position. */
@@ -58,8 +64,10 @@ public final class ParquetFile {
         }
         final List<Struct> schema = new ArrayList<>(List.of(new Struct().binary(4, ascii("schema")).int32(5, columns.length)));
         Stream.of(columns).forEach(column -> schema.add(column.type.element(column.name)));
+        final Struct pandas = new Struct().binary(1, ascii("pandas")).binary(2, ascii(PandasTypes.of(columns, partition)));
         final Bytes footer = new Bytes();
-        new Struct().int32(1, 2).structs(2, schema).int64(3, rows).structs(4, groups).binary(6, ascii("suanpan version 1.0.0 (build 1)"))
+        new Struct().int32(1, 2).structs(2, schema).int64(3, rows).structs(4, groups).structs(5, List.of(pandas))
+            .binary(6, ascii("suanpan version 1.0.0 (build 1)"))
             .structs(7, Collections.nCopies(columns.length, new Struct().struct(1, new Struct()))).writeTo(footer);
         chunks.add(footer.fixed(footer.length, Integer.BYTES).add(MAGIC, 0, MAGIC.length));
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {

@@ -146,7 +146,8 @@ final class Rows {
     }
 
     private ParquetFile fileOf(final long ofLedger) {
-        return files.computeIfAbsent(ofLedger, first -> new ParquetFile(table.newColumns()));
+        return files.computeIfAbsent(ofLedger,
+            first -> new ParquetFile(table.newColumns(), table.layout == Table.Layout.WHOLE ? null : "book_date"));
     }
 
     private Column next() {
