@@ -98,6 +98,22 @@ class UpgradeServeTest {
     }
 
     @Test
+    void shouldNameAHeapWithWhichADryRunWorks() throws IOException {
+        final Path large = home.resolve("large");
+        OldRules.begin(large, ServingNode.SETTINGS + "ledger.transfers = 600000\n");
+        final String[] dryRun = {"upgrade", "--dry-run", "--data", large.toString()};
+
+        final Ended refused = new Program(home).run(dryRun);
+        final Ended verified = new Program(home).option("-Xmx64m").run("journal", "verify", "--data", large.toString());
+
+        assertTrue(refused.complaint().contains("MiB for the tables of 2 ledgers"), refused.err());
+        assertEquals(1, refused.exitCode());
+        assertTrue(verified.complaint().contains("MiB for the tables of the ledger"), verified.err());
+        final String advised = refused.complaint().replaceFirst(".*SUANPAN_HEAP=(\\d+m).*", "$1");
+        assertEquals(0, new Program(home).option("-Xmx" + advised).run(dryRun).exitCode());
+    }
+
+    @Test
     void shouldRefuseWhatItCannotUpgrade() throws IOException {
         Files.createDirectory(data.resolve("cluster"));
         Map.of(List.of("upgrade", "--data", data.toString()), "belongs to a cluster",

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.audit;
 
+import io.suanpan.backoffice.past.ReplayHeap;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.LedgerReplay;
@@ -34,7 +35,7 @@ public final class JournalCheck {
             reader.next();
             final SortedMap<String, String> parameters = reader.parameters();
             return parameters.isEmpty() || reader.firstSequence() > 1 ? null
-                : new LedgerReplay(new Ledger(LedgerContext.of(parameters)));
+                : new LedgerReplay(new Ledger(ReplayHeap.checked(LedgerContext.of(parameters))));
         } catch (final DamagedJournalException e) {
             // The verifier finds the same damage and reports its place.
             return null;

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.audit;
 
+import io.suanpan.backoffice.past.ReplayHeap;
 import io.suanpan.backoffice.postings.BrokenChainException;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -26,7 +27,7 @@ final class JournalReplay {
     JournalReplay(final JournalFiles files, final LedgerContext context, final PostingListener listener) {
         this.files = files;
         this.listener = listener;
-        ledger = new Ledger(context, this::onPosting);
+        ledger = new Ledger(ReplayHeap.checked(context), this::onPosting);
     }
 
     Ledger ledger() {

@@ -2,6 +2,7 @@ package io.suanpan.backoffice.postings;
 
 import io.suanpan.backoffice.past.PastFailedException;
 import io.suanpan.backoffice.past.PastStates;
+import io.suanpan.backoffice.past.ReplayHeap;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Id128;
@@ -50,7 +51,7 @@ public final class PostingReplay {
         files = states.files();
         final LedgerContext context = LedgerContext.of(JournaledParameters.read(files));
         parameters = context.parameters();
-        ledger = new Ledger(context, new PostingListener() {
+        ledger = new Ledger(ReplayHeap.checked(context), new PostingListener() {
             @Override
             public void onPosting(final Posting posting) {
                 follow(posting);

@@ -4,6 +4,7 @@ import io.suanpan.backoffice.audit.AuditFailedException;
 import io.suanpan.backoffice.audit.JournalDump;
 import io.suanpan.backoffice.audit.SnapshotState;
 import io.suanpan.backoffice.audit.StateSource;
+import io.suanpan.backoffice.past.ReplayHeap;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
@@ -15,6 +16,7 @@ import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.LedgerReplay;
 import io.suanpan.engine.ledger.ReplayException;
+import io.suanpan.engine.ledger.books.BookSizes;
 import io.suanpan.engine.sbe.LookupCommandDecoder;
 import io.suanpan.engine.sbe.MessageHeaderDecoder;
 import io.suanpan.engine.sbe.OrderResultDecoder;
@@ -38,6 +40,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * that gets another result or amount. Needs the memory of both. For one run.
  */
 public final class RulesTrial {
+    private static final int LEDGERS = 2;
     private static final int LINE_BYTES = 1_024;
     private static final int AMOUNT = MessageHeaderDecoder.ENCODED_LENGTH + PostingResultDecoder.amountEncodingOffset();
     private static final int STEP_AMOUNT = MessageHeaderDecoder.ENCODED_LENGTH + OrderResultDecoder.stepAmountEncodingOffset();
@@ -84,7 +87,10 @@ public final class RulesTrial {
     public Report run(final JournalProgress progress) {
         final SortedMap<String, String> parameters = JournaledParameters.read(files);
         final StateSource start = SnapshotState.oldest(snapshots, files);
+        final BookSizes sizes = LedgerContext.of(parameters).sizes();
+        ReplayHeap.require(sizes, LEDGERS);
         final Ledger real = ledger(parameters, start);
+        ReplayHeap.require(sizes.enlarged(real.sizes()), LEDGERS);
         final Ledger tried = ledger(parameters, start);
         final long first = real.sequence() + 1;
         final LedgerReplay replay = new LedgerReplay(real);
@@ -95,6 +101,9 @@ public final class RulesTrial {
                     tried.rules(RulesVersion.NEWEST);
                 }
                 replay.onEntry(frames, digestSequence, digest, bookDate);
+                if (!real.sizes().equals(tried.sizes())) { // the entry enlarges the tables
+                    ReplayHeap.require(sizes.enlarged(real.sizes()), LEDGERS);
+                }
                 apply(frames, tried);
                 compare(replay.results());
             }, progress);
