@@ -12,7 +12,8 @@ const WALLET = 20040001;
 const HUGE = '9223372036854775807';
 const ATTACK = '<img src=x onerror=alert(1)>&q=#{0}%';
 /** Few transfers fit into memory, so that searches and statements need the history. */
-const SETTINGS = 'ledger { accounts = 200000, transfers = 16384, holds = 1000 }\nhttp.port = ';
+const SETTINGS = 'ledger { accounts = 200000, transfers = 16384, holds = 1000 }\n'
+  + 'security.hide-counts = true\nhttp.port = ';
 const BOTH = ['desktop-light', 'phone-dark'];
 const data = `${home}/node`;
 let node, reader, confined, stopLoad, sequenceBeforeActs;
@@ -219,8 +220,9 @@ async function holdRoles(page) {
 async function stayWithinBounds(page) {
   await click('Sign out');
   await signIn(confined);
-  await see('needs a key with the role audit', panel('Hot accounts'));
   await see(`accounts=${WALLET}`, page.locator('footer'));
+  assert.deepEqual(await page.locator('header nav a').allTextContents(), ['Orders', 'Payouts', 'Books', 'Events']);
+  await see('Orders', page.locator('h1'));
   await search('ORDER-1');
   await see(/Hold 120.00 CNY Captured.*Key alice #1.*Refund 10.00 CNY Done/);
   await search(String(MERCHANT));
@@ -232,6 +234,7 @@ async function stayWithinBounds(page) {
   await click('Sign out');
   await signIn(reader);
   await click('Overview', 'link');
+  await see('needs a key with the role audit', panel('Hot accounts'));
 }
 
 async function stopAndReturn(page) {

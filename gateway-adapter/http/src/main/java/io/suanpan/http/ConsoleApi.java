@@ -12,10 +12,12 @@ final class ConsoleApi {
 
     private final Summaries summaries;
     private final Trends trends;
+    private final KeyCheck keys;
 
-    ConsoleApi(final Summaries summaries, final Trends trends) {
+    ConsoleApi(final Summaries summaries, final Trends trends, final KeyCheck keys) {
         this.summaries = summaries;
         this.trends = trends;
+        this.keys = keys;
     }
 
     boolean has(final String path) {
@@ -37,13 +39,16 @@ final class ConsoleApi {
         }
     }
 
-    private static void sendKey(final Exchange exchange) throws TextFault {
+    private void sendKey(final Exchange exchange) throws TextFault {
         Query.of(exchange).only();
         final AccessKey key = exchange.key();
         final JsonBytes json = new JsonBytes(KEY_BYTES).startObject().name("key").plain(key.number()).name("name").escaped(key.name())
             .name("role").text(key.role().text());
         if (!key.bounds().isNone()) {
             json.name("bounds").text(key.bounds().toString());
+        }
+        if (!keys.showsCounts(key)) {
+            json.name("counts_hidden").bool(true);
         }
         exchange.send(json.endObject());
     }

@@ -24,10 +24,10 @@ public final class HttpDoor implements AutoCloseable {
         listener = new Listener(context);
         metrics = new HttpMetrics(context, node, listener.admission);
         final SequenceWait sequences = new SequenceWait(node.status()::sequence, context.sequenceTimeoutMs(), listener.timer);
-        final KeyCheck keys = new KeyCheck(context.keys(), node, new ActJournal(node));
+        final KeyCheck keys = new KeyCheck(context.keys(), node, new ActJournal(node), context.hidesCounts());
         final Commands commands = new Commands(context, keys, node, sequences, metrics);
         trends = new Trends(metrics::read);
-        final ConsoleApi console = new ConsoleApi(new Summaries(node), trends);
+        final ConsoleApi console = new ConsoleApi(new Summaries(node), trends, keys);
         router = new Router(keys, commands, new Lists(node, keys, sequences, context.payouts()), console, context, node, metrics);
     }
 

@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
@@ -40,6 +41,10 @@ final class HttpMetrics {
     private static final double NS_IN_S = 1e9;
     private static final double MS_IN_S = 1e3;
     private static final double S_IN_DAY = 86_400;
+    /** Metrics that count nothing, and that the console needs. */
+    private static final Set<String> STATES = Set.of("suanpan_build", "suanpan_ready", "suanpan_running", "suanpan_role",
+        "suanpan_time_seconds", "suanpan_book_date_timestamp_seconds", "suanpan_read_only", "suanpan_books_closed",
+        "suanpan_rules_version", "suanpan_rules_newest_version");
     private static final int FIRST_BYTES = 16_384;
 
     private final PrometheusRegistry registry = new PrometheusRegistry();
@@ -108,9 +113,18 @@ final class HttpMetrics {
         return scrape(registry);
     }
 
+    /** Writes only the metrics that say nothing about the size or the traffic of the books. */
+    byte[] scrapeWithoutCounts() throws IOException {
+        return write(read(STATES::contains));
+    }
+
     static byte[] scrape(final PrometheusRegistry registry) throws IOException {
+        return write(registry.scrape());
+    }
+
+    private static byte[] write(final MetricSnapshots metrics) throws IOException {
         final ByteArrayOutputStream out = new ByteArrayOutputStream(FIRST_BYTES);
-        PrometheusTextFormatWriter.create().write(out, registry.scrape());
+        PrometheusTextFormatWriter.create().write(out, metrics);
         return out.toByteArray();
     }
 

@@ -32,18 +32,26 @@ final class KeyCheck {
 
     /** Paths that keep a key within its bounds, or that show no account, payment or amount. Other paths refuse a key with bounds. */
     private static final Set<String> FOR_BOUNDS = Set.of(Router.COMMANDS, ListPath.ACCOUNTS, ListPath.HOLDS, Summaries.LEDGERS,
-        Summaries.LIMITS, NamePath.PATH, "/metrics", "/v1/key", "/v1/trends", "/v1/rules", "/v1/sizes", SNAPSHOTS,
-        "/v1/cluster", "/v1/cluster/members", "/v1/standby", "/v1/stop-notice", "/v1/books", "/v1/nights", SearchPath.ATTEMPTS,
-        SearchPath.OWNERS);
+        Summaries.LIMITS, NamePath.PATH, "/metrics", "/v1/key", "/v1/rules", "/v1/stop-notice", SearchPath.ATTEMPTS, SearchPath.OWNERS);
+    /** Paths with counts of the whole node. A key with bounds may use them too, unless the node hides its counts. */
+    private static final Set<String> COUNTS = Set.of("/v1/trends", "/v1/sizes", SNAPSHOTS, "/v1/cluster", "/v1/cluster/members",
+        "/v1/standby", "/v1/books", "/v1/nights");
 
     private final Keys keys;
     private final Node node;
     private final ActJournal acts;
+    private final boolean hidesCounts;
 
-    KeyCheck(final Keys keys, final Node node, final ActJournal acts) {
+    KeyCheck(final Keys keys, final Node node, final ActJournal acts, final boolean hidesCounts) {
         this.node = node;
         this.keys = keys;
         this.acts = acts;
+        this.hidesCounts = hidesCounts;
+    }
+
+    /** Whether a key may read the counts of the whole node. */
+    boolean showsCounts(final AccessKey key) {
+        return !hidesCounts || key.bounds().isNone();
     }
 
     /** Finds the key of a request. Returns why it may not use a path; null = it may. */
@@ -59,7 +67,7 @@ final class KeyCheck {
         exchange.key(key);
         final Role role = path.equals(Router.COMMANDS) && !Commands.isResent(exchange) ? Role.READ : role(path, exchange.method());
         final Problem refusal = explain(key, key.bounds().isNone() || FOR_BOUNDS.contains(path) || ReadPath.of(path) != null
-            || PayoutPath.has(path)
+            || PayoutPath.has(path) || (COUNTS.contains(path) && showsCounts(key))
                 ? keys.check(key, role.operations(), node.host().rules()) : keys.checkUnconfined(key, role.operations()),
             role.operations());
         if (refusal == null && (role.operations() & Role.ACTS) != 0 && key.number() > 0) {

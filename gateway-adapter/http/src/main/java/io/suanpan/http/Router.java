@@ -206,7 +206,8 @@ final class Router implements Listener.Handler {
             case READY -> sendReady(exchange);
             case LEADER -> sendLeader(exchange);
             case DESCRIPTION -> exchange.send(new HttpAnswer(200, description));
-            default -> exchange.send(new HttpAnswer(200, HttpMetrics.CONTENT_TYPE, metrics.scrape()));
+            default -> exchange.send(new HttpAnswer(200, HttpMetrics.CONTENT_TYPE,
+                keys.showsCounts(exchange.key()) ? metrics.scrape() : metrics.scrapeWithoutCounts()));
         }
     }
 

@@ -9,6 +9,7 @@ import io.suanpan.access.Role;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
+import io.suanpan.engine.keys.Bounds;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,8 +47,12 @@ class HttpKeysTest {
         }
         keys = new Keys(file);
         engine = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(10).transfers(100).holds(10)));
+        openDoor(false);
+    }
+
+    private void openDoor(final boolean hidesCounts) throws IOException {
         final HttpResource resource = () -> new HttpAnswer(200, new byte[] {'{', '}'});
-        door = new HttpDoor(new HttpContext().port(0).keys(keys).resource("/v1/snapshots", resource)
+        door = new HttpDoor(new HttpContext().port(0).keys(keys).hidesCounts(hidesCounts).resource("/v1/snapshots", resource)
             .resource("/v1/cluster/history", resource), new Node(engine, Durability.MEMORY));
         door.open();
         client = new DoorClient(door.port());
@@ -124,6 +130,28 @@ class HttpKeysTest {
     void shouldLetASchedulerCutTheDayButNotPay(final String request, final String body, final int status) {
         final String[] line = request.split(" +", -1);
         assertEquals(status, send(line[0], line[1], body, texts.get(Role.SCHEDULE)).statusCode());
+    }
+
+    @Test
+    void shouldHideTheCountsOfTheWholeNodeFromRestrictedKeysOnlyIfAsked() throws IOException {
+        final String shop = file.createWithin("shop", Role.TRANSACT, 0, null, Bounds.parse("accounts=1"));
+        keys.look();
+        assertTrue(send("GET", "/metrics", null, shop).body().contains("\nsuanpan_accounts "));
+        assertEquals(200, send("GET", "/v1/trends", null, shop).statusCode());
+
+        door.close();
+        openDoor(true);
+
+        assertEquals(List.of("suanpan_book_date_timestamp_seconds", "suanpan_build_info", "suanpan_ready", "suanpan_rules_newest_version",
+            "suanpan_rules_version", "suanpan_running", "suanpan_time_seconds"),
+            send("GET", "/metrics", null, shop).body().lines().filter(line -> !line.startsWith("#"))
+                .map(line -> line.split("[ {]", 2)[0]).sorted().toList());
+        for (final String path : List.of("trends", "sizes", "snapshots", "cluster", "cluster/members", "standby", "books", "nights")) {
+            assertRefused("out_of_bounds", send("GET", "/v1/" + path, null, shop));
+        }
+        assertTrue(send("GET", "/v1/key", null, shop).body().contains("\"counts_hidden\":true"));
+        assertTrue(send("GET", "/metrics", null, texts.get(Role.READ)).body().contains("\nsuanpan_accounts "));
+        assertEquals(200, send("GET", "/v1/trends", null, texts.get(Role.READ)).statusCode());
     }
 
     @Test

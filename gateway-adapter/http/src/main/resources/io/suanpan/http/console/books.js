@@ -22,8 +22,8 @@ export function books(node, { date, codes = SUSPENSE_CODES }) {
   const used = name => count(node.metrics.get('suanpan_table_used', name));
   return [
     heading(t('Books'), refreshButton(), cutDay(node)),
-    tiles([[t('Book date'), bookDate(node) ?? t('not set')], [t('Accounts'), used('accounts')],
-      [t('Open holds'), used('holds')]]),
+    tiles([[t('Book date'), bookDate(node) ?? t('not set')],
+      ...node.key.counts_hidden ? [] : [[t('Accounts'), used('accounts')], [t('Open holds'), used('holds')]]]),
     !node.mayAudit ? panel(t('Trial balance'), null, needsAudit()) : [
       panel(t('Trial balance'), filter(t('At the end of'), { type: 'date', name: 'date', value: date }),
         when(useOnce(`trial ${date}`, () => read('/v1/trial-balance', { book_date: date }).then(accepted)), trial)),

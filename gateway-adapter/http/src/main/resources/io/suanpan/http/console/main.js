@@ -20,6 +20,7 @@ import { isChinese, localTime, t } from './text.js';
 
 const PAGES = new Map(Object.entries(
   { overview, books, nights, members, events, account, search, order, orders, merchant, payout, payouts }));
+const PAGES_OF_COUNTS = ['overview', 'nights', 'members'];
 const NAMES_MS = 10000;
 const NAMES_AT_ONCE = 100;
 const TIME_ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
@@ -59,9 +60,11 @@ function loadNames(ids) {
   } while (ids.length);
 }
 
+const mayOpen = (node, page) => PAGES.has(page) && !(node.key.counts_hidden && PAGES_OF_COUNTS.includes(page));
+
 function content(node, address) {
   if (refusal) return signIn();
-  if (node.metrics) return (PAGES.get(address.page) ?? overview)(node, address);
+  if (node.metrics) return PAGES.get([address.page, 'overview', 'orders'].find(page => mayOpen(node, page)))(node, address);
   return [h('h1.unseen', t('Loading…')), node.error ? empty(t('The console keeps trying.')) : loading()];
 }
 
@@ -93,7 +96,7 @@ function top(node, { page }) {
   return [
     h('a.brand', { href: '#overview' }, h('img', { src: '/console/icon.svg', alt: '' }), 'Suanpan'),
     node.metrics && [
-      h('nav', Object.entries(tabs)
+      h('nav', Object.entries(tabs).filter(([name]) => mayOpen(node, name))
         .map(([name, text]) => h('a', { href: `#${name}`, 'aria-current': name === page && 'page' }, text))),
       h('form', { role: 'search', onsubmit: onValues(find) },
         h('input', { type: 'search', name: 'q', required: true, placeholder: hint, 'aria-label': hint,
