@@ -22,6 +22,7 @@
         <package.gzip-level>1</package.gzip-level>
         <!-- Any image with sh, coreutils, grep, sed, glibc, libstdc++ and zlib. tar://FILE needs no registry. -->
         <image.base>debian:12-slim</image.base>
+        <image.architecture>amd64</image.architecture>
     </properties>
 
     <dependencies>
@@ -112,7 +113,7 @@
                 <executions>
                     <execution>
                         <id>node</id>
-                        <phase>package</phase>
+                        <phase>prepare-package</phase>
                         <goals>
                             <goal>copy-dependencies</goal>
                         </goals>
@@ -123,7 +124,7 @@
                     </execution>
                     <execution>
                         <id>tools</id>
-                        <phase>package</phase>
+                        <phase>prepare-package</phase>
                         <goals>
                             <goal>copy-dependencies</goal>
                         </goals>
@@ -184,6 +185,18 @@
         </profile>
 
         <profile>
+            <id>arm64</id>
+            <activation>
+                <os>
+                    <arch>aarch64</arch>
+                </os>
+            </activation>
+            <properties>
+                <image.architecture>arm64</image.architecture>
+            </properties>
+        </profile>
+
+        <profile>
             <id>linux</id>
             <activation>
                 <os>
@@ -201,7 +214,7 @@
                         <executions>
                             <execution>
                                 <id>package</id>
-                                <phase>package</phase>
+                                <phase>prepare-package</phase>
                                 <goals>
                                     <goal>exec</goal>
                                 </goals>
@@ -229,6 +242,26 @@
             </properties>
             <build>
                 <plugins>
+                    <!-- It must stand before Jib: within a phase, plugins run in this order, and Jib needs the package. -->
+                    <plugin>
+                        <groupId>org.codehaus.mojo</groupId>
+                        <artifactId>exec-maven-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>check-image</id>
+                                <phase>package</phase>
+                                <goals>
+                                    <goal>exec</goal>
+                                </goals>
+                                <configuration>
+                                    <executable>${project.basedir}/check-image</executable>
+                                    <arguments>
+                                        <argument>${project.build.directory}/${package.name}-image.tar</argument>
+                                    </arguments>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
                     <plugin>
                         <groupId>org.cyclonedx</groupId>
                         <artifactId>cyclonedx-maven-plugin</artifactId>
@@ -254,6 +287,12 @@
                         <configuration>
                             <from>
                                 <image>${image.base}</image>
+                                <platforms>
+                                    <platform>
+                                        <os>linux</os>
+                                        <architecture>${image.architecture}</architecture>
+                                    </platform>
+                                </platforms>
                             </from>
                             <to>
                                 <image>suanpan:${project.version}</image>
@@ -310,7 +349,7 @@
                         </configuration>
                         <executions>
                             <execution>
-                                <phase>package</phase>
+                                <phase>prepare-package</phase>
                                 <goals>
                                     <goal>buildTar</goal>
                                 </goals>
