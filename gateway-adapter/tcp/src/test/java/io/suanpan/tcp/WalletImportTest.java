@@ -98,7 +98,8 @@ class WalletImportTest {
         final long transfers = bank.engine.status().transfers();
         wallets.run();
         assertFaults("1: account 1 is the one", "15: the sum of all wallets passes", "11: account 11 exists with ledger 840",
-            "12: account 12 exists with code 7", "13: account 13 exists with another overdraft constraint", "14: account 14 is closed or frozen",
+            "12: account 12 exists with code 7", "13: account 13 exists with another overdraft constraint",
+            "14: account 14 is closed or frozen",
             "0: the import needs room for 1,102 accounts, and the node has 993 free. Run suanpan grow --accounts 1109",
             "0: the import needs room for 1,101 names", "0: the import needs room for 1,101 holds");
         assertEquals(transfers, bank.engine.status().transfers());
