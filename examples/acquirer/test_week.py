@@ -107,7 +107,7 @@ class WeekTest(unittest.TestCase):
                         "night.conf", "--book-date", str(THURSDAY), "--out", "report.html"], cwd=home, check=True)
         page = re.sub(r"(<[^>]*>|\s)+", " ", (home / "report.html").read_text(encoding="utf-8"))
         for part in (f"paid 5 {Decimal(paid).scaleb(-2):,}", "shop-6 · FLIGHT charged back 610.00", "kept 1 189.78",
-                     "refund 1 -420.00 -420.00", f"proved: book date {THURSDAY}"):
+                     "refund 1 -420.00 -420.00", f"reconciled: book date {THURSDAY}"):
             self.assertIn(part, page)
 
     def test_should_have_a_week_in_which_each_rule_decides_a_payout(self):

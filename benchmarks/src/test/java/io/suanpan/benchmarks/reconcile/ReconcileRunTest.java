@@ -23,8 +23,8 @@ class ReconcileRunTest {
         final List<String> tasks = new ArrayList<>();
         final Report report = new ReconcileRun(10_000, directory, tasks::add).run();
         assertTrue(report.isValid(), report::headline);
-        assertEquals(List.of("writing", "reading our postings", "reading the bill", "matching", "sorting the differences",
-            "listing the differences"), tasks);
+        assertEquals(List.of("writing", "reading our postings", "reading the bill", "matching", "sorting the breaks",
+            "listing the breaks"), tasks);
         assertEquals(tasks.subList(1, tasks.size()), List.copyOf(((Map<?, ?>) report.members().get("tasks")).keySet()));
         try (Stream<Path> files = Files.list(directory)) {
             assertEquals(0, files.count());

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 
 /** {@code suanpan breaks}: lists the mismatches between bills and books, or decides one. */
 @Command(name = "breaks", sortOptions = false,
-    description = "Lists the breaks between the channels' settlement reports and the books, or decides who bears one.",
+    description = "Lists the breaks between the channels' settlement reports and the books, or decides one.",
     footer = {"", "A decision makes its bookings. You can repeat it: nothing is booked twice.",
         "Exit codes: 0 done, 1 a failure or a declined booking, 2 wrong usage or bad input.", "See docs/operate/end-of-day.md."})
 public final class BreaksVerb extends Verb {
@@ -28,7 +28,7 @@ public final class BreaksVerb extends Verb {
     private String id;
 
     @Option(names = "--as", paramLabel = "merchant|us|wait",
-        description = "With --decide: the merchant bears the loss or gets the gain; we do; or the break stays open, and stops nothing.")
+        description = "With --decide: merchant (charge or credit the merchant), us (write it off), or wait (keep it open, and settle).")
     private Breaks.Choice choice;
 
     @Mixin
@@ -40,7 +40,7 @@ public final class BreaksVerb extends Verb {
             throw usage("--wait: must be at least 1, is " + night.seconds);
         }
         if ((id == null) != (choice == null)) {
-            throw usage("--decide and --as need each other");
+            throw usage("--decide and --as must be used together");
         }
         final NightPlan plan = NightPlan.read(night.planFile);
         final NodeNights nights = night.nights(err());

@@ -19,15 +19,15 @@ import picocli.CommandLine.Option;
 @Command(name = "night", sortOptions = false,
     description = "Performs the end-of-day run for all closed book dates: channel reconciliation, settlement and bank reconciliation.",
     footer = {"", "The run is idempotent. You can repeat it, or kill it at any moment: nothing is paid twice.",
-        "Exit codes: 0 done, 1 a failure, 2 wrong usage or bad input, 4 a person must decide, 75 a channel's settlement report (bill) has "
-            + "not arrived.",
+        "Exit codes: 0 done, 1 a failure, 2 wrong usage or bad input, 4 an operator must decide, 75 a channel's settlement report "
+            + "(bill) has not arrived.",
         "See docs/operate/end-of-day.md."})
 public final class NightVerb extends Verb {
     @Mixin
     private NightOptions night;
 
     @Option(names = "--accept", paramLabel = "D",
-        description = "Accept the breaks (differences) and exceptions (doubts) up to this book date, and settle. The breaks stay open.")
+        description = "Accept the breaks and exceptions up to this book date, and settle. The breaks stay open.")
     private String accept;
 
     @Option(names = "--clear", paramLabel = "ID", arity = "1..*",

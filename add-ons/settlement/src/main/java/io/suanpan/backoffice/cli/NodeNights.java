@@ -42,9 +42,11 @@ final class NodeNights {
     NodeNights(final URI node, final Supplier<Deadline> deadline) throws InterruptedException {
         this.node = node;
         this.deadline = deadline;
-        final HttpResponse<String> answer = client.get(node, NightsResource.PATH, deadline.get(), () -> node + " to show its nights");
+        final HttpResponse<String> answer = client.get(node, NightsResource.PATH, deadline.get(),
+            () -> node + " to list its end-of-day runs");
         if (answer.statusCode() != OK) {
-            throw VerbException.failed(node + " shows no nights (status " + answer.statusCode() + "). Name a node that runs this build",
+            throw VerbException.failed(
+                node + " lists no end-of-day runs (status " + answer.statusCode() + "). Specify a node that runs this build",
                 null);
         }
         state = NodeJson.of(node, answer);
@@ -62,7 +64,7 @@ final class NodeNights {
     String tcpAddress() {
         final String port = state.values().getOrDefault("tcp_port", "0");
         if (port.equals("0")) {
-            throw VerbException.failed(node + " has no TCP port, which the night needs. Set tcp.enabled = true", null);
+            throw VerbException.failed(node + " has no TCP port, which the end-of-day run needs. Set tcp.enabled = true", null);
         }
         return node.getHost() + ':' + port;
     }
@@ -110,9 +112,9 @@ final class NodeNights {
         for (int from = 0; from < changed.size(); from += PORTION) {
             final HttpResponse<String> answer = client.post(node,
                 NightsResource.path(changed.subList(from, Math.min(changed.size(), from + PORTION))),
-                deadline.get(), () -> node + " to note the night");
+                deadline.get(), () -> node + " to record the end-of-day run");
             if (answer.statusCode() != OK) {
-                throw VerbException.failed("the console and the alerts do not know of this night: "
+                throw VerbException.failed("the console and the alerts do not know of this end-of-day run: "
                     + NodeJson.of(node, answer).values().getOrDefault("reason", "status " + answer.statusCode()), null);
             }
         }

@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
 /** {@code suanpan reconcile}: compares a book date's postings with a channel's bill. */
 @Command(name = "reconcile", sortOptions = false,
     description = "Reconciles the postings of a book date with a channel's settlement report (the bill).",
-    footer = {"", "Exit codes: 0 no breaks, 1 breaks (differences) found, 2 wrong usage or bad input, 5 the comparison could not run.",
+    footer = {"", "Exit codes: 0 no breaks, 1 breaks found, 2 wrong usage or bad input, 5 the comparison could not run.",
         "Reconciliation changes no balance. Check the corrections, then run them with suanpan exec."})
 public final class ReconcileVerb extends Verb {
     @Mixin

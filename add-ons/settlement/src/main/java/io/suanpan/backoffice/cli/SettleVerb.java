@@ -86,7 +86,7 @@ public final class SettleVerb extends Verb {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (Stream.of(bookDate != null, answers != null, decided != null, showsStatus, sent != null).filter(given -> given).count() != 1) {
-            throw usage("name one of --book-date, --answers, --decide, --status and --after-restore");
+            throw usage("specify one of --book-date, --answers, --decide, --status and --after-restore");
         }
         if ((decided == null) != (decision == null) || (decided != null && PayoutNumber.parse(decided) == null)) {
             throw usage("--decide needs the id of a payout or bank file, such as 20261124-20010001, and --as");

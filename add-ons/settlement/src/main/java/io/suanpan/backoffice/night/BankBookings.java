@@ -69,7 +69,7 @@ final class BankBookings {
                 : Files.readAllLines(file).stream().map(line -> line.split(" ", -1)).map(words -> new Credit(Long.parseLong(words[0]),
                     words[1], LocalDate.parse(words[2]), LocalDate.parse(words[3]), words[4])).toList();
         } catch (final RuntimeException e) {
-            throw new BadInputException(file + ": is damaged. Delete it, and the proofs from that date on");
+            throw new BadInputException(file + ": is damaged. Delete it, and the files proof-*.txt from that date on");
         }
     }
 
@@ -114,9 +114,10 @@ final class BankBookings {
                 oldest = Collections.min(List.of(oldest, late.getKey()));
                 report.stop(NightNote.Step.PROVED, late.getKey());
                 report.add(NightReport.Outcome.DONE, late.getKey() + " " + nights.channel().name() + ": NEEDS A PERSON: no statement has "
-                    + "the remittance of " + bank.money().text(BigInteger.valueOf(late.getValue())) + ". Ask the channel. If it has come "
+                    + "the remittance of " + bank.money().text(BigInteger.valueOf(late.getValue()))
+                    + ". Ask the channel. If it has arrived "
                     + "with another amount, book that, and add --accept " + late.getKey());
-                report.accept(nights.channel().name() + ": book the remittance that has really come, and accept it", late.getKey());
+                report.accept(nights.channel().name() + ": book the remittance that has actually arrived, and accept it", late.getKey());
             }
         }
         return oldest;

@@ -69,7 +69,8 @@ record BankDays(Bank bank, Books books) {
             statements.removeIf(statement -> !statement.hasBalances() || !counts(statement.account(), statement.currency()));
             if (statements.isEmpty()) {
                 throw new BadInputException(file + ": has no statement in " + bank.money().currency()
-                    + (bank.accounts().isEmpty() ? "" : " of " + String.join(" or ", bank.accounts())) + ". Put the right file there");
+                    + (bank.accounts().isEmpty() ? "" : " of " + String.join(" or ", bank.accounts()))
+                    + ". Replace it with the right file");
             }
             statements.sort(Comparator.comparing(BankStatement::date));
             final Map<String, BankStatement> newest = new TreeMap<>();
@@ -86,7 +87,7 @@ record BankDays(Bank bank, Books books) {
             for (final BankStatement statement : newest.values()) {
                 if (!statement.date().equals(date)) {
                     throw new BadInputException(file.toString(), statement.line(),
-                        "the statement closes on " + statement.date() + ", not on " + date + ". Put the right file there");
+                        "the statement closes on " + statement.date() + ", not on " + date + ". Replace it with the right file");
                 }
             }
         }

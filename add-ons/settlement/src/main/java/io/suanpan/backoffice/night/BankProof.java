@@ -106,7 +106,7 @@ final class BankProof {
         if (oldest.plusDays(patienceDays(bank)).isBefore(last)) {
             report.stop(Step.PROVED, oldest);
             report.add(Outcome.DONE, oldest + " bank of ledger " + bank.money().ledger()
-                + ": NEEDS A PERSON: no date has been proved since this one. Mend what the newest one lacks");
+                + ": NEEDS A PERSON: no date has passed bank reconciliation since this one. Fix the cause shown for the newest date");
         }
     }
 
@@ -169,7 +169,7 @@ final class BankProof {
         final BigInteger customers = overdrawn.subtract(debits(trial, bank.customerCodes()));
         if (rows(trial, bank.customerCodes()).findAny().isEmpty()) {
             throw new BadInputException(
-                "no account had one of the customer-codes " + bank.customerCodes() + ". Name the codes of your customers");
+                "no account had one of the customer-codes " + bank.customerCodes() + ". List the codes of your customers' accounts");
         }
         final Transit transit = closing.equals(mirror) && !readsAllLines ? null : new Transit(bank, books, mirrors, date, directory);
         final BigInteger payouts = closing.equals(mirror) ? BigInteger.ZERO : transit.payouts();
@@ -186,27 +186,27 @@ final class BankProof {
         agreed = unexplained.signum() == 0 && suspect == null ? date : agreed;
         if (own.signum() < 0) {
             return new Finding(date, Outcome.STOPPED,
-                "the customers own " + bank.money().text(own.negate()) + " more than there is" + figures, false);
+                "the customers own " + bank.money().text(own.negate()) + " more than the bank and the channels have" + figures, false);
         }
         if (unexplained.signum() == 0 && suspect != null) {
-            return new Finding(date, Outcome.STOPPED, "NOT proved: " + suspect + figures, false);
+            return new Finding(date, Outcome.STOPPED, "NOT reconciled: " + suspect + figures, false);
         }
         if (unexplained.signum() == 0) {
             passed = date;
             if (!date.isBefore(firstOpen)) {
                 return new Finding(date, Outcome.DONE,
-                    "NOT proved: the bank agrees, but a bill of " + firstOpen + " is missing, has open rows or is not paid" + figures,
+                    "NOT reconciled: the bank agrees, but a bill of " + firstOpen + " is missing, has open rows or is not paid" + figures,
                     true);
             }
             final long awaited = transit == null ? 0 : transit.awaited();
             if (awaited != 0) {
                 return new Finding(date, Outcome.DONE,
-                    "NOT proved: waits for remittances of " + bank.money().text(BigInteger.valueOf(awaited)) + figures, true);
+                    "NOT reconciled: waits for remittances of " + bank.money().text(BigInteger.valueOf(awaited)) + figures, true);
             }
             NightDirectory.write(file(date), "book date " + date + ", accounts " + String.join(", ", balances.keySet()) + figures + '\n');
-            return new Finding(date, Outcome.DONE, "proved" + figures, false);
+            return new Finding(date, Outcome.DONE, "reconciled" + figures, false);
         }
-        final String text = "NOT proved: the bank has " + bank.money().text(unexplained.abs())
+        final String text = "NOT reconciled: the bank has " + bank.money().text(unexplained.abs())
             + (unexplained.signum() < 0 ? " less" : " more")
             + " than the books say, "
             + (transit.gap() != null ? "and " + transit.gap()

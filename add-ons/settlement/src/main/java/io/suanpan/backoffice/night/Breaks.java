@@ -123,7 +123,7 @@ public final class Breaks {
             return "these dates are now paid by the books. What is withheld stays withheld";
         }
         if (choice == Choice.WAIT) {
-            return "it stays open, and stops nothing. What is withheld stays withheld";
+            return "it stays open, and does not stop settlement. What is withheld stays withheld";
         }
         final Differences review = channels.differences.stream().filter(each -> each.channel().name().equals(found.channel())).findAny()
             .orElse(null);
@@ -131,12 +131,12 @@ public final class Breaks {
             : review.undecided().stream().filter(each -> each.item.id().equals(Id128.of(found.id()))).findAny().orElse(null);
         require(risk == null || !risk.item.kind().isSummed(), found, "book a day's fees or remittances with their own transfer code");
         require(choice == Choice.US || risk == null || risk.corrections.records().stream().allMatch(review::isInSuspense), found,
-            "its correction is not on a suspense account of the channel, so a merchant may have borne it on another. Check that, and "
+            "its correction is not on a suspense account of the channel, so a merchant may have been charged on another. Check that, and "
                 + "transfer what is missing yourself");
         final Transfer stray = choice == Choice.MERCHANT && review != null && (risk == null || !risk.isUnexplained)
             ? review.stray(found) : null;
         if (stray != null) {
-            require(false, found, "transfer " + stray.id() + " between a merchant and the suspense account counts for no break, so it may "
+            require(false, found, "transfer " + stray.id() + " between a merchant and the suspense account belongs to no break, so it may "
                 + "be meant for this one. Refund that transfer and decide again, or transfer the rest yourself");
         }
         if (choice == Choice.MERCHANT && risk != null && risk.rest == risk.item.owed() && risk.corrections.amount() == 0 && !risk.isTouched

@@ -474,8 +474,8 @@ final class ChannelNights {
         }
         for (final BillFile file : files) {
             if (file.format().isOpenEnded() && !endsWithLine(file.path()) && endsWithLine(billBefore(date))) {
-                throw new BadInputException(file.path() + ": looks cut off: it has no totals, and ends within a line, unlike the bill "
-                    + "before it. Download it again. If it is whole, add a line break at its end");
+                throw new BadInputException(file.path() + ": looks truncated: it has no totals, and ends within a line, unlike the bill "
+                    + "before it. Download it again. If it is complete, add a line break at its end");
             }
         }
     }

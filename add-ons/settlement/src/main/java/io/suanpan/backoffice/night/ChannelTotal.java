@@ -83,7 +83,7 @@ final class ChannelTotal {
                 + text(bill.moved()) + ", account " + channel.account() + " " + text(posted) + ", and the open items explain "
                 + text(listed) + ADVICE);
         }
-        final String fault = bill.keyed() != keyed ? "amounts stand on wrong orders" : orders.fault(earlier);
+        final String fault = bill.keyed() != keyed ? "amounts are booked on the wrong orders" : orders.fault(earlier);
         if (fault != null) {
             throw new Unexplained("the control total of " + date + " is off: the sums agree, but " + fault + ADVICE);
         }

@@ -71,7 +71,7 @@ final class Channels {
     Channels(final Books books, final NightPlan plan, final NightDirectory directory, final NightReport report, final LocalDate settled) {
         if (FileLookup.exists(directory.file(report.today().toString()))) {
             throw new BadInputException(plan.directory() + ": has results of " + report.today() + ", which the node has not closed. "
-                + "Name the right node. After a restore, see docs/operate/end-of-day.md");
+                + "Specify the right node. After a restore, see docs/operate/end-of-day.md");
         }
         this.books = books;
         this.plan = plan;
@@ -315,8 +315,8 @@ final class Channels {
         for (final Differences each : differences) {
             writeList(each);
         }
-        lists.forEach((of, list) -> list.kept.forEach((account, claims) -> report.add(Outcome.DONE, name(account) + ": amounts of "
-            + "earlier runs that this one has not judged: " + claims.size() + ". They stay open, and " + of.money(sum(claims))
+        lists.forEach((of, list) -> list.kept.forEach((account, claims) -> report.add(Outcome.DONE, name(account) + ": amounts "
+            + "from earlier runs that this run could not check: " + claims.size() + ". They stay open, and " + of.money(sum(claims))
             + " stay withheld. See suanpan breaks")));
     }
 
@@ -350,8 +350,9 @@ final class Channels {
         parked.forEach(risk -> report.stop(Step.DIFFERENCES, risk.item.since()));
         final long unborne = parked.stream().mapToLong(risk -> sum(risk.open.values())).sum();
         if (unborne > 0) {
-            report.add(Outcome.DONE, channel.name() + ": NEEDS A PERSON: nobody has borne " + text(channel, unborne) + " of that, which is "
-                + "in suspense. Transfer each amount from its merchant to the suspense account, or release it with --clear ID");
+            report.add(Outcome.DONE, channel.name() + ": NEEDS A PERSON: " + text(channel, unborne) + " of that is in suspense, and "
+                + "not charged to a merchant yet. Transfer each amount from its merchant to the suspense account, or release it with "
+                + "--clear ID");
         }
         final long owed = -parked.stream().flatMap(risk -> risk.dues.values().stream()).mapToLong(due -> Math.min(0, due)).sum();
         if (owed > 0) {
@@ -401,7 +402,7 @@ final class Channels {
     }
 
     private static String release(final Object id, final String amount, final boolean isGain, final long account) {
-        return (isGain ? "NOT PAID" : "RELEASED") + ": the difference " + id + " of " + amount + " is no longer "
+        return (isGain ? "NOT PAID" : "RELEASED") + ": the break " + id + " of " + amount + " is no longer "
             + (isGain ? "owed to" : "withheld from") + " account " + account;
     }
 

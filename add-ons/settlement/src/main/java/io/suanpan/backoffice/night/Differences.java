@@ -116,7 +116,7 @@ final class Differences {
             new BillSheet(channel, directory, date.getKey()).noteBooked(date.getValue());
         }
         if (differences + carriedOver > 0) {
-            report.add(NightReport.Outcome.DONE, String.format(Locale.ROOT, "%s: open differences: %,d, carried over: %,d. See %s",
+            report.add(NightReport.Outcome.DONE, String.format(Locale.ROOT, "%s: open breaks: %,d, carried over: %,d. See %s",
                 channel.name(), differences, carriedOver, list));
         }
 
@@ -126,8 +126,9 @@ final class Differences {
         }
         if (owned.compareTo(BigInteger.valueOf(channel.stopAbove())) > 0) {
             report.add(NightReport.Outcome.STOPPED,
-                channel.name() + ": the differences of merchants add up to " + channel.money().text(owned)
-                    + ", which is more than stop-above. They stop no other payout. Book or clear those in " + list + ", or add --accept "
+                channel.name() + ": the breaks of known merchants add up to " + channel.money().text(owned)
+                    + ", which is more than stop-above. They do not stop other payouts. Book or clear those in " + list
+                    + ", or add --accept "
                     + nights.next().minusDays(1));
             report.stop(Step.DIFFERENCES, oldest);
         }
@@ -205,7 +206,7 @@ final class Differences {
                 + ", and no single merchant has the order " + orphan.orderNo() + ". Book it, and add --accept " + orphan.changed()
                 + ". See " + list;
         }
-        final String reason = excess(differing, date, "differences", channel.stopAbove(), "stop-above");
+        final String reason = excess(differing, date, "breaks", channel.stopAbove(), "stop-above");
         return reason != null ? reason : excess(carried, date, "carried rows", channel.carryUpTo(), "carry-up-to");
     }
 

@@ -74,7 +74,7 @@ final class Doubts {
                 if (!channel.ignored().contains(words[0])
                     && (words.length == 1 || new Repeats(channel, books, date).isRepeated(words[1]))) {
                     report.add(NightReport.Outcome.DONE, date + " " + channel.name() + ": NEEDS A PERSON: " + text(words)
-                        + ", and add --accept " + date + ". To end this check, add " + words[0] + " to the channel's setting ignore");
+                        + ", and add --accept " + date + ". To turn this check off, add " + words[0] + " to the channel's setting ignore");
                     report.stop(Step.DIFFERENCES, date);
                     report.accept(channel.name() + ": check the exception " + words[0] + ", and accept it", date);
                 }
@@ -104,7 +104,7 @@ final class Doubts {
             case FOREIGN_FEES -> "the bill's fees in other currencies are left out. Book them yourself";
             case FAILED_ROWS -> "the bill has failed rows, and not all earlier postings were searched for their keys. Check that no "
                 + "earlier bill has paid them";
-            default -> words.length > 1 ? "the reference " + words[1] + " was paid more than once. Refund what is too much, or check it"
+            default -> words.length > 1 ? "the reference " + words[1] + " was paid more than once. Refund the duplicates, or check it"
                 : "not all references were searched for repeats. Read the SQL view repeated_references";
         };
     }

@@ -81,7 +81,7 @@ final class ItemFile implements Closeable {
     }
 
     private BadInputException damaged() {
-        return new BadInputException(file + ": is damaged. Delete it; the night then compares the bills again from this date on");
+        return new BadInputException(file + ": is damaged. Delete it; the end-of-day run then compares the bills again from this date on");
     }
 
     /** File that is being written. It appears when it is complete. */

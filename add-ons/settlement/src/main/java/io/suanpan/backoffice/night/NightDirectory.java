@@ -45,7 +45,7 @@ final class NightDirectory implements Closeable {
         lock = FileChannel.open(path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             if (!takeLock()) {
-                throw new IOException(path + ": another night is running there. Wait for its end");
+                throw new IOException(path + ": another end-of-day run is using this directory. Wait until it ends");
             }
             readDecisions();
             FileTree.delete(work()); // a killed run has left its files
@@ -188,7 +188,7 @@ final class NightDirectory implements Closeable {
                     decisions.add(decision);
                 } else if (!decision.isEmpty()) {
                     throw new BadInputException(file.toString(), number,
-                        "must be 'accepted DATE' or 'cleared ID AMOUNT', or the same with 'waiting' or 'charged'; mend or delete the line");
+                        "must be 'accepted DATE' or 'cleared ID AMOUNT', or the same with 'waiting' or 'charged'; fix or delete the line");
                 }
             }
         }

@@ -142,7 +142,7 @@ public final class NightPlan {
     }
 
     private Channel channel(final Section all, final String name) {
-        all.require(name.matches("[a-z0-9][a-z0-9_-]{0,39}"), name, "must be a name of at most 40 small letters, digits, - and _");
+        all.require(name.matches("[a-z0-9][a-z0-9_-]{0,39}"), name, "must be a name of at most 40 lowercase letters, digits, - and _");
         final Section given = all.section(name, "account", "ledger", "bill", "format", "map", "amount", "bill-date", "stop-above",
             "carry-up-to",
             "carry-days", "suspense", "first-date", "codes", "correction-code", "key", "number", "by", "add-legs", "book",
@@ -162,7 +162,7 @@ public final class NightPlan {
         final int correctionCode = (int) given.number("correction-code", "70", 1, MOST_CODE);
         given.require(!codes.contains(correctionCode), "codes", "has the code of corrections");
         final long suspense = given.has("suspense") ? given.number("suspense", null, 1, Long.MAX_VALUE) : 0;
-        given.require(suspense != account, "suspense", "must be another account than the channel's");
+        given.require(suspense != account, "suspense", "must differ from the channel's account");
         final LocalDate first = given.value("first-date", firstDate.toString(), NightPlan::date, DATE);
         given.require(!first.isBefore(firstDate), "first-date", "must not be before the first-date of the plan");
         final long stopAbove = given.number("stop-above", null, 0, Long.MAX_VALUE);
@@ -188,7 +188,7 @@ public final class NightPlan {
                 .forEach(code -> given.require(kinds.put(code, kind) == null, name, "has a code of another kind"));
             if (kind.isSummed() && book.has(kind.text() + 's')) {
                 accounts.put(kind, book.number(kind.text() + 's', null, 1, Long.MAX_VALUE));
-                book.require(accounts.get(kind) != account, kind.text() + 's', "must be another account than the channel's");
+                book.require(accounts.get(kind) != account, kind.text() + 's', "must differ from the channel's account");
                 given.require(kinds.containsValue(kind), name, "needs the code that is booked");
             }
         }
@@ -246,8 +246,8 @@ public final class NightPlan {
             (int) book.number("code", "21", 1, MOST_CODE));
         book.require(Stream.of("charges", "interest", "remittances").anyMatch(book::has), "charges",
             "is missing, and so are interest and remittances");
-        book.require(rules.charges() != rules.mirror(), "charges", "must be another account than the bank's mirror");
-        book.require(rules.interest() != rules.mirror(), "interest", "must be another account than the bank's mirror");
+        book.require(rules.charges() != rules.mirror(), "charges", "must differ from the bank's mirror");
+        book.require(rules.interest() != rules.mirror(), "interest", "must differ from the bank's mirror");
         return rules;
     }
 

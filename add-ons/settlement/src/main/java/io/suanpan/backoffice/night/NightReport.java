@@ -107,7 +107,7 @@ public final class NightReport {
     public void print(final PrintWriter out) {
         messages.stream().filter(message -> message.outcome() == Outcome.DONE && !message.text().contains(FOR_A_PERSON))
             .forEach(message -> out.println(message.text()));
-        out.printf(Locale.ROOT, "%n" + COLUMNS, "book date", "reconciled", "settled", "payouts", "paid out", "proved", "differences",
+        out.printf(Locale.ROOT, "%n" + COLUMNS, "book date", "reconciled", "settled", "payouts", "paid out", "bank", "breaks",
             "carried");
         for (final LocalDate date : shown()) {
             out.printf(Locale.ROOT, COLUMNS, date, state(date, Step.RECONCILED), state(date, Step.SETTLED),

@@ -31,7 +31,7 @@ public record NightResults(NightPlan plan, LocalDate date, long ledger) {
             if (channel.money().ledger() == ledger) {
                 bills.add(read("Bill of " + channel.name(), ofDate("bill-" + channel.name() + ".csv"), mostRows,
                     "kind", "rows", "in_the_bill", "matched", "booked", "not_matched"));
-                lists.add(read("Differences and carried rows of " + channel.name() + " that are still open",
+                lists.add(read("Breaks and carried rows of " + channel.name() + " that are still open",
                     plan.directory().resolve("open-" + channel.name() + ".csv"), mostRows,
                     "since", "state", "kind", "scope", "order_number", "number", "outcome", "our_amount", "their_amount"));
             }
@@ -53,8 +53,8 @@ public record NightResults(NightPlan plan, LocalDate date, long ledger) {
     public String proof() throws IOException {
         final Path proof = ofDate("proof-" + ledger + ".txt");
         final Path failure = ofDate("no-proof-" + ledger + ".txt");
-        return FileLookup.exists(proof) ? "proved: " + Files.readString(proof) : FileLookup.exists(failure) ? Files.readString(failure)
-            : "This date has no proof of its own.";
+        return FileLookup.exists(proof) ? "reconciled: " + Files.readString(proof) : FileLookup.exists(failure) ? Files.readString(failure)
+            : "This date has no bank reconciliation of its own.";
     }
 
     private Path ofDate(final String name) {

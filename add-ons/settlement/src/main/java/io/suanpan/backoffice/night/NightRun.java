@@ -179,7 +179,7 @@ public final class NightRun {
                 channels.differences.stream().filter(each -> each.channel().money().ledger() == ledger).map(Differences::oldest))
             .min(LocalDate::compareTo).orElse(LocalDate.MAX);
         final LocalDate proved = proof.newest();
-        report.attempt("proof", Step.PROVED, report::newest, () -> {
+        report.attempt("bank reconciliation", Step.PROVED, report::newest, () -> {
             directory.forgetProofs(ledger, open, report.today());
             proof.forgetOutdated();
         });
@@ -199,7 +199,7 @@ public final class NightRun {
                 report.attempt("statements", Step.PROVED, () -> date, () -> bookings.book(date));
             }
         }
-        report.attempt("proof", Step.PROVED, report::newest, () -> {
+        report.attempt("bank reconciliation", Step.PROVED, report::newest, () -> {
             final LocalDate overdue = bookings == null ? LocalDate.MAX : bookings.overdue(last, proof.newest(), report);
             directory.forgetProofs(ledger, overdue, report.today());
             final LocalDate unexplained = payouts.stream().filter(each -> each.plan().ledger() == ledger).map(Payouts::unexplained)

@@ -52,7 +52,7 @@ final class Payouts {
     /** Files of the bank in a directory, by name, without hidden ones and downloads that are under way. */
     static List<Path> answers(final Path directory) throws IOException {
         if (!FileLookup.isDirectory(directory)) {
-            throw new BadInputException(directory + ": is no directory. Create it, or mend settlement.answers");
+            throw new BadInputException(directory + ": is not a directory. Create it, or fix settlement.answers");
         }
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> FileLookup.isRegularFile(file) && !file.getFileName().toString().matches("\\..*|.*\\.(part|tmp)"))
@@ -166,8 +166,8 @@ final class Payouts {
             if (isOwn && runs.isUnheard(plan, run, report.today())) {
                 report.stop(Step.PAID_OUT, date);
                 report.add(Outcome.DONE,
-                    date + ": NEEDS A PERSON: the bank has said nothing about its file. If it is still in " + plan.output()
-                        + ", send it. Otherwise ask the bank whether it has come, and do not send it again before that");
+                    date + ": NEEDS A PERSON: the bank has not answered its file. If it is still in " + plan.output()
+                        + ", send it. Otherwise ask the bank whether it has arrived, and do not send it again before that");
             }
             if (isOwn && run.problems() > 0 && runs.covering(date.plusDays(1)) == null) {
                 report.stop(Step.SETTLED, date);

@@ -269,7 +269,7 @@ final class Transit {
                     sheet.text(day.toString()).number(line.line()).amount(line.amount(), bank.money().decimals()).text(line.endToEndId())
                         .text(line.reference()).endRow();
                     if (held.contains(line.amount())) {
-                        suspect = "no payout has taken the debit of " + bank.money().text(BigInteger.valueOf(-line.amount())) + " on " + day
+                        suspect = "no payout matches the debit of " + bank.money().text(BigInteger.valueOf(-line.amount())) + " on " + day
                             + ", but one that is still open has this amount. Ask the bank, and decide that payout. See " + openLines();
                     }
                 }

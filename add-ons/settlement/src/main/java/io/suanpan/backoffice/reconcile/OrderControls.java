@@ -45,7 +45,7 @@ public final class OrderControls {
     /** Returns what is wrong; null = nothing is. */
     public String fault(final CarryOver.Earlier books) {
         if (IntStream.range(0, isUnnamed.length).anyMatch(part -> !isUnnamed[part] && byShop.get(part) != 0)) {
-            return "amounts stand on the orders of wrong shops";
+            return "amounts are booked on orders of the wrong shops";
         }
         for (final Failure failure : failures) {
             final Row row = failure.row;

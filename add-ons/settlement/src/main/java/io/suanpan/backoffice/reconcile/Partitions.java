@@ -85,10 +85,10 @@ final class Partitions implements Closeable {
                 all.unsettled += counts.unsettled;
                 progress.onProgress("matching", all.rows, all.rows, rows);
             });
-            findings.sort("sorting the differences", progress);
+            findings.sort("sorting the breaks", progress);
             for (long done = 1; done <= findings.count(); done++) {
                 listener.onMatch(Match.ofLine(findings.next()));
-                progress.onProgress("listing the differences", done, done, findings.count());
+                progress.onProgress("listing the breaks", done, done, findings.count());
             }
         }
         return all;

@@ -11,7 +11,7 @@ public record SummaryReport(ReconcileSettings context, Summary summary) {
     public void print(final PrintWriter out) {
         out.printf(Locale.ROOT, "book date %s%s, account %d, ledger %d, minor units: %s%n%n", date(),
             summary.isComplete() ? "" : " (still open)", context.account(), context.ledger(),
-            summary.isEqual() ? "all equal" : "DIFFERENCES");
+            summary.isEqual() ? "all equal" : "BREAKS");
         print(out, "payments", Kind.PAYMENT, "refunds", Kind.REFUND);
         if (summary.tallies().keySet().stream().anyMatch(group -> group.kind().isDispute())) {
             out.println();

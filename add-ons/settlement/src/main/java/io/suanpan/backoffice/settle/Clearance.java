@@ -81,7 +81,7 @@ record Clearance(Withholding withholding, List<Part> heldBack, LocalDate unrecon
         if (plan.paysWithoutBills() || !date.isAfter(runs.sentBeforeRestore())) {
             return null;
         }
-        return hasGoneBack(books, runs, part) ? missing + "an earlier run has had it" : null;
+        return hasGoneBack(books, runs, part) ? missing + "an earlier run has read it" : null;
     }
 
     /** Returns true if the bills of a channel were reconciled further at the last settlement. */

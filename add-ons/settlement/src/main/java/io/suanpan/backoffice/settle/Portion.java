@@ -182,7 +182,7 @@ final class Portion {
             return slip.with(new Slip.OpenClaims(slip.claims().unclearPayouts(), claims));
         }
         return slip.isBooked() ? slip
-            : slip.failed(Arrears.BAD_ACCOUNT, "the node lacks postings that can be of a channel that is held back. Rebuild the history");
+            : slip.failed(Arrears.BAD_ACCOUNT, "the node lacks postings that may come from a withheld channel. Rebuild the history");
     }
 
     /** Calculates the amounts, and checks them against the control totals. It first removes credit limits of earlier terms. */

@@ -102,6 +102,6 @@ final class ProceedsReader {
             return slip;
         }
         return slip.failed(Arrears.BAD_ACCOUNT,
-            "has the code " + code + ", which is not a merchant's. Mend the number, or name the code in account-codes.merchants");
+            "has the code " + code + ", which is not a merchant's. Fix the number, or name the code in account-codes.merchants");
     }
 }

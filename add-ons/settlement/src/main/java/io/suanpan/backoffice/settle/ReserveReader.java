@@ -45,7 +45,7 @@ final class ReserveReader {
         final boolean isKnown = slip.takings().formerReserve() == reserve.id();
         if (!slip.isBooked() && !(isKnown ? kinds.unguarded() : kinds).isReserve(reserve.code())) {
             return slip.failed(Arrears.BAD_ACCOUNT, "reserve_account " + reserve.id() + " has the code " + reserve.code()
-                + ", which is not a reserve's. Mend the number, or name the code in account-codes.reserves");
+                + ", which is not a reserve's. Fix the number, or name the code in account-codes.reserves");
         }
         return slip.with(new Slip.Reserve(reserve, slip.reserve().matured()));
     }
@@ -66,7 +66,7 @@ final class ReserveReader {
         }
         final Standing then = Standing.before(books, reserve.id(), dueNs(slip) + 1);
         if (then == null) {
-            return slip.failed(Arrears.BAD_ACCOUNT, "the node has forgotten postings of the reserve account; it needs a whole history");
+            return slip.failed(Arrears.BAD_ACCOUNT, "the node no longer has all postings of the reserve account. Rebuild its history");
         }
         return slip.with(new Slip.Reserve(reserve, then.creditsPosted()));
     }

@@ -124,22 +124,22 @@ public final class SettleReport {
                 payouts() == 1 ? "" : "s");
         }
         if (sweep != null && sweep.totals.withheld() > 0) {
-            out.println("Of what is carried forward, " + plan.money(sweep.totals.withheld()) + " is withheld for differences.");
+            out.println("Of what is carried forward, " + plan.money(sweep.totals.withheld()) + " is withheld for breaks.");
         }
         if (outcome == Outcome.DRY_RUN && clearance.waitsFor() != null) {
             out.println("WOULD WAIT: " + clearance.waitsFor() + ". Only --unreconciled pays these amounts now.");
         } else if (isUnreconciled()) {
             out.println("NOT RECONCILED: bills are missing from " + clearance.unreconciled()
-                + " on, so their money is paid by the books. Their differences can only reduce later payouts.");
+                + " on, so their money is paid by the books. Their breaks can only reduce later payouts.");
         }
         clearance.heldBack().forEach(part -> out.println("HELD BACK: the money of account " + part.account() + " from " + part.next()
-            + " on, because a control total has failed, or that date is not reconciled. Run suanpan night: it names the cause."));
+            + " on, because a control total has failed, or that date is not reconciled. Run suanpan night: it shows the cause."));
         files.forEach(file -> out.println("wrote " + file));
         if (outcome == Outcome.ALREADY_SETTLED && run.state() == Run.State.SETTLED && files.isEmpty()) {
             out.println("The bank file is written only once. If it was lost before the bank got it, use --rewrite bank-file.");
         }
         if (outcome == Outcome.SETTLED && payouts() > 0 && files.stream().noneMatch(Outbox::isBankFile)) {
-            out.println("No bank file was written: this date has had one.");
+            out.println("No bank file was written: this date already had one.");
         }
         if (sweep != null && sweep.changes.count() > 0) {
             out.printf(Locale.ROOT, "CHANGED BANK ACCOUNTS: %,d. Confirm them before the bank gets the file.%n", sweep.changes.count());

@@ -138,8 +138,8 @@ public final class Settlement {
     private Clearance clearance(final Runs runs, final LocalDate date, final boolean publishes) throws IOException {
         final Clearance found = Clearance.of(books, plan, runs, date, reconciler, publishes);
         if (!date.isBefore(found.withholding().stopped())) {
-            throw new SettleException("the night has stopped book date " + date + ", so the channels may not have its money. "
-                + "Run suanpan night: it names the cause, and settles once that is gone");
+            throw new SettleException("the end-of-day run has stopped at book date " + date + ", so the channels may not have its money. "
+                + "Run suanpan night: it shows the cause, and settles when that is fixed");
         }
         return paysUnreconciled ? found.byTheBooks() : found;
     }
@@ -151,7 +151,7 @@ public final class Settlement {
     }
 
     private static String describe(final Path returned) {
-        return "a bank file has come back after it was taken away, and would pay twice. It is now " + returned
+        return "a bank file has reappeared after it was moved away, and would pay twice. It is renamed to " + returned
             + ". Make sure that it was not sent again, and delete it. If the bank never got it, use --rewrite bank-file.";
     }
 
@@ -192,7 +192,7 @@ public final class Settlement {
             return SettleReport.ofEarlier(plan, date, run, files); // it was not lost: a killed run had left it behind
         }
         if (withBankFile && !date.isAfter(runs.sentBeforeRestore())) {
-            throw new SettleException("--after-restore has said that the bank has the file of " + date + ". A second one would pay twice");
+            throw new SettleException("according to --after-restore, the bank has the file of " + date + ". A second one would pay twice");
         }
         if (withBankFile && !runs.isUnanswered(plan, run)) {
             throw new SettleException(
@@ -207,7 +207,7 @@ public final class Settlement {
             if (withBankFile && sweep.bankFile != run.bankFile()) {
                 throw new SettleException(
                     "the bank file of " + date + " would differ from the first. Use the plan and the merchants of that "
-                        + "night. If the bank never got the file, you can instead --decide it as rejected");
+                        + "run. If the bank never got the file, you can instead --decide it as rejected");
             }
             if (withBankFile) {
                 runs.markDelivered(plan, run); // the lost directory may come back
@@ -234,7 +234,7 @@ public final class Settlement {
         }
         final LocalDate date = sent == null ? LocalDate.EPOCH : sent;
         if (!runs.markRestored(plan, date).sentBeforeRestore().equals(date)) {
-            throw new SettleException("another process has just named another date. Find out which is right, and run it again");
+            throw new SettleException("another process has just specified another date. Find out which is right, and run it again");
         }
         try {
             outbox.forgetNewest();
@@ -272,9 +272,9 @@ public final class Settlement {
         }
         if (newestFile.compareTo(settled == null ? "" : settled.bookDate().toString()) > 0) {
             throw new SettleException(
-                plan.output() + " has had files of " + newestFile + ", but the ledger has not settled that date with this "
+                plan.output() + " has contained files of " + newestFile + ", but the ledger has not settled that date with this "
                     + "plan. If the ledger was restored, the bank may have paid them: see \"After a restore\" in docs/operate/settle.md. "
-                    + "Otherwise give the plan an output of its own");
+                    + "Otherwise give the plan its own output directory");
         }
         final List<Account> accounts = books.accounts(plan.bankAccount(), plan.controlAccount());
         if (accounts.stream().anyMatch(account -> account == null || account.ledger() != plan.ledger())) {
@@ -326,7 +326,7 @@ public final class Settlement {
     private static void requirePlan(final Runs runs, final LocalDate date, final long fingerprint) {
         if (!isSettled(runs, date) && runs.of(date).plan() != fingerprint) {
             throw new SettleException(
-                "the settlement of " + date + " has begun with another plan or other merchants. Finish it with those. "
+                "the settlement of " + date + " has begun with another plan or other merchants. Finish it with the original files. "
                     + "Or make sure that it runs nowhere else, and add --changed-plan");
         }
     }

@@ -29,7 +29,7 @@ final class Takings {
     private static final int FEW_ROWS = 4;
     private static final long NOT_EMPTY = -1;
     private static final String FORGOTTEN = "the node has forgotten postings of the account that may not be due yet. A later run pays "
-        + "them, if history.keep-for is longer than the cycle. Rebuild a history that is damaged";
+        + "them if history.keep-for is longer than the cycle. If the history is damaged, rebuild it";
     private static final String LOST = "the node has lost postings of the account, or cannot read them, so its reserve is not known. "
         + "Rebuild the history. If that is impossible, settle the merchant once by terms without a reserve";
 
@@ -333,7 +333,7 @@ final class Takings {
     private void onRow(final StatementRow row) {
         if (!chain(row)) {
             isUnexplained = true;
-            fail("the balances after posting " + row.id() + " do not fit the account's other postings" + advice());
+            fail("the balances after posting " + row.id() + " do not match the account's other postings" + advice());
             return;
         }
         if (newest == null) {

@@ -267,7 +267,7 @@ class DecisionsTest {
         act("bill");
         act("bill");
 
-        assertTrue(assertThrows(BadInputException.class, () -> act("decide")).getMessage().contains("counts for no break"));
+        assertTrue(assertThrows(BadInputException.class, () -> act("decide")).getMessage().contains("belongs to no break"));
         act("move", "merchant", "suspense", "200");
         act("decide");
         assertEquals(List.of(0L, 0L, 0L), Stream.of(Shop.MERCHANT, MARKET, Shop.SUSPENSE).map(shop.ledger::balance).toList());
@@ -300,7 +300,7 @@ class DecisionsTest {
         plan += "first-date = " + Shop.day(1);
         play("pay-fee; bill P1000!; lose; bill; move merchant suspense 980; bill");
 
-        assertTrue(assertThrows(BadInputException.class, () -> act("decide")).getMessage().contains("counts for no break"));
+        assertTrue(assertThrows(BadInputException.class, () -> act("decide")).getMessage().contains("belongs to no break"));
         assertEquals(0, shop.ledger.balance(Shop.MERCHANT));
     }
 

@@ -387,7 +387,7 @@ class MisbehavingChannelTest {
             try {
                 shop.breaks().decide(each.id().toString(), choice);
             } catch (final BadInputException e) { // the sale is not booked yet, or another break has ended it or comes first
-                assertTrue(e.getMessage().matches(".*(no merchant is known|is not the id of an open break|counts for no break|pending).*"),
+                assertTrue(e.getMessage().matches(".*(no merchant is known|is not the id of an open break|belongs to no break|pending).*"),
                     () -> e + " " + story);
             }
         }

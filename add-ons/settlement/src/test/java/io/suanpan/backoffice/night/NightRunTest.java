@@ -207,7 +207,7 @@ class NightRunTest {
         shop.end();
         assertEquals("done stopped waiting", states(night(Outcome.STOPPED, "add up to 10.01 CNY"), Step.SETTLED));
         final Settlement byHand = new Settlement(shop.client, Plan.read(shop.home.resolve("plan.conf")), SettleProgress.NONE);
-        assertTrue(assertThrows(SettleException.class, () -> byHand.run(day(2))).getMessage().contains("the night has stopped"));
+        assertTrue(assertThrows(SettleException.class, () -> byHand.run(day(2))).getMessage().contains("the end-of-day run has stopped"));
         assertEquals(0, shop.held());
 
         assertEquals(Outcome.DONE, shop.night(run -> run.accepting(day(1))).outcome());
@@ -329,7 +329,7 @@ class NightRunTest {
         shop.decide(payout(0), Decision.PAID);
         shop.end();
         shop.statement(3);
-        assertEquals("done", night(Outcome.DONE, "proved").note(day(3), Step.PROVED).state().text());
+        assertEquals("done", night(Outcome.DONE, "bank of ledger 156: reconciled").note(day(3), Step.PROVED).state().text());
         assertEquals(List.of(0L, 0L), List.of(shop.held(), shop.ledger.balance(MERCHANT)));
     }
 
@@ -354,7 +354,7 @@ class NightRunTest {
         for (final String[] wrong : new String[][] {{"channels.pay.stop-abov = 1", "line 3: channels.pay.stop-abov: unknown setting"},
             {"channels.pay.stop-above = 10.50", "must be a whole number"}, {"channels.pay.bill = bill.csv", "with {date}"},
             {"channels.pay.format = wechat", "channels.pay.format: "}, {"channels.pay.ledger = 1", "ISO 4217"},
-            {"channels.\"../x\" {}", "small letters"}, {"first-date = 2020-02-30", "must be a date"},
+            {"channels.\"../x\" {}", "lowercase letters"}, {"first-date = 2020-02-30", "must be a date"},
             {"settlement.plans = [no.conf]", "no.conf"},
             {"settlement.answers = answers", "needs at least one file"},
             {PROVES + "banks.156.receivable-codes = [2001]", "has a code of the customers"}}) {
@@ -365,7 +365,7 @@ class NightRunTest {
         night(Outcome.BAD_INPUT, "account 77 must be open in ledger 156");
         assertRefused("must be a closed book date", () -> shop.night(run -> run.until(day(1))));
         try (NightDirectory running = new NightDirectory(shop.home.resolve("nights"))) {
-            assertTrue(assertThrows(IOException.class, shop::night).getMessage().contains("another night is running"));
+            assertTrue(assertThrows(IOException.class, shop::night).getMessage().contains("another end-of-day run is using"));
             Files.createDirectory(running.file(day(1).toString()));
         }
         assertRefused("which the node has not closed", shop::night);

@@ -336,7 +336,8 @@ class SimulatedOperatorTest {
         try {
             report = new Settlement(shop.client, Plan.read(shop.home.resolve("plan.conf")), SettleProgress.NONE).run(Shop.day(today - 1));
         } catch (final SettleException e) {
-            assertTrue(e.getMessage().contains("the night has stopped") && rows.stream().anyMatch(row -> row.merchant == 0), e::getMessage);
+            assertTrue(e.getMessage().contains("the end-of-day run has stopped") && rows.stream().anyMatch(row -> row.merchant == 0),
+                e::getMessage);
             return;
         }
         if (report.outcome() == SettleReport.Outcome.WAITS_FOR_NIGHT) {

@@ -68,7 +68,7 @@ class SettleInputTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         minimun = 5                                 | line 7: minimun: unknown setting
         ledger = 1                                  | line 7: ledger: must be the number of a currency
-        control-account = 1                         | control-account: must be another account
+        control-account = 1                         | control-account: must differ from bank-account
         terms.default.minimum = 1.5                 | terms.default.minimum: must be a whole number
         terms.default.cycle = daily                 | terms.default.cycle: must be T+0
         terms.default.reserve.percent = 101         | percent: must be 0 to 100

@@ -314,7 +314,7 @@ class SettlementTest extends OnLedger {
         books.settlement().run(date);
         Files.copy(sent, file);
 
-        assertTrue(assertThrows(SettleException.class, () -> books.settlement().run(date)).getMessage().contains("has come back"));
+        assertTrue(assertThrows(SettleException.class, () -> books.settlement().run(date)).getMessage().contains("has reappeared"));
         assertFalse(Files.exists(file));
         assertEquals(1, books.settlement().setAsideReturnedFiles().size());
         books.settlement().rewrite(date, true);
@@ -333,7 +333,7 @@ class SettlementTest extends OnLedger {
         books.send(Command.openAccount(books.control + 1).ledger(156).code(2909)); // has no marks, like books that have gone back
         books.plan(Acquirer.DAILY + ", control-account = " + (books.control + 1));
 
-        assertTrue(assertThrows(SettleException.class, () -> books.settlement().run(date)).getMessage().contains("has had files of"));
+        assertTrue(assertThrows(SettleException.class, () -> books.settlement().run(date)).getMessage().contains("has contained files of"));
     }
 
     @ParameterizedTest

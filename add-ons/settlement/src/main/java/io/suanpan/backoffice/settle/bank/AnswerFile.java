@@ -242,7 +242,7 @@ public final class AnswerFile implements Closeable {
             return Evidence.REJECTED;
         }
         if (!PENDING.contains(code.text())) {
-            throw code.bad("is no status of ISO 20022, such as ACSC, RJCT or PDNG");
+            throw code.bad("is not a status of ISO 20022, such as ACSC, RJCT or PDNG");
         }
         return code.text().startsWith("AC") || code.text().equals("PART") ? Evidence.ACCEPTED : Evidence.PENDING;
     }

@@ -112,7 +112,7 @@ final class Hearing implements Closeable {
         final Run run = runs.of(number.bookDate());
         final Transfer hold = books.records(List.of(number.holdId())).get(0);
         if (run == null || run.state() == Run.State.BEGUN || !isOfPlan(number, hold)) {
-            throw new SettleException(number + " is no payout and no bank file of this plan. Look for a typo, and check --plan");
+            throw new SettleException(number + " is neither a payout nor a bank file of this plan. Look for a typo, and check --plan");
         }
         dates.add(run.bookDate());
         if (number.isFile()) {
@@ -270,7 +270,7 @@ final class Hearing implements Closeable {
             return null;
         }
         if (problems.count() > 0) {
-            return "the status of the whole file is not booked, because of the problems before";
+            return "the status of the whole file is not booked, because of the problems above";
         }
         final long holds = runs.answers(run).all();
         return holds == run.payouts() ? null : "the status of the whole file is not booked: the ledger has " + holds
@@ -305,7 +305,8 @@ final class Hearing implements Closeable {
         if (verdict.number().account() != plan.controlAccount()) {
             count(Effect.OF_OTHER_PLANS);
         } else if (runs.answers(run).open() > 0) {
-            problem(verdict, "the statement has " + plan.money(verdict.amount()) + " for the whole file, which is no debit of its payouts");
+            problem(verdict,
+                "the statement has " + plan.money(verdict.amount()) + " for the whole file, which does not match the sum of its payouts");
             tellAll(run, verdict, payout -> payout.hold.isOpen(), payout -> payout.hear(Evidence.DOUBTFUL));
         }
     }

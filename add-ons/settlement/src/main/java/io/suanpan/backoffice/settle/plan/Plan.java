@@ -68,7 +68,7 @@ public final class Plan {
         decimals = AmountForm.decimalsOf(currency);
         bankAccount = plan.number("bank-account", null, 1, Long.MAX_VALUE);
         controlAccount = plan.number("control-account", null, 1, Long.MAX_VALUE);
-        plan.require(bankAccount != controlAccount, "control-account", "must be another account than bank-account");
+        plan.require(bankAccount != controlAccount, "control-account", "must differ from bank-account");
         merchants = plan.value("merchants", null, text -> beside(file, text), "must be the name of a file");
         charset = plan.value("merchants-charset", "UTF-8", Plan::charset, CHARSET);
         sheet = plan.text("merchants-sheet", "");

@@ -39,7 +39,7 @@ public record Sepa(Address payer) {
             } else if (c <= 'z' && (Character.isLetterOrDigit(c) || "/-?:().,'+ ".indexOf(c) >= 0)) {
                 latin.append(c);
             } else if (Character.isLetterOrDigit(c)) {
-                throw new IllegalArgumentException(what + ": SEPA takes only Latin letters. Enter it as the bank spells it in those");
+                throw new IllegalArgumentException(what + ": SEPA allows only Latin letters. Enter the bank's Latin spelling");
             } else if (Character.getType(c) != Character.NON_SPACING_MARK) {
                 latin.append('.');
             }

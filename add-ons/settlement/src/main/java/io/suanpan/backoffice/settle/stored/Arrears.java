@@ -19,9 +19,9 @@ public enum Arrears {
     BAD_ACCOUNT("an account of its row is missing, of another kind or plan, or its history is missing or does not add up"),
     BANK_SHORT("the bank account has too little money"),
     DECLINED("an account is frozen, closed or at its limit"),
-    UNCLEAR_PAYOUT("an earlier payout waits for a person, or for money"),
+    UNCLEAR_PAYOUT("an earlier payout waits for an operator, or for money"),
     LOST_RESERVE("its row no longer names the account that has its reserve"),
-    UNLISTED("no list of merchants has this account. Add it, if need be with paused terms");
+    UNLISTED("no list of merchants has this account. Add it, with paused terms if it must not be paid");
 
     public final String meaning;
 

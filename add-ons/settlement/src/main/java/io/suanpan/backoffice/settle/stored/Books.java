@@ -34,7 +34,7 @@ public final class Books implements Records {
     /** Most rows that one request asks for: the least room that a node has for them. */
     public static final int ROWS = 8_190;
 
-    private static final String REPEAT = ". Nothing is paid twice: mend the cause, and run the command again";
+    private static final String REPEAT = ". Nothing is paid twice: fix the cause, and run the command again";
     /** Refusal of an operation by earlier rules, or by an earlier release. */
     private static final Pattern NO_ORDERS = Pattern.compile("suanpan upgrade|no operation has that number");
     private static final int LEGS_A_READ = 4;
@@ -84,7 +84,7 @@ public final class Books implements Records {
         final Statement.Page page = read((Request<Statement.Page>) statement);
         if (page != null && page.hasLostRows()) {
             throw new SettleException(
-                "the node has lost postings, or cannot read them. Its history needs suanpan history rebuild" + REPEAT);
+                "the node has lost postings, or cannot read them. Run suanpan history rebuild" + REPEAT);
         }
         return page;
     }
@@ -203,7 +203,7 @@ public final class Books implements Records {
         final List<Outcome> outcomes = client.execute(batch);
         for (final Outcome outcome : outcomes) {
             if (outcome.status() == Outcome.Status.UNKNOWN || outcome.status() == Outcome.Status.NOT_APPLIED) {
-                throw new SettleException("the node does not take a command: " + outcome.text() + REPEAT);
+                throw new SettleException("the node did not accept a command: " + outcome.text() + REPEAT);
             }
         }
         return outcomes;
@@ -237,7 +237,7 @@ public final class Books implements Records {
 
     private static String cure(final String answer) {
         if (answer.contains(Reason.OUT_OF_BOUNDS.text())) {
-            return ": SUANPAN_KEY must be a key without other bounds than --ledgers";
+            return ": SUANPAN_KEY must be an API key with no restrictions except --ledgers";
         }
         return answer.contains(Reason.HOLDS_EXHAUSTED.text()) ? ": each payout needs a hold, see suanpan grow" : "";
     }

@@ -170,7 +170,7 @@ public final class Notices {
                 valid.add(notice);
             }
         }
-        books.require("a notice for the console, to account " + Board.account(plan.ledger()) + ",", commands);
+        books.require("a note with the terms, to account " + Board.account(plan.ledger()) + ",", commands);
         return taken;
     }
 }

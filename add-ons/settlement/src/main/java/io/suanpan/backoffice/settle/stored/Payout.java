@@ -213,7 +213,7 @@ public final class Payout {
             return question();
         }
         if (!isBooked() && !suspects().delayReturn()) {
-            return "is " + state.text() + ", but the books cannot follow" + (obstacle == null ? "" : ": " + obstacle);
+            return "is " + state.text() + ", but that cannot be booked" + (obstacle == null ? "" : ": " + obstacle);
         }
         if (isReturnInDoubt()) {
             return "the bank says that another amount has come back. Ask the bank, and run settle --decide " + number

@@ -88,7 +88,7 @@ public final class PayoutBook {
     public void decideTransfers(final Payout payout, final Decision decision) {
         final Suspects suspects = Suspects.read(books, payout);
         if (suspects.areUnknown()) {
-            throw new SettleException("no transfer is in question for " + payout.number + ". Nothing was done");
+            throw new SettleException("no transfer needs a decision for " + payout.number + ". Nothing was done");
         }
         if (payout.question() == null) {
             return;
@@ -161,7 +161,7 @@ public final class PayoutBook {
         } else {
             final List<Transfer> postings = late.isEmpty() ? stored.done(payout, Step.CAPTURE) : late;
             if (postings.isEmpty()) {
-                payout.obstacle = "another command than settle has captured it. Refund that capture yourself, and decide it as paid";
+                payout.obstacle = "a command other than settle has captured it. Refund that capture yourself, and decide it as paid";
             } else {
                 giveBack(payout, postings.get(postings.size() - 1), returns);
             }

@@ -251,7 +251,7 @@ public final class Runs {
             }
         });
         if (!isWhole) {
-            throw new SettleException("the node has forgotten payouts of " + date + ". Rebuild its history, if that is damaged");
+            throw new SettleException("the node has forgotten payouts of " + date + ". If its history is damaged, rebuild it");
         }
     }
 

@@ -81,7 +81,7 @@ public record Withholding(List<Part> parts) {
     public static Withholding current(final Books books, final Runs runs) {
         final Withholding found = read(books, runs, Long.MAX_VALUE);
         if (found == null) {
-            throw new SettleException("the node has forgotten what the night withholds from merchants. Run suanpan night first");
+            throw new SettleException("the node has forgotten what the end-of-day run withholds from merchants. Run suanpan night first");
         }
         return found;
     }
