@@ -29,6 +29,7 @@
         <url>https://suanpan.example/suanpan</url>
     </scm>
 
+    <!-- The core. The profile "above-the-core" has the other modules. -->
     <modules>
         <module>engine</module>
         <module>access</module>
@@ -36,18 +37,6 @@
         <module>journal</module>
         <module>snapshot</module>
         <module>settings</module>
-        <module>node/standalone</module>
-        <module>replication</module>
-        <module>gateway-adapter</module>
-        <module>node/backoffice</module>
-        <module>node/migration</module>
-        <module>node</module>
-        <module>add-ons/settlement</module>
-        <module>add-ons/feed</module>
-        <module>add-ons/analytics</module>
-        <module>ports</module>
-        <module>benchmarks</module>
-        <module>distribution</module>
     </modules>
 
     <properties>
@@ -71,6 +60,7 @@
         <test.groups/>
         <test.excludedGroups>long</test.excludedGroups>
         <test.long>false</test.long>
+        <test.quick>false</test.quick>
         <test.reports>surefire-reports</test.reports>
 
         <aeron.version>1.51.0</aeron.version>
@@ -572,6 +562,7 @@
                         <excludedGroups>${test.excludedGroups}</excludedGroups>
                         <systemPropertyVariables>
                             <suanpan.long>${test.long}</suanpan.long>
+                            <suanpan.quick>${test.quick}</suanpan.quick>
                             <suanpan.test-flags>${house}/config/jvm-tests.flags</suanpan.test-flags>
                         </systemPropertyVariables>
                         <environmentVariables>
@@ -781,6 +772,41 @@
     </build>
 
     <profiles>
+        <profile>
+            <id>above-the-core</id>
+            <activation>
+                <property>
+                    <name>!quick</name>
+                </property>
+            </activation>
+            <modules>
+                <module>node/standalone</module>
+                <module>replication</module>
+                <module>gateway-adapter</module>
+                <module>node/backoffice</module>
+                <module>node/migration</module>
+                <module>node</module>
+                <module>add-ons/settlement</module>
+                <module>add-ons/feed</module>
+                <module>add-ons/analytics</module>
+                <module>ports</module>
+                <module>benchmarks</module>
+                <module>distribution</module>
+            </modules>
+        </profile>
+        <!-- mvn test -Dquick: only the core, without campaigns of any size. ChildJvm skips the tests that start a process. -->
+        <profile>
+            <id>quick</id>
+            <activation>
+                <property>
+                    <name>quick</name>
+                </property>
+            </activation>
+            <properties>
+                <test.quick>true</test.quick>
+                <test.excludedGroups>long | scaled</test.excludedGroups>
+            </properties>
+        </profile>
         <!-- mvn verify -Pgates -DskipTests: linters, licence and dependency checks. They take as long as the tests, so CI runs them apart. -->
         <profile>
             <id>gates</id>

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Assumptions;
 
 /** Starts a class of this JVM's class path in its own JVM, with the same Java, class path and module flags. */
 public final class ChildJvm {
@@ -23,6 +24,7 @@ public final class ChildJvm {
 
     /**
      * Prepares a child that reads nothing and whose standard error is this JVM's; both can be changed before it is started.
+     * With {@code mvn test -Dquick}, it skips the test instead.
      *
      * @param options   of the child's JVM alone, its heap for example
      * @param main      class with a main method
@@ -30,6 +32,9 @@ public final class ChildJvm {
      * @return to be started
      */
     public static ProcessBuilder of(final List<String> options, final Class<?> main, final String... arguments) {
+        if (Boolean.getBoolean("suanpan.quick")) {
+            Assumptions.abort("the quick tests start no process");
+        }
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
