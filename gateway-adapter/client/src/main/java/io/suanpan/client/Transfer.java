@@ -16,6 +16,8 @@ import java.util.UUID;
 public class Transfer {
     private static final String[] STATES = {"", "held", "captured", "released", "expired"};
     private static final OrderEvent.Kind[] STEPS = OrderEvent.Kind.values();
+    private static final int NOT_FINAL = 1 << 5;
+    private static final int MORE_LEGS = 1 << 9;
 
     private final ByteBuffer frame;
     private final String reference;
@@ -176,6 +178,13 @@ public class Transfer {
     /** Whether the command had a flag. */
     public boolean has(final Flag flag) {
         return flag.template == Layout.OF_TRANSFER && (frame.getChar(126) & flag.bit) != 0;
+    }
+
+    /** Whether it is a capture that has left a rest reserved, or one of several holds of a call. */
+    @Internal
+    public boolean isOneOfSeveral() {
+        final int flag = kind().equals("capture") ? NOT_FINAL : kind().equals("hold") ? MORE_LEGS : 0;
+        return (frame.getChar(126) & flag) != 0;
     }
 
     /** Book date; null = the command came before the first day-cut. */

@@ -11,7 +11,6 @@ import io.suanpan.client.OrderState;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
-import java.util.List;
 
 /**
  * Captures that only a channel's bill has: after the end of an authorization, or above what we have captured. They give a merchant
@@ -34,20 +33,13 @@ final class ChannelCaptures {
     }
 
     /**
-     * Returns true if a posting is of a capture by the channel that the books can have twice: it follows another by the channel, or one
-     * with its amount. The rule's own capture rests on a row.
+     * Returns true if a posting is of a capture by the channel that follows another capture. The books can then have its money twice. The
+     * rule's own capture rests on a row.
      */
     static boolean mayBeRepeat(final Books books, final Transfer posting, final OrderName name) {
         final OrderRecord order = books.order(name.scope().isEmpty() ? null : name.scope(), name.number());
-        final List<OrderEvent> captures = order == null ? List.of()
-            : new BillOrders.Found(name.scope(), name.number(), order).done(OrderEvent.Kind.CAPTURE).toList();
-        for (int i = 1; i < captures.size(); i++) {
-            final OrderEvent own = captures.get(i);
-            if (own.isByChannel() && !NUMBER.equals(own.number()) && OrderSteps.hasMade(own, posting)) {
-                return captures.subList(0, i).stream().anyMatch(earlier -> earlier.isByChannel() || earlier.amount() == own.amount());
-            }
-        }
-        return false;
+        return order != null && new BillOrders.Found(name.scope(), name.number(), order).done(OrderEvent.Kind.CAPTURE).skip(1)
+            .anyMatch(own -> own.isByChannel() && !NUMBER.equals(own.number()) && OrderSteps.hasMade(own, posting));
     }
 
     /** An order that still reserves money can get our own capture. */

@@ -12,6 +12,7 @@ import io.suanpan.backoffice.reconcile.PendingRows;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.reconcile.ReconcileSettings;
 import io.suanpan.backoffice.reconcile.Reconciliation;
+import io.suanpan.backoffice.reconcile.RepeatedRows;
 import io.suanpan.backoffice.reconcile.Summary;
 import io.suanpan.backoffice.reconcile.WorkDirectory;
 import io.suanpan.backoffice.reconcile.bill.Bill;
@@ -434,7 +435,11 @@ final class ChannelNights {
             final ChannelTotal total = new ChannelTotal(books, channel, date);
             final EarlierDates before = new EarlierDates(date);
             final PendingRows pending = new PendingRows();
-            itemsOf(date.minusDays(1), pending::onEarlier);
+            final RepeatedRows repeatedRows = RowFingerprints.before(directory, channel, date);
+            itemsOf(date.minusDays(1), item -> {
+                pending.onEarlier(item);
+                repeatedRows.onEarlier(item);
+            });
             final CarryOver carryOver = new CarryOver(settings, channel.rules().booked(date), () -> total.onEarlier(earlier.next()),
                 item -> {
                     total.onOpen(item);
@@ -448,6 +453,7 @@ final class ChannelNights {
             final int misses = orders.keyed().misses();
             final Repeats repeats = new Repeats(channel, books, date);
             final Summary summary = new Reconciliation(settings, progress).carryOver(carryOver).controlledBy(total.orders)
+                .without(repeatedRows)
                 .only(channel.shops() == null ? BillShare.ALL : BillShare.read(channel.shops(), channel.cluster()))
                 .run(new ChannelRows(books, channel, date, days, repeats, total, progress), format(date), files);
             if (bill.missing() == null) {
@@ -460,6 +466,7 @@ final class ChannelNights {
             new BillSheet(channel, directory, date).write(summary);
             new Doubts(channel, books, directory).write(date, files, repeats, orders.keyed().misses() > misses);
             NightDirectory.write(dueFile(date), summary.sums().net() + "\n");
+            RowFingerprints.write(directory, channel, date, repeatedRows);
             corrections.save();
             open.complete();
             report.add(NightReport.Outcome.DONE,

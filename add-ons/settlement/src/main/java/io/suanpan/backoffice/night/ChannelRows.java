@@ -101,8 +101,7 @@ final class ChannelRows implements Movement.Source {
             return;
         }
         final String kind = Movement.kind(Codes.role(row), row.step() == OrderEvent.Kind.REFUND_FAILED, row.kind());
-        final String step = mayBeByChannel && row.step() == OrderEvent.Kind.CAPTURE && order != null && Standing.isPosting(row)
-            && ChannelCaptures.mayBeRepeat(books, row, order) ? Movement.DOUBTFUL_CAPTURE : OrderSteps.disputeNumber(books, row, order);
+        final String step = step(row, order, mayBeByChannel);
         final Movement movement = new Movement(Id128.of(row.id()), kind, row.debitAccountId() == account, row.code(), row.amount(),
             Id128.of(row.userData128()), row.userData64(), reference, step, row.timestampNs(), row.sequence(), order);
         if (!isCompared.test(movement)) {
@@ -111,6 +110,14 @@ final class ChannelRows implements Movement.Source {
             return; // the reversal of a hold in the channel's favour is no refund
         }
         listener.onMovement(movement);
+    }
+
+    private String step(final StatementRow row, final OrderName order, final boolean mayBeByChannel) {
+        if (mayBeByChannel && row.step() == OrderEvent.Kind.CAPTURE && order != null && Standing.isPosting(row)
+            && ChannelCaptures.mayBeRepeat(books, row, order)) {
+            return Movement.DOUBTFUL_CAPTURE;
+        }
+        return row.debitAccountId() == account && row.isOneOfSeveral() ? Movement.PART : OrderSteps.disputeNumber(books, row, order);
     }
 
     /** Finds the reference of a row, or that of its hold, and searches for its repeats. The rows must come in their order. */

@@ -73,6 +73,10 @@ final class NightDirectory implements Closeable {
                     if (FileLookup.exists(original.resolve(doubts))) {
                         Files.copy(original.resolve(doubts), empty.resolve(doubts));
                     }
+                    final Path rows = items.resolveSibling(RowFingerprints.name(channel));
+                    if (FileLookup.exists(original.resolve(rows))) {
+                        Files.createSymbolicLink(empty.resolve(rows), original.resolve(rows));
+                    }
                 }
             }
         }

@@ -18,7 +18,7 @@ import java.util.Set;
  * @param isDebit   whether it debits the account
  * @param amount    minor units
  * @param reference order number, or that of its hold; empty = none
- * @param step      number of an order's dispute, or {@link #DOUBTFUL_CAPTURE}; empty = none
+ * @param step      number of an order's dispute, {@link #DOUBTFUL_CAPTURE} or {@link #PART}; empty = none
  * @param order       order of the call that has made it; null = none has, or it is not known
  */
 public record Movement(Id128 id, String kind, boolean isDebit, int code, long amount, Id128 userData128, long userData64, String reference,
@@ -34,6 +34,8 @@ public record Movement(Id128 id, String kind, boolean isDebit, int code, long am
 
     /** Step of a capture that can repeat an earlier one. Its row can be a repeat too, so it matches none. No number has a tab. */
     public static final String DOUBTFUL_CAPTURE = "\tdoubtful";
+    /** Step of a hold or capture after which its order can have several captures. */
+    public static final String PART = "\tpart";
 
     /** All movements of a closed book date. */
     public interface Source {

@@ -80,7 +80,10 @@ public final class OrderControls {
         if (match.ours() != null) {
             add(match.ours(), -sign * match.ours().moved());
         }
-        explained.set(hash(match.either(), KEY_BITS));
+        // A failed row can be that of an earlier capture than the one beside which it stands.
+        if (sign > 0 || !Match.has(match.theirs(), Status.FAILED) || match.ourAmount() == match.theirAmount()) {
+            explained.set(hash(match.either(), KEY_BITS));
+        }
     }
 
     private void add(final Row row, final long amount) {

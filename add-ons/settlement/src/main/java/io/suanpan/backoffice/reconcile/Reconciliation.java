@@ -34,6 +34,7 @@ public final class Reconciliation {
     private CarryOver openItems;
     private BillShare share = BillShare.ALL;
     private OrderControls controls = new OrderControls();
+    private RepeatedRows repeats = new RepeatedRows(new long[0]);
     private BillTotals totals = new BillTotals(0, null, 0);
     /** Rows and bytes that the readers of the bill have reported, and the bytes of all its files. */
     private long rowsRead;
@@ -78,6 +79,12 @@ public final class Reconciliation {
     /** Lets controls see the rows. */
     public Reconciliation controlledBy(final OrderControls value) {
         controls = value;
+        return this;
+    }
+
+    /** Keeps repeats of earlier rows from matching. */
+    public Reconciliation without(final RepeatedRows value) {
+        repeats = value;
         return this;
     }
 
@@ -127,8 +134,9 @@ public final class Reconciliation {
                         sums.onPosting(kind, movement.isDebit() ? -movement.amount() : movement.amount());
                     }
                 } else {
-                    controls.onOurs(row);
-                    rows.addOurs(sums.onOurs(row));
+                    final Row own = movement.step().equals(Movement.PART) ? repeats.onPart(row) : row;
+                    controls.onOurs(own);
+                    rows.addOurs(sums.onOurs(own));
                 }
             });
             return compare(rows, leftOut.sum(), true, files);
@@ -244,8 +252,8 @@ public final class Reconciliation {
             ownSums.onRow(row);
             try {
                 if (row.kind().isOfOrder()) {
-                    add(Row.of(row, context.keys().keyOf(number(row, text)))
-                        .withParts(context.keys().comparesReferences() ? row.key() : KeyParts.NONE));
+                    add(repeats.onTheirs(Row.of(row, context.keys().keyOf(number(row, text)))
+                        .withParts(context.keys().comparesReferences() ? row.key() : KeyParts.NONE)));
                 } else if (row.kind() == Kind.OTHER && row.amount() != 0 && openItems != null) {
                     add(Row.of(row, Row.foreignKey(row.merchantNo() + ' ' + row.channelNo())));
                 }

@@ -4,7 +4,9 @@ import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
+import io.suanpan.engine.file.FileTree;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -79,7 +81,8 @@ class ChannelCapturesTest {
         true   | 1000 ; G1000 1000                                 | 1000                  | 1
         false  | ; G1000 1000 ; ; G1000 1000                       | 1000                  | 1
         false  | C1000 1000 ; G1000 1000                           | 1000                  | 1
-        false  | C600 600 ; G400 400                               | 1000                  | 0
+        false  | C600 600 ; G400 400                               | 600                   | 1
+        false  | C600 400 ; G400 400                               | 400                   | 1
         true   | ; G400 1000                                       | 1000                  | 0
         """)
     void shouldPayOnlyWhatTheChannelHasPaid(final boolean hasRule, final String days, final long paid, final long gains,
@@ -97,6 +100,74 @@ class ChannelCapturesTest {
             assertEquals(List.of(5_000 + paid, gains), List.of(shop.held(), shop.breaks().list().stream()
                 .filter(each -> each.owed() > 0 && each.subject().startsWith("payment")).count()), shop.items()::toString);
         }
+    }
+
+    /**
+     * P is a capture that leaves the rest reserved, and A and B are those of a cart's sellers. A row has its amount and the channel's
+     * number. The run loses its directory at "lose", and "settle" comes before it.
+     */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # days                                   | paid out of the order | open items
+        P500 500/x ; C500 500/y                  | 1000                  | 0
+        P500 500/ ; C500 500/                    | 1000                  | 0
+        P500 C500 500/x 500/y                    | 1000                  | 0
+        P600 600/x ; C400 400/x                  | 1000                  | 0
+        A 500/x ; B 500/y                        | 1000                  | 0
+        500/x ; P500 ; C500 500/y lose           | 1000                  | 0
+        P500 500/x ; C500 500/x                  | 500                   | 2
+        P500 500/x ; ; ; C500 500/x settle       | 500                   | 2
+        P500 500/x ; C500 500/x lose             | 500                   | 2
+        P500 C500 500/x 500/x                    | 500                   | 2
+        P500 500/x ; 500/x ; C500                | 500                   | 2
+        P500 ; 500/x ; C500 ; 500/x              | 500                   | 2
+        500/x ; P500 ; C500 500/x                | 500                   | 2
+        500/x ; 500/x ; P500 ; C500              | 500                   | 2
+        P300 300/x ; P300 300/y ; C300 300/x     | 600                   | 2
+        A 500/x ; B 500/x                        | 500                   | 2
+        ; B 500/x ; A 500/x                      | 500                   | 2
+        """)
+    void shouldLetEachRowOfTheChannelConfirmOneCapture(final String days, final long paid, final long open, @TempDir final Path home)
+        throws IOException {
+        try (Shop shop = new Shop(home, Shop.SETTLES + "channels.pay { key = user_data_128, stop-above = 50000 }")) {
+            shop.account(Shop.MARKET);
+            shop.merchants(Shop.MARKET + ",Market,2,default,");
+            shop.write("map.conf", Files.readString(home.resolve("map.conf")) + "\ncolumns.channel-no = id");
+            shop.night();
+            shop.send((days.contains("A")
+                ? OrderCommand.pay("7", 1_000).payer(Shop.CHANNEL, 1_000).payee(Shop.MERCHANT, 500).payee(Shop.MARKET, 500)
+                : OrderCommand.pay("7", Shop.CHANNEL, Shop.MERCHANT, 1_000)).authorize(0));
+            final String[] all = days.split(";", -1);
+            for (int day = 0; day < all.length; day++) {
+                liveInParts(shop, day, List.of(all[day].strip().split(" ")));
+            }
+
+            assertEquals(List.of(paid, open), List.of(shop.held(), (long) shop.open().size()), shop.items()::toString);
+        }
+    }
+
+    private static void liveInParts(final Shop shop, final int day, final List<String> words) throws IOException {
+        final StringBuilder bill = new StringBuilder("no,amount,id,state\n");
+        for (final String word : words) {
+            final OrderCommand capture = OrderCommand.capture("7", word + day);
+            if (word.matches("[PC][0-9]+")) {
+                capture.amount(Long.parseLong(word.substring(1)));
+                shop.send(word.startsWith("P") ? capture.notFinal() : capture);
+            } else if (word.matches("[AB]")) {
+                shop.send(capture.payee(word.equals("A") ? Shop.MERCHANT : Shop.MARKET));
+            } else if (word.contains("/")) {
+                bill.append("7,").append(word.replace('/', ',')).append(",ok\n");
+            }
+        }
+        shop.write("bill-" + Shop.day(day) + ".csv", bill.toString());
+        shop.cut();
+        if (words.contains("lose")) {
+            FileTree.delete(shop.home.resolve("nights"));
+        }
+        if (words.contains("settle")) {
+            shop.settlement().run(Shop.day(day));
+        }
+        shop.night();
     }
 
     private static void live(final Shop shop, final List<String> words) throws IOException {

@@ -93,6 +93,28 @@ class ChannelTotalTest {
         }
     }
 
+    @Test
+    void shouldNoticeAFailedRowThatIsPairedWithALaterCapture(@TempDir final Path home) throws Exception {
+        final Mutant mutant = new Mutant(home, "reconcile/CarryOver", "match.ourAmount() != match.theirAmount()", "false");
+
+        assertEquals(List.of(false, 1_000L), twoCaptures(home.resolve("right")));
+        assertEquals(List.of(true, 600L), mutant.call(getClass(), "twoCaptures", home.resolve(FAULT)));
+    }
+
+    /** The first capture is paid, and fails a day later. The bill lacks the second one. */
+    static List<Object> twoCaptures(final Path home) throws IOException {
+        try (Shop shop = new Shop(Files.createDirectory(home), Shop.SETTLES + "channels.pay.key = user_data_128")) {
+            shop.send(OrderCommand.pay("A", Shop.CHANNEL, Shop.MERCHANT, 1_000).authorize(0));
+            shop.send(OrderCommand.capture("A", "1").amount(600).notFinal());
+            shop.end("A,600");
+            shop.night();
+            shop.send(OrderCommand.capture("A", "2"));
+            shop.send(OrderCommand.pay("B", Shop.CHANNEL, Shop.MERCHANT, 1_000));
+            shop.end("A,600,no", "B,1000");
+            return List.of(shop.night().json().contains("the control total of"), shop.held());
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldHoldBackOnlyTheMoneyOfThatChannel(final boolean settlesFirst, @TempDir final Path home) throws Exception {

@@ -63,6 +63,8 @@ class MisbehavingChannelTest {
         NONE, FAILS, FAILS_TWICE, IS_LATE, IS_LACKING, IS_SMALLER, IS_LARGER, FAILS_LATER, IS_REPEATED, BOOKED_LATE, BOOKED_LATE_AND_FAILS,
         OUR_REFUND, OUR_REFUND_FAILS, REFUND_ONLY_OURS, REFUND_NEVER_MADE, PORTAL_REFUND, PORTAL_REFUND_FAILS,
         CHARGEBACK, WON_CHARGEBACK, TAKEN_BACK, REFUND_AND_CHARGEBACK,
+        /** Two captures have a half each. If the channel has made only the first, its bill repeats that row. */
+        IN_PARTS, PART_IS_REPEATED,
         /** The first version of the bill is wrong. */
         SHOWN_LARGER, SHOWN_FAILED, SHOWN_TAKEN_BACK,
         /** Two sellers have a half each, and the first refunds its half. */
@@ -90,7 +92,8 @@ class MisbehavingChannelTest {
     /** Row of a bill, with the money that it says has moved. Only sales and refunds move the commission. */
     private record Row(Sale sale, int day, String kind, String step, long amount, boolean isFailed, long money, Version version) {
         String line() {
-            return String.join(",", kind, sale.number, step, Long.toString(amount),
+            final boolean isPart = kind.equals("P") && !step.isEmpty();
+            return String.join(",", kind, sale.number, isPart ? "" : step, isPart ? step : "", Long.toString(amount),
                 isFailed ? "no\n" : version == Version.PENDING ? "later\n" : "ok\n");
         }
 
@@ -128,6 +131,7 @@ class MisbehavingChannelTest {
         shop.merchants(SLOW + ",Slow,2,slow,", MARKET + ",Market,3,default,");
         shop.write("map.conf", """
             columns { merchant-no = no, refund-no = step, dispute-no = step, amount = amount, kind = kind, status = state }
+            columns.channel-no = id
             unit = minor, refunds = negative, statuses { ok = success, later = pending, no = failed }
             kinds { P = payment, R = refund, C = chargeback, O = other }
             """);
@@ -149,12 +153,32 @@ class MisbehavingChannelTest {
         final Sale sale = new Sale("N" + sales.size(), sellers, hasCommission, day, amount);
         final OrderCommand order = OrderCommand.pay(sale.number, amount).payer(Shop.CHANNEL, amount);
         sellers.forEach(seller -> order.payee(seller, amount / sellers.size()));
+        final boolean isInParts = trouble.name().contains("PART");
+        if (isInParts) {
+            order.authorize(0);
+        }
         call(day, hasCommission ? order.rule("market") : order);
         sales.add(sale);
         final int later = today + random.nextInt(3);
         tell(trouble + " " + sale + " later " + later);
+        if (isInParts) {
+            // The oracle allows the money of a missing bill by the day of the sale.
+            addParts(sale, paysWithoutBill ? today : later, trouble == Trouble.PART_IS_REPEATED);
+            return;
+        }
         addSaleRows(trouble, sale, later);
         addStepRows(trouble, sale, later);
+    }
+
+    private void addParts(final Sale sale, final int later, final boolean isRepeated) {
+        final long half = sale.amount / 2;
+        call(today, OrderCommand.capture(sale.number, "1").amount(half).notFinal());
+        call(later, OrderCommand.capture(sale.number, "2"));
+        rows.add(new Row(sale, today, "P", "1", half, false, half, Version.BOTH));
+        rows.add(new Row(sale, later, "P", isRepeated ? "1" : "2", half, false, isRepeated ? 0 : half, Version.BOTH));
+        if (isRepeated) {
+            repeated.add(sale.number);
+        }
     }
 
     private void addSaleRows(final Trouble trouble, final Sale sale, final int later) {
@@ -272,7 +296,7 @@ class MisbehavingChannelTest {
         Files.createDirectory(shop.home.resolve("bill-" + Shop.day(day)));
         for (int copies = 1 + random.nextInt(2); copies > 0; copies--) {
             shop.write("bill-" + Shop.day(day) + "/" + copies + ".csv", rows.stream().filter(row -> row.day == day && isShown(row))
-                .map(Row::line).collect(Collectors.joining("", "kind,no,step,amount,state\n", "")));
+                .map(Row::line).collect(Collectors.joining("", "kind,no,step,id,amount,state\n", "")));
         }
         tell((replaced.contains(day) ? "new bill " : "bill ") + day);
     }
