@@ -28,10 +28,10 @@ sides as (
         status, amount
     from bill),
 
--- A bill shows the failure of a refund by lacking the refund, or by a failed row.
+-- A bill shows the failure of a refund by lacking the refund, or by a failed row. A failed row beside its paid row takes that back.
 counted as (
     select *, row_number() over (partition by kind, scope, order_number, number, amount, ours, status order by amount) as nth,
-        count_if(status = 'undone') over alike as failures,
+        count_if(status = 'undone') over alike as failures, count_if(not ours and status = 'success') over alike as billed,
         least(count_if(status = 'undone') over alike,
             greatest(0, sum(if(status != 'success', 0, if(ours, 1, -1))) over alike)) as lacking
     from sides
@@ -39,7 +39,7 @@ counted as (
 judged as (
     select ours, kind, scope, order_number, number, amount,
         case when ours and status = 'success' and nth <= lacking then 'failed'
-             when not ours and status = 'failed' and nth <= failures - lacking then 'undone' else status end as status
+             when not ours and status = 'failed' and nth <= greatest(failures - lacking, billed) then 'undone' else status end as status
     from counted where status != 'undone' or nth > lacking),
 
 -- One row of each side is a pair. Of several, only equal ones are.
