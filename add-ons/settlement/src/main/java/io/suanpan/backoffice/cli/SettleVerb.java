@@ -1,7 +1,7 @@
 package io.suanpan.backoffice.cli;
 
 import io.suanpan.backoffice.day.DayPostings;
-import io.suanpan.backoffice.night.Drafts;
+import io.suanpan.backoffice.night.DraftReconciliation;
 import io.suanpan.backoffice.settle.SettleReport;
 import io.suanpan.backoffice.settle.Settlement;
 import io.suanpan.backoffice.settle.bank.AnswerReport;
@@ -139,7 +139,7 @@ public final class SettleVerb extends Verb {
             final Settlement settlement = new Settlement(client, plan, (done, all) -> {
                 reading.end();
                 progress.onProgress(0, done, done, all);
-            }).reading(days).reconcilingWith(new Drafts(client, plan, days, reading));
+            }).reading(days).reconcilingWith(new DraftReconciliation(client, plan, days, reading));
             if (paysUnreconciled) {
                 settlement.payingUnreconciled();
             }

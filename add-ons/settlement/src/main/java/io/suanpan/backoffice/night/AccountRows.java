@@ -3,7 +3,7 @@ package io.suanpan.backoffice.night;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.backoffice.settle.stored.Standing;
+import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.client.Account;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
@@ -71,10 +71,10 @@ final class AccountRows {
     }
 
     /** Balances at the beginning of a date; null = the node has forgotten them. */
-    Standing before(final LocalDate date) {
+    PastBalances before(final LocalDate date) {
         final Account earlier = books.accounts(account).get(0);
         final StatementRow first = first(Statement.of(account).fromNs(beginNs(date)));
-        return Standing.of(earlier, page(Standing.request(account, first == null ? Long.MAX_VALUE : first.timestampNs())));
+        return PastBalances.of(earlier, page(PastBalances.request(account, first == null ? Long.MAX_VALUE : first.timestampNs())));
     }
 
     /** Time after the last known row of an earlier date, by bisection. */

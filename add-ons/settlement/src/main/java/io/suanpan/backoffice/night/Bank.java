@@ -4,7 +4,7 @@ import io.suanpan.backoffice.reconcile.bill.StatementFormat;
 import java.util.SortedSet;
 
 /**
- * Bank accounts of one currency in a night's plan.
+ * Bank accounts of one currency in the end-of-day plan.
  *
  * @param statements      names of the daily files
  * @param accounts        the bank's numbers of the accounts that count; empty = all in the currency
@@ -12,7 +12,7 @@ import java.util.SortedSet;
  * @param customerCodes   account codes of the customers' money
  * @param receivableCodes account codes of money that the channels still owe
  * @param transitDays     days for which the bank or the books may be ahead with a payment
- * @param rules           null = a person books all lines that are no payouts
+ * @param rules           null = an operator books all lines that are no payouts
  */
 record Bank(Money money, SortedSet<DatedPath> statements, StatementFormat format, SortedSet<String> accounts, int code,
     SortedSet<Integer> customerCodes,

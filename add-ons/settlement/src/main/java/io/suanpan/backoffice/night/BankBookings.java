@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 
 /**
  * Books charges, interest and remittances from a bank's statements. Each kind and day is one transfer. If a statement or a bill is
- * replaced, the next transfer books the difference. For one night.
+ * replaced, the next transfer books the difference. For one run.
  */
 final class BankBookings {
     private static final String INTEREST = "(interest)";
@@ -40,8 +40,8 @@ final class BankBookings {
     private final Bank bank;
     private final BankRules rules;
     private final NightDirectory directory;
-    private final List<ChannelNights> channels;
-    /** Transfers to the mirror that a person has booked, and that no line has taken; null = not read. */
+    private final List<ChannelReconciliation> channels;
+    /** Transfers to the mirror that an operator has booked, and that no line has taken; null = not read. */
     private List<StatementRow> byHand;
 
     /**
@@ -49,19 +49,19 @@ final class BankBookings {
      *
      * @param source name of a channel, or {@link #INTEREST}
      * @param first  first book date whose bill it pays
-     * @param byHand id of the transfer by which a person has booked it; empty = the night has
+     * @param byHand id of the transfer by which an operator has booked it; empty = the end-of-day run has
      */
     record Credit(long amount, String source, LocalDate first, LocalDate last, String byHand) {}
 
-    BankBookings(final Books books, final Bank bank, final NightDirectory directory, final List<ChannelNights> all) {
+    BankBookings(final Books books, final Bank bank, final NightDirectory directory, final List<ChannelReconciliation> all) {
         this.books = books;
         this.bank = bank;
         this.rules = bank.rules();
         this.directory = directory;
-        this.channels = all.stream().filter(nights -> rules.channels().contains(nights.channel())).toList();
+        this.channels = all.stream().filter(reconciliation -> rules.channels().contains(reconciliation.channel())).toList();
     }
 
-    /** Reads the credits that a night has found in the statements of a day. */
+    /** Reads the credits that an end-of-day run has found in the statements of a day. */
     static List<Credit> credits(final Bank bank, final NightDirectory directory, final LocalDate day) throws IOException {
         final Path file = file(bank, directory, day);
         try {
@@ -79,7 +79,7 @@ final class BankBookings {
         if (day.isBefore(rules.from()) || days.missing(day) != null) {
             return;
         }
-        final List<Credit> earlier = credits(day.minusDays(BankProof.MOST_DAYS), day.minusDays(1));
+        final List<Credit> earlier = credits(day.minusDays(BankReconciliation.MOST_DAYS), day.minusDays(1));
         final List<Credit> expected = expected(day, earlier);
         final List<Credit> found = new ArrayList<>();
         final long[] charged = new long[1];
@@ -91,7 +91,8 @@ final class BankBookings {
             }
         });
         book("charges", "", day, rules.charges(), charged[0], rules.code());
-        if ((rules.interest() != 0 || !channels.isEmpty()) && channels.stream().allMatch(nights -> day.isBefore(nights.next()))) {
+        if ((rules.interest() != 0 || !channels.isEmpty())
+            && channels.stream().allMatch(reconciliation -> day.isBefore(reconciliation.next()))) {
             bookCredits(day, found, earlier);
         }
     }
@@ -99,32 +100,35 @@ final class BankBookings {
     /**
      * Reports the first bill of each channel whose money is overdue. Returns the oldest one's date, or the last of all dates.
      *
-     * @param proved newest date with a proof. It vouches for the bills that were overdue long before
+     * @param proved newest date that has passed bank reconciliation. It vouches for the bills that were overdue long before
      */
     LocalDate overdue(final LocalDate last, final LocalDate proved, final NightReport report) throws IOException {
-        final LocalDate first = Collections.max(List.of(rules.from(), proved.minusDays(2L * BankProof.MOST_DAYS)));
+        final LocalDate first = Collections.max(List.of(rules.from(), proved.minusDays(2L * BankReconciliation.MOST_DAYS)));
         final List<Credit> credits = channels.isEmpty() ? List.of() : credits(first, last);
         LocalDate oldest = LocalDate.MAX;
-        for (final ChannelNights nights : channels) {
-            final NavigableMap<LocalDate, Long> bills = unpaid(nights, first, last.minusDays(BankProof.patienceDays(bank)), credits);
+        for (final ChannelReconciliation reconciliation : channels) {
+            final NavigableMap<LocalDate, Long> bills = unpaid(reconciliation, first, last.minusDays(BankReconciliation.patienceDays(bank)),
+                credits);
             bills.values().removeIf(amount -> amount <= 0);
-            takeAccepted(nights.channel(), bills, credits);
+            takeAccepted(reconciliation.channel(), bills, credits);
             final Map.Entry<LocalDate, Long> late = bills.firstEntry();
             if (late != null) {
                 oldest = Collections.min(List.of(oldest, late.getKey()));
                 report.stop(NightNote.Step.PROVED, late.getKey());
-                report.add(NightReport.Outcome.DONE, late.getKey() + " " + nights.channel().name() + ": NEEDS A PERSON: no statement has "
-                    + "the remittance of " + bank.money().text(BigInteger.valueOf(late.getValue()))
-                    + ". Ask the channel. If it has arrived "
-                    + "with another amount, book that, and add --accept " + late.getKey());
-                report.accept(nights.channel().name() + ": book the remittance that has actually arrived, and accept it", late.getKey());
+                report.add(NightReport.Outcome.DONE,
+                    late.getKey() + " " + reconciliation.channel().name() + ": NEEDS A PERSON: no statement has "
+                        + "the remittance of " + bank.money().text(BigInteger.valueOf(late.getValue()))
+                        + ". Ask the channel. If it has arrived "
+                        + "with another amount, book that, and add --accept " + late.getKey());
+                report.accept(reconciliation.channel().name() + ": book the remittance that has actually arrived, and accept it",
+                    late.getKey());
             }
         }
         return oldest;
     }
 
     /**
-     * Removes the accepted bills for which a person has booked a remittance of another amount. One transfer pays the oldest such bill,
+     * Removes the accepted bills for which an operator has booked a remittance of another amount. One transfer pays the oldest such bill,
      * and the next ones while its rest is half of theirs. A file keeps that, so that the mirror is read only once.
      */
     private void takeAccepted(final Channel channel, final NavigableMap<LocalDate, Long> bills, final List<Credit> credits)
@@ -156,7 +160,7 @@ final class BankBookings {
         return transfer.result() == Reason.OK && transfer.refunded() == 0;
     }
 
-    /** Transfers to the mirror that a person has booked on some dates. */
+    /** Transfers to the mirror that an operator has booked on some dates. */
     private List<StatementRow> readByHand(final LocalDate first, final LocalDate last) throws IOException {
         final List<StatementRow> rows = new ArrayList<>();
         new AccountRows(books, rules.mirror()).read(first, last, row -> {
@@ -178,17 +182,17 @@ final class BankBookings {
     /** A channel pays one bill, or several that follow each other. The oldest come first. */
     private List<Credit> expected(final LocalDate day, final List<Credit> earlier) throws IOException {
         final List<Credit> expected = new ArrayList<>();
-        for (final ChannelNights nights : channels) {
-            final NavigableMap<LocalDate, Long> bills = unpaid(nights, day.minusDays(BankProof.MOST_DAYS), day, earlier);
+        for (final ChannelReconciliation reconciliation : channels) {
+            final NavigableMap<LocalDate, Long> bills = unpaid(reconciliation, day.minusDays(BankReconciliation.MOST_DAYS), day, earlier);
             for (final LocalDate first : bills.keySet()) {
                 long sum = 0;
                 for (LocalDate last = first; bills.containsKey(last); last = last.plusDays(1)) {
                     sum += bills.get(last);
-                    expected.add(new Credit(sum, nights.channel().name(), first, last, ""));
+                    expected.add(new Credit(sum, reconciliation.channel().name(), first, last, ""));
                 }
             }
         }
-        // A person has booked the remittances of most bills before the rule.
+        // An operator has booked the remittances of most bills before the rule.
         expected.sort(
             Comparator.comparing((final Credit credit) -> credit.last.plusDays(1).isBefore(rules.from())).thenComparing(Credit::last));
         // Money that has come stays booked, also if its bill is replaced.
@@ -198,19 +202,20 @@ final class BankBookings {
         return expected;
     }
 
-    private static NavigableMap<LocalDate, Long> unpaid(final ChannelNights nights, final LocalDate first, final LocalDate last,
+    private static NavigableMap<LocalDate, Long> unpaid(final ChannelReconciliation reconciliation, final LocalDate first,
+        final LocalDate last,
         final List<Credit> credits) throws IOException {
-        final NavigableMap<LocalDate, Long> bills = nights.dues(first, last);
+        final NavigableMap<LocalDate, Long> bills = reconciliation.dues(first, last);
         for (final Credit credit : credits) {
-            if (credit.source.equals(nights.channel().name())
-                && nights.dues(credit.first, credit.last).values().stream().mapToLong(Long::longValue).sum() == credit.amount) {
+            if (credit.source.equals(reconciliation.channel().name())
+                && reconciliation.dues(credit.first, credit.last).values().stream().mapToLong(Long::longValue).sum() == credit.amount) {
                 bills.subMap(credit.first, true, credit.last, true).clear();
             }
         }
         return bills;
     }
 
-    /** The amount of a bill beats the bank's code. An amount that two channels owe is left to a person. */
+    /** The amount of a bill beats the bank's code. An amount that two channels owe is left to an operator. */
     private Optional<Credit> take(final BankEntry line, final LocalDate day, final List<Credit> expected) {
         final List<Credit> fitting = expected.stream().filter(credit -> credit.amount == line.amount()).toList();
         if (fitting.isEmpty() && line.isInterest() && rules.interest() != 0) {
@@ -242,11 +247,11 @@ final class BankBookings {
         NightDirectory.write(file(bank, directory, day), lines.toString());
     }
 
-    /** Returns the id of a person's transfer for a credit; empty = there is none. It can be ahead of the bank, but not of the bill. */
+    /** Returns the id of an operator's transfer for a credit; empty = there is none. It can be ahead of the bank, but not of the bill. */
     private String takeByHand(final Credit credit, final LocalDate day, final List<Credit> earlier) throws IOException {
         final LocalDate earliest = Collections.max(List.of(rules.from(), day.minusDays(bank.transitDays())));
         if (byHand == null) {
-            byHand = readByHand(earliest, day.plusDays(2L * BankProof.MOST_DAYS));
+            byHand = readByHand(earliest, day.plusDays(2L * BankReconciliation.MOST_DAYS));
         }
         final LocalDate first = credit.source.equals(INTEREST) ? earliest : Collections.max(List.of(earliest, credit.first));
         final long account = rules.channels().stream().filter(channel -> channel.name().equals(credit.source)).map(Channel::account)

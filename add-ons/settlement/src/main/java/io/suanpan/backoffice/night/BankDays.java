@@ -4,7 +4,7 @@ import io.suanpan.backoffice.camt.BankEntry;
 import io.suanpan.backoffice.camt.BankStatement;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.FileStamp;
-import io.suanpan.backoffice.settle.bank.RankedLines;
+import io.suanpan.backoffice.settle.bank.BankChargeClassifier;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
@@ -53,7 +53,7 @@ record BankDays(Bank bank, Books books) {
      * @return balances by the bank's number of each account, or by the name of its table; null = a table does not show it
      */
     Map<String, Balance> read(final LocalDate date, final Consumer<BankEntry> receiver) throws IOException {
-        final RankedLines entries = new RankedLines(books, receiver);
+        final BankChargeClassifier entries = new BankChargeClassifier(books, receiver);
         final Map<String, Balance> balances = new TreeMap<>();
         for (final DatedPath path : bank.statements().stream().filter(each -> FileLookup.exists(each.of(date))).toList()) {
             final Path file = path.of(date);

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Rules by which a night books lines of a bank's statements.
+ * Rules by which an end-of-day run books lines of a bank's statements.
  *
  * @param from     first day
- * @param charges  account of the bank's charges; 0 = a person books them
- * @param interest account of its interest; 0 = a person books it
+ * @param charges  account of the bank's charges; 0 = an operator books them
+ * @param interest account of its interest; 0 = an operator books it
  * @param channels those whose remittances are booked
  * @param code     transfer code of charges and interest
  */

@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.function.LongFunction;
 
 /**
- * Rules by which a night books the fees and remittances of a channel's bills. Each kind is one transfer. If a bill is replaced,
+ * Rules by which an end-of-day run books the fees and remittances of a channel's bills. Each kind is one transfer. If a bill is replaced,
  * the next transfer books the difference.
  *
  * @param from     first book date whose bill is booked

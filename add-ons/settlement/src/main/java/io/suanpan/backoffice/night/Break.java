@@ -8,11 +8,11 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Matter that a person can decide by its id: an open item, money that is still withheld for one, or a channel that no run reconciles.
+ * Break that an operator can decide by its id: an open item, money that is still withheld for one, or a channel that no run reconciles.
  *
  * @param channel  name of the channel, or else its account
  * @param owed     amount by which the channel owes more than the books say, in minor units
- * @param dues     amounts that merchants give if they bear it; negative = they get money
+ * @param dues     amounts that merchants give if it is charged to them; negative = they get money
  * @param withheld sum that is withheld for it
  */
 public record Break(UUID id, String channel, State state, LocalDate since, String subject, int ledger, long owed, Map<Long, Long> dues,

@@ -23,8 +23,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Lists the breaks of a night's plan, and decides one by its id. A decision makes its bookings, all or none, under ids that follow from
- * the break. So it can be killed and repeated. One thread.
+ * Lists the breaks of the end-of-day plan, and decides one by its id. A decision makes its bookings, all or none, under ids that follow
+ * from the break. So it can be killed and repeated. One thread.
  */
 public final class Breaks {
     private final Books books;
@@ -34,9 +34,9 @@ public final class Breaks {
 
     /** Decision on a break. */
     public enum Choice {
-        /** The channel is right, and the merchants bear the loss or get the gain. */
+        /** The channel is right, so the merchants are charged or credited. */
         MERCHANT,
-        /** The merchants keep what the books show. The difference stays on the suspense account. */
+        /** The merchants keep what the books show. The amount stays on the suspense account. */
         US,
         /** It stays open and withheld, but stops nothing and fires no alert. */
         WAIT
@@ -54,13 +54,13 @@ public final class Breaks {
         this.progress = progress;
     }
 
-    /** Lists the breaks of the bills that the night has compared, oldest first. Changes nothing. */
+    /** Lists the breaks of the bills that the end-of-day run has compared, oldest first. Changes nothing. */
     public List<Break> list() throws IOException {
         try (WorkDirectory work = new WorkDirectory(null);
             NightDirectory directory = NightDirectory.draft(plan, work.path(), today.minusDays(1))) {
             final NightReport report = new NightReport(plan.firstDate(), today);
             final Channels channels = new Channels(books, plan, directory, report, settled());
-            channels.all.forEach(ChannelNights::trust);
+            channels.all.forEach(ChannelReconciliation::trust);
             review(channels, report);
             plan.plans().forEach(each -> channels.withholding(each, Withholding.current(books, new Runs(books, each.controlAccount()))));
             return channels.breaks();
@@ -125,67 +125,71 @@ public final class Breaks {
         if (choice == Choice.WAIT) {
             return "it stays open, and does not stop settlement. What is withheld stays withheld";
         }
-        final Differences review = channels.differences.stream().filter(each -> each.channel().name().equals(found.channel())).findAny()
+        final OpenBreaks review = channels.openBreaks.stream().filter(each -> each.channel().name().equals(found.channel())).findAny()
             .orElse(null);
-        final Risks.Risk risk = review == null ? null
+        final Exposures.Exposure exposure = review == null ? null
             : review.undecided().stream().filter(each -> each.item.id().equals(Id128.of(found.id()))).findAny().orElse(null);
-        require(risk == null || !risk.item.kind().isSummed(), found, "book a day's fees or remittances with their own transfer code");
-        require(choice == Choice.US || risk == null || risk.corrections.records().stream().allMatch(review::isInSuspense), found,
+        require(exposure == null || !exposure.item.kind().isSummed(), found,
+            "book a day's fees or remittances with their own transfer code");
+        require(choice == Choice.US || exposure == null || exposure.corrections.records().stream().allMatch(review::isInSuspense), found,
             "its correction is not on a suspense account of the channel, so a merchant may have been charged on another. Check that, and "
                 + "transfer what is missing yourself");
-        final Transfer stray = choice == Choice.MERCHANT && review != null && (risk == null || !risk.isUnexplained)
+        final Transfer stray = choice == Choice.MERCHANT && review != null && (exposure == null || !exposure.isUnexplained)
             ? review.stray(found) : null;
         if (stray != null) {
             require(false, found, "transfer " + stray.id() + " between a merchant and the suspense account belongs to no break, so it may "
                 + "be meant for this one. Refund that transfer and decide again, or transfer the rest yourself");
         }
-        if (choice == Choice.MERCHANT && risk != null && risk.rest == risk.item.owed() && risk.corrections.amount() == 0 && !risk.isTouched
-            && review.book(risk.item)) {
+        if (choice == Choice.MERCHANT && exposure != null && exposure.rest == exposure.item.owed() && exposure.corrections.amount() == 0
+            && !exposure.isTouched
+            && review.book(exposure.item)) {
             return "it is booked on its order";
         }
         // After a lost directory, a correction ends its item at the pending row already.
         final boolean canBook = review != null && review.channel().suspense() != 0
-            && (risk == null || risk.item.isCorrectable() || risk.state == Break.State.IN_SUSPENSE);
+            && (exposure == null || exposure.item.isCorrectable() || exposure.state == Break.State.IN_SUSPENSE);
         if (choice == Choice.US && !canBook) {
-            return "nothing is withheld for it any more. Nothing is booked: " + obstacle(review, risk);
+            return "nothing is withheld for it any more. Nothing is booked: " + obstacle(review, exposure);
         }
-        require(canBook, found, canBook ? "" : obstacle(review, risk));
-        require(choice == Choice.US || !(risk == null ? found.dues().isEmpty() : risk.merchants.isEmpty() && risk.rest != 0), found,
+        require(canBook, found, canBook ? "" : obstacle(review, exposure));
+        require(choice == Choice.US || !(exposure == null ? found.dues().isEmpty() : exposure.merchants.isEmpty() && exposure.rest != 0),
+            found,
             "no merchant is known for it. Book its counterpart yourself, or decide it --as us");
-        return book(review, found, risk, choice == Choice.MERCHANT ? found.dues() : Map.of());
+        return book(review, found, exposure, choice == Choice.MERCHANT ? found.dues() : Map.of());
     }
 
-    private static String obstacle(final Differences review, final Risks.Risk risk) {
+    private static String obstacle(final OpenBreaks review, final Exposures.Exposure exposure) {
         if (review == null) {
             return "its channel is not in this plan";
         }
-        return risk != null && !risk.item.isCorrectable() ? "one side is still pending"
+        return exposure != null && !exposure.item.isCorrectable() ? "one side is still pending"
             : "the plan has no channels." + review.channel().name() + ".suspense";
     }
 
-    /** Books the correction that an item lacks, and the transfers of its merchants. The risk is null for a kept claim. */
-    private String book(final Differences review, final Break found, final Risks.Risk risk, final Map<Long, Long> dues) {
+    /** Books the correction that an item lacks, and the transfers of its merchants. The exposure is null for a kept claim. */
+    private String book(final OpenBreaks review, final Break found, final Exposures.Exposure exposure, final Map<Long, Long> dues) {
         final Channel channel = review.channel();
-        final Corrections.Booked corrections = review.nights().corrections().booked(found.id());
+        final Corrections.Booked corrections = review.reconciliation().corrections().booked(found.id());
         // A kept gain whose item is a loss is a merchant's transfer that a bill has made needless.
         final boolean hasEnded = found.owed() < 0 && found.withheld() == 0;
-        final long rest = risk != null ? risk.uncorrected : (hasEnded ? 0 : found.owed()) - corrections.amount();
+        final long rest = exposure != null ? exposure.uncorrected : (hasEnded ? 0 : found.owed()) - corrections.amount();
         // A kept claim without an amount does not tell what its corrections lack.
-        final boolean isKnown = risk != null || found.owed() != 0;
+        final boolean isKnown = exposure != null || found.owed() != 0;
         final List<Command> commands = new ArrayList<>();
         if (rest != 0 && isKnown) {
             final Command correction = Command.transfer().id(Corrections.uuid(corrections.next()))
                 .debitAccountId(rest > 0 ? channel.account() : channel.suspense())
                 .creditAccountId(rest > 0 ? channel.suspense() : channel.account()).amount(Math.abs(rest)).ledger(channel.money().ledger())
-                .code(channel.correctionCode()).userData128(Corrections.uuid(risk == null ? Id128.ZERO : risk.item.key()));
-            commands.add(corrections.next().equals(Id128.of(found.id())) ? Bearings.mark(channel, found, correction) : correction);
+                .code(channel.correctionCode()).userData128(Corrections.uuid(exposure == null ? Id128.ZERO : exposure.item.key()));
+            commands.add(corrections.next().equals(Id128.of(found.id())) ? SuspenseTransfers.mark(channel, found, correction) : correction);
         }
         dues.forEach((account, due) -> {
             // A kept claim does not know whether a killed decision has made its transfer.
-            final long made = risk == null ? Bearings.taken(Bearings.decided(books, found.id(), account), account) : 0;
+            final long made = exposure == null ? SuspenseTransfers.taken(SuspenseTransfers.decided(books, found.id(), account), account)
+                : 0;
             require(made == 0 || made == due, found, "it was decided before. Let the end-of-day run compare its bills again");
             if (made == 0) {
-                commands.add(due < 0 ? commands.size() : 0, Bearings.transfer(books, channel, found, account, due));
+                commands.add(due < 0 ? commands.size() : 0, SuspenseTransfers.transfer(books, channel, found, account, due));
             }
         });
         final Outcome outcome = commands.isEmpty() ? null : books.send(Chain.of(commands));
@@ -196,9 +200,9 @@ public final class Breaks {
         return "transfers booked: " + commands.size() + ", through suspense account " + channel.suspense();
     }
 
-    private static void require(final boolean condition, final Break found, final String cure) {
+    private static void require(final boolean condition, final Break found, final String fix) {
         if (!condition) {
-            throw new BadInputException("--decide " + found.id() + ": " + cure + ". Nothing was done");
+            throw new BadInputException("--decide " + found.id() + ": " + fix + ". Nothing was done");
         }
     }
 }

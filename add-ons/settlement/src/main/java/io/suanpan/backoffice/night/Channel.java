@@ -7,14 +7,14 @@ import java.time.LocalDate;
 import java.util.SortedSet;
 
 /**
- * Payment channel of a night's plan. Amounts are minor units.
+ * Payment channel of the end-of-day plan. Amounts are minor units.
  *
  * @param isDated   whether a bill must be of its book date
  * @param suspense  account of the proposed corrections; 0 = none are proposed
- * @param carryDays number of later bills in which a payment may still arrive before it is a difference
- * @param stopAbove largest sum of differences that does not stop the settlement
+ * @param carryDays number of later bills in which a payment may still arrive before it is a break
+ * @param stopAbove largest sum of breaks that does not stop the settlement
  * @param carryUpTo the same for payments that are carried over
- * @param ignored   kinds of {@link Doubts} that need no person
+ * @param ignored   kinds of {@link ChannelExceptions} that need no operator
  * @param shops     table with the cluster of each shop; null = no other cluster shares the bill
  * @param cluster   number of this cluster in it
  */

@@ -22,7 +22,7 @@ final class ChannelCaptures {
 
     private ChannelCaptures() {}
 
-    /** Call that books an item; null = a person must decide. */
+    /** Call that books an item; null = an operator must decide. */
     static OrderCommand call(final Books books, final OpenItem item, final BillOrders.Found found) {
         final OrderRecord order = found.order();
         final boolean hasKnownShares = order.payees().size() == 1 || (order.captured() == 0 && item.owed() == order.amount());

@@ -28,15 +28,15 @@ final class ChannelPayments {
     private final Books books;
     private final Channel channel;
     private final BillOrders orders;
-    private final Bearings bearings;
+    private final SuspenseTransfers suspenseTransfers;
     private final NightReport report;
     private int tasks;
 
-    ChannelPayments(final Books books, final ChannelNights nights, final NightReport report) {
+    ChannelPayments(final Books books, final ChannelReconciliation reconciliation, final NightReport report) {
         this.books = books;
-        this.channel = nights.channel();
-        this.orders = nights.orders().withUnpaid();
-        this.bearings = new Bearings(books, nights);
+        this.channel = reconciliation.channel();
+        this.orders = reconciliation.orders().withUnpaid();
+        this.suspenseTransfers = new SuspenseTransfers(books, reconciliation);
         this.report = report;
     }
 
@@ -51,7 +51,7 @@ final class ChannelPayments {
         return found != null && isDeclined(found.order()) ? found : null;
     }
 
-    /** Call that books the row of a {@link #declined} order; null = a person must decide. */
+    /** Call that books the row of a {@link #declined} order; null = an operator must decide. */
     OrderCommand call(final OpenItem item, final BillOrders.Found found) {
         final OrderRecord order = found.order();
         if (!hasTerms(order) || order.nextAttempt() == 0 || item.ourAmount() != 0 || item.owed() != order.amount() || !hasSameFees(order)
@@ -62,7 +62,7 @@ final class ChannelPayments {
             .code(order.code()).byChannel().withDefaults(null, order.rule());
     }
 
-    /** Gives a person the call for a paid row that the books lack, unless {@link #call} has one. */
+    /** Gives an operator the call for a paid row that the books lack, unless {@link #call} has one. */
     void advise(final OpenItem item) {
         final BillOrders.Found certain = tasks < MOST_TASKS ? declined(item) : null;
         if (tasks >= MOST_TASKS || (certain != null && call(item, certain) != null)) {
@@ -79,10 +79,12 @@ final class ChannelPayments {
         }
     }
 
-    /** Returns true if a person may have given a payee the row's money. An unpaid order has no owner, so no other check sees that. */
+    /**
+     * Returns true if an operator may have given a payee the row's money. An unpaid order has no known sale, so no other check sees that.
+     */
     boolean mayBePaidByHand(final OpenItem item, final OrderRecord order) {
         try {
-            return order.captured() == 0 && bearings.unused(item.since().minusDays(Corrections.WATCHED_DAYS)).stream()
+            return order.captured() == 0 && suspenseTransfers.unused(item.since().minusDays(Corrections.WATCHED_DAYS)).stream()
                 .anyMatch(transfer -> order.payees().containsKey(transfer.creditAccountId()));
         } catch (final IOException e) {
             throw new UncheckedIOException(e);

@@ -9,7 +9,7 @@ import io.suanpan.backoffice.reconcile.bill.Bill;
 import io.suanpan.backoffice.settle.plan.Codes;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.OrderSteps;
-import io.suanpan.backoffice.settle.stored.Standing;
+import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.client.OrderEvent;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Statement;
@@ -39,7 +39,7 @@ final class ChannelRows implements Movement.Source {
     private final long account;
     private final LocalDate date;
     private final DayPostings days;
-    private final Repeats repeats;
+    private final DuplicatePayments repeats;
     private final ReconcileProgress progress;
     private final ChannelTotal total;
     private final Predicate<Movement> isCompared;
@@ -48,7 +48,7 @@ final class ChannelRows implements Movement.Source {
     private Movement.Listener listener;
 
     /** Without {@code days}, it reads the account's statement. */
-    ChannelRows(final Books books, final Channel channel, final LocalDate date, final DayPostings days, final Repeats repeats,
+    ChannelRows(final Books books, final Channel channel, final LocalDate date, final DayPostings days, final DuplicatePayments repeats,
         final ChannelTotal total, final ReconcileProgress progress) {
         final ReconcileSettings settings = channel.settings(date, null);
         final Bill bill = channel.format().bill(channel.money().currency(), null);
@@ -81,15 +81,15 @@ final class ChannelRows implements Movement.Source {
     @Override
     public Set<Id128> failedHolds(final List<Id128> ids) {
         final Set<Id128> failed = new HashSet<>();
-        for (int first = 0; first < ids.size(); first += Books.PORTION) {
-            books.since(0).records(ids.stream().skip(first).limit(Books.PORTION).map(Corrections::uuid).toList()).stream()
+        for (int first = 0; first < ids.size(); first += Books.BATCH) {
+            books.since(0).records(ids.stream().skip(first).limit(Books.BATCH).map(Corrections::uuid).toList()).stream()
                 .filter(hold -> hold.status().equals("expired") || hold.status().equals("released"))
                 .forEach(hold -> failed.add(Id128.of(hold.id())));
         }
         return failed;
     }
 
-    /** The night's own transfers belong to earlier bills. */
+    /** The end-of-day run's own transfers belong to earlier bills. */
     static boolean isOfNight(final Transfer row) {
         return row.userData128().equals(BillRules.MARK) || row.userData128().equals(BankRules.MARK);
     }
@@ -106,14 +106,14 @@ final class ChannelRows implements Movement.Source {
             Id128.of(row.userData128()), row.userData64(), reference, step, row.timestampNs(), row.sequence(), order);
         if (!isCompared.test(movement)) {
             total.onBeside(row);
-        } else if (!Standing.isPosting(row)) {
+        } else if (!PastBalances.isPosting(row)) {
             return; // the reversal of a hold in the channel's favour is no refund
         }
         listener.onMovement(movement);
     }
 
     private String step(final StatementRow row, final OrderName order, final boolean mayBeByChannel) {
-        if (mayBeByChannel && row.step() == OrderEvent.Kind.CAPTURE && order != null && Standing.isPosting(row)
+        if (mayBeByChannel && row.step() == OrderEvent.Kind.CAPTURE && order != null && PastBalances.isPosting(row)
             && ChannelCaptures.mayBeRepeat(books, row, order)) {
             return Movement.DOUBTFUL_CAPTURE;
         }

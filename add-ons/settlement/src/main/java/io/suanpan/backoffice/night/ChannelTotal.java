@@ -5,7 +5,7 @@ import io.suanpan.backoffice.reconcile.CarryOver;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.reconcile.OrderControls;
 import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.backoffice.settle.stored.Standing;
+import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.client.Balances;
 import io.suanpan.client.StatementRow;
 import java.io.IOException;
@@ -50,7 +50,7 @@ final class ChannelTotal {
 
     /** Takes a row of the channel's statement that is not compared. Any thread. */
     void onBeside(final StatementRow row) {
-        if (Standing.isPosting(row)) {
+        if (PastBalances.isPosting(row)) {
             beside.add(row.debitAccountId() == channel.account() ? row.amount() : -row.amount());
         }
     }
@@ -94,7 +94,7 @@ final class ChannelTotal {
         if (known != null) {
             return known.debitsPosted() - known.creditsPosted();
         }
-        final Standing standing = new AccountRows(books, channel.account()).before(day.plusDays(1));
+        final PastBalances standing = new AccountRows(books, channel.account()).before(day.plusDays(1));
         if (standing == null) {
             throw new IOException("the node has forgotten the balance of account " + channel.account() + " on " + day
                 + ". It needs a history that reaches back to this date");

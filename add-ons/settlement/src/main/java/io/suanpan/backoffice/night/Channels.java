@@ -8,8 +8,8 @@ import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.plan.Plan;
-import io.suanpan.backoffice.settle.stored.Board;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.NoteAccount;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.Withholding;
@@ -41,15 +41,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * All channels of a plan in one run: their reconciliation, their breaks, and what the settlements must withhold. The night, a settlement
- * that comes before it, and the decisions of persons all use it. A step that fails is in the report. For one use, on one thread.
+ * All channels of a plan in one run: their reconciliation, their breaks, and what the settlements must withhold. The end-of-day run, a
+ * settlement that comes before it, and the decisions of operators all use it. A step that fails is in the report. For one use, on one
+ * thread.
  */
 final class Channels {
     private static final List<String> COLUMNS = List.of("id", "account", "amount", "since", "cause", "state", "scope", "order_number");
 
-    final List<ChannelNights> all = new ArrayList<>();
+    final List<ChannelReconciliation> all = new ArrayList<>();
     /** Those whose review has succeeded. */
-    final List<Differences> differences = new ArrayList<>();
+    final List<OpenBreaks> openBreaks = new ArrayList<>();
 
     private final Books books;
     private final NightPlan plan;
@@ -59,7 +60,7 @@ final class Channels {
     private final Map<Plan, WithheldList> lists = new LinkedHashMap<>();
     private final Map<Long, Withholding> earlier = new HashMap<>();
     /** Those whose control total has failed at their first date that is not reconciled. */
-    private final List<ChannelNights> unexplained = new ArrayList<>();
+    private final List<ChannelReconciliation> unexplained = new ArrayList<>();
     /** True if the reconciliation of each channel is known to be up to date. */
     private boolean isChecked = true;
 
@@ -79,7 +80,7 @@ final class Channels {
         this.report = report;
         this.settled = settled;
         final Map<Integer, Merchants> merchants = new HashMap<>();
-        plan.channels().forEach(channel -> all.add(new ChannelNights(channel, books, directory, report,
+        plan.channels().forEach(channel -> all.add(new ChannelReconciliation(channel, books, directory, report,
             merchants.computeIfAbsent(channel.money().ledger(), ledger -> new Merchants(books, plan.plans(ledger))), all)));
     }
 
@@ -124,20 +125,21 @@ final class Channels {
 
     /** Compares the bills up to a date. */
     void reconcile(final LocalDate last, final DayPostings days, final ReconcileProgress progress) {
-        for (final ChannelNights nights : all) {
-            report.attempt(nights.channel().name(), Step.RECONCILED, () -> Collections.min(List.of(nights.next(), report.newest())),
+        for (final ChannelReconciliation reconciliation : all) {
+            report.attempt(reconciliation.channel().name(), Step.RECONCILED,
+                () -> Collections.min(List.of(reconciliation.next(), report.newest())),
                 () -> {
                     try {
-                        nights.reconcile(last, settled, days, progress, date -> hadBill(nights.channel(), date));
+                        reconciliation.reconcile(last, settled, days, progress, date -> hadBill(reconciliation.channel(), date));
                     } catch (final ChannelTotal.Unexplained e) {
-                        unexplained.add(nights);
+                        unexplained.add(reconciliation);
                         throw e;
                     }
                 });
-            isChecked &= nights.isChecked();
+            isChecked &= reconciliation.isChecked();
             for (final LocalDate date : report.dates()) {
-                if (!date.isBefore(nights.channel().firstDate())) {
-                    final boolean isDone = date.isBefore(nights.next());
+                if (!date.isBefore(reconciliation.channel().firstDate())) {
+                    final boolean isDone = date.isBefore(reconciliation.next());
                     report.note(date, Step.RECONCILED, isDone ? State.DONE : State.WAITING, isDone ? 0 : 1);
                     report.note(date, Step.DIFFERENCES, State.DONE, 0);
                     report.note(date, Step.CARRIED, State.DONE, 0);
@@ -155,18 +157,19 @@ final class Channels {
 
     /** Accounts of the channels whose control total has failed up to a date. Only their own money waits. */
     Set<Long> unexplained(final LocalDate date) {
-        return unexplained.stream().filter(nights -> !date.isBefore(nights.next())).map(nights -> nights.channel().account())
+        return unexplained.stream().filter(reconciliation -> !date.isBefore(reconciliation.next()))
+            .map(reconciliation -> reconciliation.channel().account())
             .collect(Collectors.toSet());
     }
 
     /** Returns true if a channel has reconciled a date, or has failed a control total on its way there. */
-    boolean hasTried(final ChannelNights nights, final LocalDate date) {
-        return date.isBefore(nights.next()) || unexplained.contains(nights);
+    boolean hasTried(final ChannelReconciliation reconciliation, final LocalDate date) {
+        return date.isBefore(reconciliation.next()) || unexplained.contains(reconciliation);
     }
 
-    /** A person can accept only what there was to see. */
+    /** An operator can accept only what there was to see. */
     void accept(final LocalDate date) throws IOException {
-        if (isChecked && all.stream().allMatch(nights -> date.isBefore(nights.next()))) {
+        if (isChecked && all.stream().allMatch(reconciliation -> date.isBefore(reconciliation.next()))) {
             directory.accept(date);
         } else {
             report.add(Outcome.BAD_INPUT, "--accept: " + date + " is not reconciled yet, so nothing is accepted");
@@ -175,27 +178,28 @@ final class Channels {
 
     /** Judges the open items. */
     void review() {
-        for (final ChannelNights nights : all) {
+        for (final ChannelReconciliation reconciliation : all) {
             final Set<LocalDate> cutoffs = new TreeSet<>();
             Stream.concat(report.dates().stream(), Stream.of(report.today())).filter(settled::isBefore)
-                .forEach(date -> plan.plans(nights.channel().money().ledger()).forEach(each -> cutoffs.addAll(each.cutoffs(date))));
-            attempt(nights.channel().name(), () -> differences.add(new Differences(books, nights, directory, report).review(cutoffs)));
+                .forEach(date -> plan.plans(reconciliation.channel().money().ledger()).forEach(each -> cutoffs.addAll(each.cutoffs(date))));
+            attempt(reconciliation.channel().name(),
+                () -> openBreaks.add(new OpenBreaks(books, reconciliation, directory, report).review(cutoffs)));
         }
         // The second round finds what has undone a transfer of the first.
         if (isChecked && !attempt("breaks", () -> {
-            if (adopt()) {
-                adopt();
+            if (attribute()) {
+                attribute();
             }
         })) {
-            differences.clear();
+            openBreaks.clear();
         }
-        differences.removeIf(each -> !attempt(each.channel().name(), each::judge));
-        all.forEach(nights -> report.attempt(nights.channel().name(), Step.DIFFERENCES, report::newest,
-            () -> new Doubts(nights.channel(), books, directory).review(nights.next(), report)));
+        openBreaks.removeIf(each -> !attempt(each.channel().name(), each::judge));
+        all.forEach(reconciliation -> report.attempt(reconciliation.channel().name(), Step.DIFFERENCES, report::newest,
+            () -> new ChannelExceptions(reconciliation.channel(), books, directory).review(reconciliation.next(), report)));
         final Set<Set<Long>> read = new HashSet<>();
         final Set<UUID> listed = new HashSet<>();
-        differences.removeIf(each -> !attempt(each.channel().name(), () -> {
-            if (read.add(each.nights().notes().accounts())) {
+        openBreaks.removeIf(each -> !attempt(each.channel().name(), () -> {
+            if (read.add(each.reconciliation().notes().accounts())) {
                 each.reviewTransfers(listed);
             }
         }));
@@ -211,33 +215,35 @@ final class Channels {
         return isDone;
     }
 
-    /** Lets items take the transfers of persons that evidently belong to them. Returns true if there were any. */
-    private boolean adopt() throws IOException {
-        final Adoptions adoptions = new Adoptions();
-        for (final Differences each : differences) {
-            each.ask(adoptions);
+    /** Lets items take the transfers of operators that evidently belong to them. Returns true if there were any. */
+    private boolean attribute() throws IOException {
+        final TransferAttribution attribution = new TransferAttribution();
+        for (final OpenBreaks each : openBreaks) {
+            each.ask(attribution);
         }
-        for (final Plan each : adoptions.isEmpty() ? List.<Plan>of() : plan.plans()) {
+        for (final Plan each : attribution.isEmpty() ? List.<Plan>of() : plan.plans()) {
             earlier(each.controlAccount()).parts().forEach(part -> part.held().stream()
                 .filter(held -> held.claim().isOpen() && !directory.has(Breaks.Choice.US, held.item(), held.owed()))
-                .filter(held -> differences.stream().noneMatch(review -> review.sees(part.account(), held))).forEach(adoptions::onKept));
+                .filter(held -> openBreaks.stream().noneMatch(review -> review.sees(part.account(), held))).forEach(attribution::onKept));
         }
-        return adoptions.adopt();
+        return attribution.attribute();
     }
 
     /** Channels that hold back a settlement plan. */
-    List<ChannelNights> of(final Plan of) {
+    List<ChannelReconciliation> of(final Plan of) {
         return all.stream().filter(each -> plan.counts(of, each.channel())).toList();
     }
 
     /** Returns what the settlements of a plan must know after this run. Changes nothing. */
     Withholding withholding(final Plan of, final Withholding old) {
         lists.put(of, new WithheldList(books, of, directory, new WithheldList.Dates(settled, firstGuarded(of, old), report.today()), old,
-            inherited(of, old), of(of), differences));
+            inherited(of, old), of(of), openBreaks));
         return lists.get(of).next;
     }
 
-    /** First date that a new channel must not skip. A plan that begins to use bills pays the dates before its night by the books. */
+    /**
+     * First date that a new channel must not skip. A plan that begins to use bills pays the dates before its end-of-day run by the books.
+     */
     private LocalDate firstGuarded(final Plan of, final Withholding old) {
         final LocalDate own = settled(books, of);
         final boolean usesBills = own.isAfter(LocalDate.EPOCH)
@@ -250,10 +256,10 @@ final class Channels {
         final boolean isNew = old.parts().isEmpty();
         final Set<Long> siblings = plan.plans(of.ledger()).stream().map(Plan::controlAccount).collect(Collectors.toSet());
         final Set<Long> controls = new TreeSet<>(siblings);
-        controls.addAll(isNew && !all.isEmpty() ? Board.writers(books, of.ledger()) : Set.of());
+        controls.addAll(isNew && !all.isEmpty() ? NoteAccount.writers(books, of.ledger()) : Set.of());
         controls.remove(of.controlAccount());
         return controls.stream().flatMap(control -> earlier(control).parts().stream().filter(part -> (isNew && siblings.contains(control))
-            || all.stream().anyMatch(nights -> nights.channel().account() == part.account()))).toList();
+            || all.stream().anyMatch(reconciliation -> reconciliation.channel().account() == part.account()))).toList();
     }
 
     /** State of a control account when this run has first asked for it. One that the node has forgotten has no claims. */
@@ -269,16 +275,16 @@ final class Channels {
 
     /** Tells every settlement of a plan what the bills say, and where they are. */
     void inform(final Plan of) throws IOException {
-        Drafts.note(of, plan.file(), !of(of).isEmpty());
+        DraftReconciliation.note(of, plan.file(), !of(of).isEmpty());
         publish(of);
     }
 
     /** Returns true if the bills let a date be settled. Otherwise the report has the reason. Call it after {@link #publish}. */
     boolean maySettle(final Plan of, final LocalDate date) {
-        if (!isChecked || !of(of).stream().allMatch(nights -> hasTried(nights, date))) {
+        if (!isChecked || !of(of).stream().allMatch(reconciliation -> hasTried(reconciliation, date))) {
             return false;
         }
-        final List<String> obstacles = differences.stream().filter(each -> plan.counts(of, each.channel()))
+        final List<String> obstacles = openBreaks.stream().filter(each -> plan.counts(of, each.channel()))
             .map(each -> !each.unsearched().isAfter(date) ? each.channel().name() + " has failed rows whose sales "
                 + "may have been paid. Check the exception failed-rows, and accept its date" : each.obstacle(date))
             .filter(Objects::nonNull).toList();
@@ -292,16 +298,17 @@ final class Channels {
         return obstacles.isEmpty() && awaited.isEmpty();
     }
 
-    /** All that a person can decide, oldest first. */
+    /** All that an operator can decide, oldest first. */
     List<Break> breaks() {
         final Map<UUID, Break> breaks = new LinkedHashMap<>();
         lists.values().forEach(list -> list.unreconciled.forEach(each -> breaks.put(each.id(), each)));
-        for (final Differences each : differences) {
-            for (final Risks.Risk risk : each.undecided()) {
-                final UUID id = Corrections.uuid(risk.item.id());
-                breaks.put(id, new Break(id, each.channel().name(), risk.state, risk.item.since(),
-                    risk.isUnexplained ? "transfer that no break explains" : risk.item.describe(),
-                    each.channel().money().ledger(), risk.item.owed(), risk.dues, sum(risk.open.values()), directory.isWaiting(risk.item)));
+        for (final OpenBreaks each : openBreaks) {
+            for (final Exposures.Exposure exposure : each.undecided()) {
+                final UUID id = Corrections.uuid(exposure.item.id());
+                breaks.put(id, new Break(id, each.channel().name(), exposure.state, exposure.item.since(),
+                    exposure.isUnexplained ? "transfer that no break explains" : exposure.item.describe(),
+                    each.channel().money().ledger(), exposure.item.owed(), exposure.dues, sum(exposure.open.values()),
+                    directory.isWaiting(exposure.item)));
             }
         }
         lists.forEach((of, list) -> list.kept.forEach((account, claims) -> claims.stream()
@@ -310,9 +317,9 @@ final class Channels {
         return breaks.values().stream().sorted(Comparator.comparing(Break::since)).toList();
     }
 
-    /** Writes the lists of what is withheld, and reports what no person has decided. */
+    /** Writes the lists of what is withheld, and reports what no operator has decided. */
     void writeLists() throws IOException {
-        for (final Differences each : differences) {
+        for (final OpenBreaks each : openBreaks) {
             writeList(each);
         }
         lists.forEach((of, list) -> list.kept.forEach((account, claims) -> report.add(Outcome.DONE, name(account) + ": amounts "
@@ -320,19 +327,19 @@ final class Channels {
             + " stay withheld. See suanpan breaks")));
     }
 
-    private void writeList(final Differences review) throws IOException {
+    private void writeList(final OpenBreaks review) throws IOException {
         final Channel channel = review.channel();
         final Path path = directory.file("withheld-" + channel.name() + ".csv");
-        final List<Risks.Risk> undecided = review.undecided();
+        final List<Exposures.Exposure> undecided = review.undecided();
         final List<Held> kept = lists.values().stream().flatMap(list -> list.kept.getOrDefault(channel.account(), List.of()).stream())
             .filter(held -> !held.isGain()).distinct().toList();
         try (WholeFile file = new WholeFile(path)) {
             final Sheet sheet = SheetFormat.CSV.open(file.stream(), "withheld", COLUMNS);
-            for (final Risks.Risk risk : undecided) {
-                for (final Held held : risk.open.values()) {
-                    row(sheet, held, channel, risk.state == Break.State.IN_SUSPENSE ? "in suspense" : "open")
-                        .text(risk.item.parts().scope())
-                        .text(risk.item.saleNo()).endRow();
+            for (final Exposures.Exposure exposure : undecided) {
+                for (final Held held : exposure.open.values()) {
+                    row(sheet, held, channel, exposure.state == Break.State.IN_SUSPENSE ? "in suspense" : "open")
+                        .text(exposure.item.parts().scope())
+                        .text(exposure.item.saleNo()).endRow();
                 }
             }
             for (final Held held : kept) {
@@ -341,20 +348,20 @@ final class Channels {
             sheet.finish();
             file.complete();
         }
-        final long withheld = sum(kept) + undecided.stream().mapToLong(risk -> sum(risk.open.values())).sum();
+        final long withheld = sum(kept) + undecided.stream().mapToLong(exposure -> sum(exposure.open.values())).sum();
         if (withheld > 0) {
             report.add(Outcome.DONE, channel.name() + ": withheld from merchants: " + text(channel, withheld) + ". See " + path);
         }
-        final List<Risks.Risk> parked = undecided.stream()
-            .filter(risk -> risk.state == Break.State.IN_SUSPENSE && !directory.isWaiting(risk.item)).toList();
-        parked.forEach(risk -> report.stop(Step.DIFFERENCES, risk.item.since()));
-        final long unborne = parked.stream().mapToLong(risk -> sum(risk.open.values())).sum();
-        if (unborne > 0) {
-            report.add(Outcome.DONE, channel.name() + ": NEEDS A PERSON: " + text(channel, unborne) + " of that is in suspense, and "
+        final List<Exposures.Exposure> parked = undecided.stream()
+            .filter(exposure -> exposure.state == Break.State.IN_SUSPENSE && !directory.isWaiting(exposure.item)).toList();
+        parked.forEach(exposure -> report.stop(Step.DIFFERENCES, exposure.item.since()));
+        final long uncharged = parked.stream().mapToLong(exposure -> sum(exposure.open.values())).sum();
+        if (uncharged > 0) {
+            report.add(Outcome.DONE, channel.name() + ": NEEDS A PERSON: " + text(channel, uncharged) + " of that is in suspense, and "
                 + "not charged to a merchant yet. Transfer each amount from its merchant to the suspense account, or release it with "
                 + "--clear ID");
         }
-        final long owed = -parked.stream().flatMap(risk -> risk.dues.values().stream()).mapToLong(due -> Math.min(0, due)).sum();
+        final long owed = -parked.stream().flatMap(exposure -> exposure.dues.values().stream()).mapToLong(due -> Math.min(0, due)).sum();
         if (owed > 0) {
             report.add(Outcome.DONE, channel.name() + ": NEEDS A PERSON: the suspense account has " + text(channel, owed)
                 + " that belong to merchants. Decide who gets them with suanpan breaks");
@@ -367,7 +374,7 @@ final class Channels {
             .text(state);
     }
 
-    /** Nobody bears a margin, or more than the item has. */
+    /** Nobody is charged a margin, or more than the item has. */
     private Break kept(final Plan of, final long account, final List<Held> claims) {
         final Held first = claims.get(0);
         final Map<Long, Long> dues = new LinkedHashMap<>();
@@ -388,14 +395,14 @@ final class Channels {
             .orElse(WithheldList.name(account));
     }
 
-    private void tellRelease(final ChannelNights nights, final OpenItem item) {
-        final Owner owner = nights.owner(item);
-        if (owner != null) {
-            owner.divide(Math.abs(item.atRisk())).forEach((account, share) -> {
-                if (owner.shares().containsKey(account) || nights.merchants().has(account)) {
+    private void tellRelease(final ChannelReconciliation reconciliation, final OpenItem item) {
+        final ItemSale itemSale = reconciliation.itemSale(item);
+        if (itemSale != null) {
+            itemSale.divide(Math.abs(item.atRisk())).forEach((account, share) -> {
+                if (itemSale.shares().containsKey(account) || reconciliation.merchants().has(account)) {
                     report.add(Outcome.DONE,
-                        nights.channel().name() + ": "
-                            + release(item.id(), text(nights.channel(), share.withheld()), item.atRisk() > 0, account));
+                        reconciliation.channel().name() + ": "
+                            + release(item.id(), text(reconciliation.channel(), share.withheld()), item.atRisk() > 0, account));
                 }
             });
         }

@@ -28,9 +28,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Items of one channel that a person has corrected or cleared. They leave the open items, but a bill can be replaced, a correction can be
- * reversed, and somebody must still bear the amount. The file has a line for each: state, bearing transfers and item. Bills and ledger
- * together can restore it.
+ * Items of one channel that an operator has corrected or cleared. They are no longer open, but are still tracked: a bill can be replaced, a
+ * correction can be reversed, and the amount must still be charged to a merchant or written off. The file has a line for each, with its
+ * state, its suspense transfers and the item. It can be rebuilt from the bills and the ledger.
  */
 final class Corrections {
     /** Items that withhold nothing are watched so long. */
@@ -55,8 +55,8 @@ final class Corrections {
         ENDED
     }
 
-    /** Item, and the transfers by which its merchants have borne it. */
-    record Entry(OpenItem item, State state, List<UUID> bearings) {
+    /** Item, and the transfers that have charged it to its merchants. */
+    record Entry(OpenItem item, State state, List<UUID> suspenseTransfers) {
         /** Item for the amount by which the corrections are wrong now. */
         OpenItem rest(final Booked booked) {
             return item.miscorrected((state == State.STANDING ? item.owed() : 0) - booked.amount);
@@ -88,7 +88,7 @@ final class Corrections {
     List<Booked> booked(final List<OpenItem> items) {
         final List<Booked> all = new ArrayList<>();
         while (all.size() < items.size()) {
-            final List<OpenItem> some = items.subList(all.size(), Math.min(items.size(), all.size() + Books.PORTION));
+            final List<OpenItem> some = items.subList(all.size(), Math.min(items.size(), all.size() + Books.BATCH));
             final Iterator<Transfer> firsts = books.records(some.stream().map(item -> uuid(item.id())).toList()).iterator();
             some.forEach(item -> all.add(booked(item.id(), firsts.next())));
         }
@@ -103,9 +103,9 @@ final class Corrections {
     void onItem(final OpenItem item, final long booked, final boolean isCleared) throws IOException {
         final Entry old = read().get(item.id());
         if (booked != 0 && booked == item.owed()) {
-            put(new Entry(item, State.STANDING, bearings(item)));
+            put(new Entry(item, State.STANDING, suspenseTransfers(item)));
         } else if (booked != 0 || old != null || isCleared) {
-            put(new Entry(item, isCleared ? State.ENDED : State.DOUBTED, bearings(item)));
+            put(new Entry(item, isCleared ? State.ENDED : State.DOUBTED, suspenseTransfers(item)));
         }
     }
 
@@ -116,7 +116,7 @@ final class Corrections {
     }
 
     /**
-     * Notes the transfers of decisions that the ledger has from a book date on. An item that no bill brings back stays doubted.
+     * Notes the transfers of decisions that the ledger has from a book date on. An item that no bill brings back stays unconfirmed.
      *
      * @param isAlone true if no other channel has the account, so that each proposed correction on it is this one's
      */
@@ -137,35 +137,35 @@ final class Corrections {
     private void recover(final StatementRow row, final boolean isAlone) {
         final boolean isCorrection = row.debitAccountId() == account || row.creditAccountId() == account;
         final Id128 id = Id128.of(isCorrection ? row.id() : row.userData128());
-        LocalDate since = Bearings.since(channel, row);
+        LocalDate since = SuspenseTransfers.since(channel, row);
         if (since == null && isCorrection && isAlone && !entries.containsKey(id)) {
             since = CorrectionFile.since(id, account, Id128.of(row.userData128()), row.bookDate().minusDays(WATCHED_DAYS), row.bookDate());
         }
         if (since != null && !since.isBefore(channel.firstDate()) && !entries.containsKey(id)) {
             put(new Entry(OpenItem.unknown(id, since), State.DOUBTED, List.of()));
         }
-        if (since != null && !isCorrection && entries.containsKey(id) && !entries.get(id).bearings.contains(row.id())) {
-            onBorne(entries.get(id).item, row.id());
+        if (since != null && !isCorrection && entries.containsKey(id) && !entries.get(id).suspenseTransfers.contains(row.id())) {
+            onCharged(entries.get(id).item, row.id());
         }
     }
 
     /** Notes that the bills from a date on are compared again. */
     void doubtFrom(final LocalDate date) throws IOException {
         entries().stream().filter(entry -> !entry.item.changed().isBefore(date))
-            .forEach(entry -> put(new Entry(entry.item, State.DOUBTED, entry.bearings)));
+            .forEach(entry -> put(new Entry(entry.item, State.DOUBTED, entry.suspenseTransfers)));
     }
 
-    List<UUID> bearings(final OpenItem item) {
-        return entries.containsKey(item.id()) ? entries.get(item.id()).bearings : List.of();
+    List<UUID> suspenseTransfers(final OpenItem item) {
+        return entries.containsKey(item.id()) ? entries.get(item.id()).suspenseTransfers : List.of();
     }
 
-    /** A merchant can bear an item before it is corrected. */
-    void onBorne(final OpenItem item, final UUID transfer) {
+    /** A merchant can be charged for an item before it is corrected. */
+    void onCharged(final OpenItem item, final UUID transfer) {
         put(new Entry(item, entries.containsKey(item.id()) ? entries.get(item.id()).state : State.DOUBTED,
-            Stream.concat(bearings(item).stream(), Stream.of(transfer)).toList()));
+            Stream.concat(suspenseTransfers(item).stream(), Stream.of(transfer)).toList()));
     }
 
-    /** Notes a person's transfer that fits several items. It is an item of its own from now on. */
+    /** Notes an operator's transfer that fits several items. It is an item of its own from now on. */
     void onContested(final Transfer transfer) {
         put(new Entry(OpenItem.unknown(Id128.of(transfer.id()), transfer.bookDate()), State.DOUBTED, List.of()));
     }
@@ -183,7 +183,7 @@ final class Corrections {
                     entries.remove(item.id());
                     isChanged = true;
                 } else {
-                    put(new Entry(old.item, State.ENDED, old.bearings));
+                    put(new Entry(old.item, State.ENDED, old.suspenseTransfers));
                 }
             }
         }
@@ -230,7 +230,8 @@ final class Corrections {
     }
 
     private static String line(final Entry entry) {
-        return entry.state + " " + entry.bearings.stream().map(UUID::toString).collect(Collectors.joining(",")) + ' ' + entry.item.line()
+        return entry.state + " " + entry.suspenseTransfers.stream().map(UUID::toString).collect(Collectors.joining(",")) + ' '
+            + entry.item.line()
             + '\n';
     }
 

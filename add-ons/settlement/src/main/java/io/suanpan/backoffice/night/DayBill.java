@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param files    those that have come; none = that day has no bill
  * @param missing  first file that has not come; null = all have
- * @param isNoPart whether a person has said that a part of the bill does not exist
+ * @param isNoPart whether an operator has said that a part of the bill does not exist
  */
 record DayBill(List<Path> files, Path missing, boolean isNoPart) {
     /** Ending of the empty file that says that a day has no bill. */
@@ -60,7 +60,7 @@ record DayBill(List<Path> files, Path missing, boolean isNoPart) {
     }
 
     String hash() throws IOException {
-        return joined(part -> ChannelNights.hash(files.get(part)));
+        return joined(part -> ChannelReconciliation.hash(files.get(part)));
     }
 
     /** The files without those that have the bytes of an earlier one, given their {@link #hash}. A repeated download leaves such copies. */

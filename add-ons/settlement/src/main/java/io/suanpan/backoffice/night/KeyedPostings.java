@@ -1,7 +1,7 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.backoffice.settle.stored.Standing;
+import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import io.suanpan.client.Transfer;
@@ -38,7 +38,7 @@ final class KeyedPostings {
         }
         final List<UUID> found = ids.getOrDefault(key, List.of());
         misses += found.isEmpty() && isPartial ? 1 : 0;
-        return books.records(found.subList(0, Math.min(found.size(), Books.PORTION)));
+        return books.records(found.subList(0, Math.min(found.size(), Books.BATCH)));
     }
 
     /** Number of searches that have found nothing, while older postings were left unread. */
@@ -65,7 +65,7 @@ final class KeyedPostings {
     }
 
     private boolean isCompared(final StatementRow row) {
-        return Standing.isPosting(row) && row.code() != channel.correctionCode() && !ChannelRows.isOfNight(row)
+        return PastBalances.isPosting(row) && row.code() != channel.correctionCode() && !ChannelRows.isOfNight(row)
             && (channel.codes().isEmpty() || channel.codes().contains(row.code()));
     }
 

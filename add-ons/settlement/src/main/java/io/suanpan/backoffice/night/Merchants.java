@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.agrona.collections.LongHashSet;
 
-/** Accounts that the settlement plans of a currency pay. The lists are read when a difference needs them. */
+/** Accounts that the settlement plans of a currency pay. The lists are read when a break needs them. */
 final class Merchants {
     /** With more merchants, a bill must name its shops. */
     private static final int MOST_COMPARED = 1_000;

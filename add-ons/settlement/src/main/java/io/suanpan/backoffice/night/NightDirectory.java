@@ -22,7 +22,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Directory of the nights' results, locked for one process, with the decisions that persons have made. Each file changes at once. */
+/**
+ * Directory with the results of the end-of-day run, and the decisions of operators. It is locked for one process. Each file is replaced
+ * atomically.
+ */
 final class NightDirectory implements Closeable {
     private static final String DECISIONS = "decisions.txt";
     private static final String ACCEPTED = "accepted ";
@@ -65,13 +68,13 @@ final class NightDirectory implements Closeable {
         }
         for (LocalDate date = plan.firstDate(); !date.isAfter(last); date = date.plusDays(1)) {
             for (final Channel channel : plan.channels()) {
-                final Path items = Path.of(date.toString(), ChannelNights.name(channel));
+                final Path items = Path.of(date.toString(), ChannelReconciliation.name(channel));
                 if (FileLookup.exists(original.resolve(items))) {
                     Files.createDirectories(empty.resolve(date.toString()));
                     Files.createSymbolicLink(empty.resolve(items), original.resolve(items));
-                    final Path doubts = items.resolveSibling(Doubts.name(channel));
-                    if (FileLookup.exists(original.resolve(doubts))) {
-                        Files.copy(original.resolve(doubts), empty.resolve(doubts));
+                    final Path exceptions = items.resolveSibling(ChannelExceptions.name(channel));
+                    if (FileLookup.exists(original.resolve(exceptions))) {
+                        Files.copy(original.resolve(exceptions), empty.resolve(exceptions));
                     }
                     final Path rows = items.resolveSibling(RowFingerprints.name(channel));
                     if (FileLookup.exists(original.resolve(rows))) {
@@ -99,7 +102,7 @@ final class NightDirectory implements Closeable {
         return file(date, "proof-" + ledger + ".txt");
     }
 
-    /** Deletes the proofs of a currency from a date on, because something that they rest on has changed. */
+    /** Deletes the bank reconciliations of a currency from a date on, because something that they rest on has changed. */
     void forgetProofs(final int ledger, final LocalDate first, final LocalDate today) throws IOException {
         for (LocalDate date = today; !date.isBefore(first); date = date.minusDays(1)) {
             if (FileLookup.exists(proof(ledger, date))) {
@@ -118,7 +121,7 @@ final class NightDirectory implements Closeable {
         DurableFiles.write(file, text);
     }
 
-    /** Newest book date whose open items a person has accepted. */
+    /** Newest book date whose open items an operator has accepted. */
     LocalDate accepted() {
         return decisions.stream().filter(line -> line.startsWith(ACCEPTED)).map(line -> NightPlan.date(line.substring(ACCEPTED.length())))
             .max(LocalDate::compareTo).orElse(LocalDate.EPOCH);
@@ -142,7 +145,7 @@ final class NightDirectory implements Closeable {
         return has(choice, Id128.of(id), owed);
     }
 
-    /** Returns true if a person has made a choice for an id, with any amount. */
+    /** Returns true if an operator has made a choice for an id, with any amount. */
     boolean has(final Breaks.Choice choice, final String id) {
         return decisions.stream().anyMatch(line -> line.startsWith(word(choice) + id + ' '));
     }

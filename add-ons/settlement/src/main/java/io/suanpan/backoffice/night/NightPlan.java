@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Plan of the nights, from a file in HOCON. Every setting is in docs/operate/end-of-day.md. Immutable. */
+/** End-of-day plan, from a file in HOCON. Every setting is in docs/operate/end-of-day.md. Immutable. */
 public final class NightPlan {
     private static final int MOST_CODE = 0xFFFF;
     private static final int MOST_DAYS = 31;
@@ -171,7 +171,8 @@ public final class NightPlan {
             given.value("bill-date", "same", Map.of("same", true, "any", false)::get, "must be same or any"),
             codes, correctionCode, keys(given), suspense, (int) given.number("carry-days", "1", 0, MOST_DAYS), stopAbove,
             given.number("carry-up-to", Long.toString(stopAbove), 0, Long.MAX_VALUE), rules(given, account),
-            given.list("ignore", List.of(), word -> Doubts.KINDS.contains(word) ? word : null, "must be some of " + Doubts.KINDS),
+            given.list("ignore", List.of(), word -> ChannelExceptions.KINDS.contains(word) ? word : null,
+                "must be some of " + ChannelExceptions.KINDS),
             given.has("clusters") ? clusters.value("shops", null, this::path, PATH) : null,
             given.has("clusters") ? (int) clusters.number("own", null, 1, MOST_CODE) : 1);
     }

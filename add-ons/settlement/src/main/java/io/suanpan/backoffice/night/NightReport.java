@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Result of a night: what it did and found, and the state of each closed book date. */
+/** Result of an end-of-day run: what it did and found, and the state of each closed book date. */
 public final class NightReport {
     /** Older dates are printed only while something is open. */
     private static final int RECENT_DAYS = 7;
@@ -46,13 +46,13 @@ public final class NightReport {
     private Path plan;
     private String nodeOptions = "";
 
-    /** End of a night. The last one that applies counts. */
+    /** Outcome of the run. The last one that applies counts. */
     public enum Outcome {
         /** Each closed date is reconciled and settled. */
         DONE,
         /** A bill has not come. */
         WAITING,
-        /** A person must decide. */
+        /** An operator must decide. */
         STOPPED,
         /** A file is not valid. */
         BAD_INPUT,
@@ -89,7 +89,7 @@ public final class NightReport {
         return messages.stream().map(Message::outcome).max(Outcome::compareTo).orElse(Outcome.DONE);
     }
 
-    /** State of a step; {@code NONE} = this night could not find out. Dates outside the plan are {@code OFF}. */
+    /** State of a step; {@code NONE} = this run could not find out. Dates outside the plan are {@code OFF}. */
     public NightNote note(final LocalDate date, final Step step) {
         final NightNote note = notes.getOrDefault(date, Map.of()).get(step);
         if (unknown.contains(step) && (note == null || note.state() != State.STOPPED)) {
@@ -176,7 +176,7 @@ public final class NightReport {
         nodeOptions = options;
     }
 
-    /** Beginning of a command that takes the night's plan. */
+    /** Beginning of a command that takes the end-of-day plan. */
     String command(final String verb) {
         return "suanpan " + verb + " --plan " + plan + nodeOptions;
     }
@@ -186,7 +186,7 @@ public final class NightReport {
         return "suanpan settle --plan " + settlement + nodeOptions.replaceFirst(".*--tcp", " --node");
     }
 
-    /** Adds the task of accepting a date, after a person has checked something. */
+    /** Adds the task of accepting a date, after an operator has checked something. */
     void accept(final String text, final LocalDate date) {
         task(date + " " + text, command("night") + " --accept " + date);
     }
@@ -196,7 +196,7 @@ public final class NightReport {
         task(text + ". Check the node's data directory", "suanpan audit --data DIRECTORY");
     }
 
-    /** Adds something that a person must do, with the command for it. */
+    /** Adds something that an operator must do, with the command for it. */
     void task(final String text, final String command) {
         tasks.add(new Task(text, command));
     }

@@ -13,13 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Results that the nights have left in their directory, for the report of a day. It changes nothing, and needs no node. */
+/** Results in the directory of the end-of-day run, for the report of a day. It changes nothing, and needs no node. */
 public record NightResults(NightPlan plan, LocalDate date, long ledger) {
     /**
      * Part of a list.
      *
      * @param rows  the first ones
-     * @param count number of all; -1 = the night has not written the list
+     * @param count number of all; -1 = the end-of-day run has not written the list
      */
     public record Excerpt(String title, List<String> columns, List<List<String>> rows, long count) {}
 
@@ -49,7 +49,7 @@ public record NightResults(NightPlan plan, LocalDate date, long ledger) {
         return lists;
     }
 
-    /** The proof with its figures, or the reason why there is none. */
+    /** The bank reconciliation with its figures, or the reason why there is none. */
     public String proof() throws IOException {
         final Path proof = ofDate("proof-" + ledger + ".txt");
         final Path failure = ofDate("no-proof-" + ledger + ".txt");

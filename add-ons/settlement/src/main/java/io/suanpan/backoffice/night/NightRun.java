@@ -4,7 +4,7 @@ import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.AccountLists;
-import io.suanpan.backoffice.settle.Unlisted;
+import io.suanpan.backoffice.settle.UnlistedAccounts;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * One run of the night. It does every step that a closed book date still lacks, oldest first, so it can be killed and repeated. It reads
- * no clock. A step that fails holds back only the steps that need it. For one use, on one thread.
+ * One end-of-day run. It performs every step that a closed book date still lacks, oldest first, so it can be killed and repeated. It reads
+ * no clock. A failed step blocks only the steps that depend on it. For one use, on one thread.
  */
 public final class NightRun {
     private static final int MOST_TASKS = 10;
@@ -39,7 +39,7 @@ public final class NightRun {
     private final NightReport report;
     private final DayPostings days;
 
-    private final List<Payouts> payouts = new ArrayList<>();
+    private final List<PayoutSteps> payouts = new ArrayList<>();
     private Channels channels;
     private LocalDate last;
     private LocalDate accepted;
@@ -90,14 +90,14 @@ public final class NightRun {
     }
 
     /**
-     * Runs the night.
+     * Performs the run.
      *
      * @throws BadInputException if the directory is that of other books, or an item to clear is not open
      * @throws IOException       if the directory cannot be used
      */
     public NightReport run() throws IOException {
         try (NightDirectory directory = new NightDirectory(plan.directory())) {
-            plan.plans().forEach(each -> payouts.add(new Payouts(client, each, directory, report, days, settling)));
+            plan.plans().forEach(each -> payouts.add(new PayoutSteps(client, each, directory, report, days, settling)));
             channels = new Channels(books, plan, directory, report, settled());
             channels.clear(cleared);
             payouts.forEach(each -> report.attempt("settlement", Step.PAID_OUT, report::newest, each::setAsideReturnedFiles));
@@ -106,14 +106,14 @@ public final class NightRun {
                 channels.accept(accepted);
             }
             channels.review();
-            final List<Payouts> informed = payouts.stream()
+            final List<PayoutSteps> informed = payouts.stream()
                 .filter(each -> report.attempt("settlement", Step.SETTLED, report::newest, () -> withhold(each.plan()))).toList();
             report.attempt("breaks", Step.DIFFERENCES, report::newest, this::listBreaks);
             hearBanks(directory);
             informed.forEach(this::settle);
             payouts.stream().filter(each -> plan.searchesUnlisted()).map(each -> each.plan().ledger()).distinct().forEach(
                 ledger -> report.attempt("merchants", Step.SETTLED, report::newest,
-                    () -> new Unlisted(books, plan.plans(ledger)).search(accounts)));
+                    () -> new UnlistedAccounts(books, plan.plans(ledger)).search(accounts)));
             payouts.forEach(this::note);
             report.attempt("postings", Step.SETTLED, report::newest, () -> days.forgetBefore(books, this::firstNeeded));
         }
@@ -123,7 +123,7 @@ public final class NightRun {
     /** First book date whose postings a later run reads. */
     private LocalDate firstNeeded() {
         return Stream
-            .concat(channels.all.stream().map(ChannelNights::next),
+            .concat(channels.all.stream().map(ChannelReconciliation::next),
                 payouts.stream().map(each -> each.plan().firstUnsettled(each.settled())))
             .min(LocalDate::compareTo).orElse(report.today());
     }
@@ -139,7 +139,7 @@ public final class NightRun {
     /** Newest date that all plans have settled. Without a plan, or if they cannot be read, the one before the newest. */
     private LocalDate settled() {
         final List<LocalDate> dates = new ArrayList<>();
-        for (final Payouts each : List.copyOf(payouts)) {
+        for (final PayoutSteps each : List.copyOf(payouts)) {
             if (!report.attempt("settlement", Step.SETTLED, report::newest, () -> dates.add(each.settled()))) {
                 payouts.remove(each);
                 report.unknown(Step.SETTLED, Step.PAID_OUT);
@@ -150,12 +150,12 @@ public final class NightRun {
 
     /** Before the settlement, so that it pays again what the bank has given back. */
     private void hearBanks(final NightDirectory directory) {
-        final Set<Payouts> unread = new HashSet<>();
+        final Set<PayoutSteps> unread = new HashSet<>();
         final List<Path> answers = new ArrayList<>();
         if (plan.answers() != null) {
-            report.attempt("answers", Step.PAID_OUT, report::newest, () -> answers.addAll(Payouts.answers(plan.answers())));
+            report.attempt("answers", Step.PAID_OUT, report::newest, () -> answers.addAll(PayoutSteps.answers(plan.answers())));
         }
-        for (final Payouts each : payouts) {
+        for (final PayoutSteps each : payouts) {
             for (final Path file : answers) {
                 if (!report.attempt("answers", Step.PAID_OUT, report::newest, () -> each.answer(file))) {
                     unread.add(each);
@@ -164,50 +164,52 @@ public final class NightRun {
         }
         final Map<Integer, LocalDate> agreed = new HashMap<>();
         plan.banks().forEach(bank -> agreed.put(bank.money().ledger(), prove(bank, directory)));
-        for (final Payouts each : payouts) { // without statements, an answer that cannot be read may be the one that contradicts
+        for (final PayoutSteps each : payouts) { // without statements, an answer that cannot be read may be the one that contradicts
             report.attempt("answers", Step.PAID_OUT, report::newest,
                 () -> each.confirm(agreed.getOrDefault(each.plan().ledger(), unread.contains(each) ? LocalDate.EPOCH : null)));
         }
     }
 
-    /** Books and proves the statements. Returns the newest date up to which they show all that the bank has paid; 1970 = none. */
+    /**
+     * Books and reconciles the bank's statements. Returns the newest date up to which they show all that the bank has paid; 1970 = none.
+     */
     private LocalDate prove(final Bank bank, final NightDirectory directory) {
         final int ledger = bank.money().ledger();
-        final BankProof proof = new BankProof(bank, books, accounts, plan.plans(ledger), directory, report);
+        final BankReconciliation reconciliation = new BankReconciliation(bank, books, accounts, plan.plans(ledger), directory, report);
         final LocalDate open = Stream
-            .concat(channels.all.stream().filter(each -> each.channel().money().ledger() == ledger).map(ChannelNights::next),
-                channels.differences.stream().filter(each -> each.channel().money().ledger() == ledger).map(Differences::oldest))
+            .concat(channels.all.stream().filter(each -> each.channel().money().ledger() == ledger).map(ChannelReconciliation::next),
+                channels.openBreaks.stream().filter(each -> each.channel().money().ledger() == ledger).map(OpenBreaks::oldest))
             .min(LocalDate::compareTo).orElse(LocalDate.MAX);
-        final LocalDate proved = proof.newest();
+        final LocalDate proved = reconciliation.newest();
         report.attempt("bank reconciliation", Step.PROVED, report::newest, () -> {
             directory.forgetProofs(ledger, open, report.today());
-            proof.forgetOutdated();
+            reconciliation.forgetOutdated();
         });
         boolean isBooked = true;
-        for (final Payouts each : payouts) {
+        for (final PayoutSteps each : payouts) {
             for (final LocalDate date : report.dates()) {
-                if (each.plan().ledger() == ledger && date.isAfter(proved.minusDays(BankProof.MOST_DAYS)) && !date.isAfter(last)) {
+                if (each.plan().ledger() == ledger && date.isAfter(proved.minusDays(BankReconciliation.MOST_DAYS)) && !date.isAfter(last)) {
                     isBooked &= report.attempt("statements", Step.PAID_OUT, () -> date,
                         () -> each.statements(new BankDays(bank, books), date, proved));
                 }
             }
         }
         final BankBookings bookings = bank.rules() == null ? null : new BankBookings(books, bank, directory, channels.all);
-        final LocalDate first = Collections.max(List.of(proof.newest(), last.minusDays(BankProof.MOST_DAYS - 1)));
+        final LocalDate first = Collections.max(List.of(reconciliation.newest(), last.minusDays(BankReconciliation.MOST_DAYS - 1)));
         for (final LocalDate date : report.dates()) {
             if (bookings != null && !date.isBefore(first) && !date.isAfter(last)) {
                 report.attempt("statements", Step.PROVED, () -> date, () -> bookings.book(date));
             }
         }
         report.attempt("bank reconciliation", Step.PROVED, report::newest, () -> {
-            final LocalDate overdue = bookings == null ? LocalDate.MAX : bookings.overdue(last, proof.newest(), report);
+            final LocalDate overdue = bookings == null ? LocalDate.MAX : bookings.overdue(last, reconciliation.newest(), report);
             directory.forgetProofs(ledger, overdue, report.today());
-            final LocalDate unexplained = payouts.stream().filter(each -> each.plan().ledger() == ledger).map(Payouts::unexplained)
+            final LocalDate unexplained = payouts.stream().filter(each -> each.plan().ledger() == ledger).map(PayoutSteps::unexplained)
                 .min(LocalDate::compareTo).orElse(LocalDate.MAX);
-            proof.run(last, channels.isChecked() ? Collections.min(List.of(open, overdue, unexplained)) : plan.firstDate(),
+            reconciliation.run(last, channels.isChecked() ? Collections.min(List.of(open, overdue, unexplained)) : plan.firstDate(),
                 payouts.stream().anyMatch(each -> each.plan().ledger() == ledger && each.hasUnusualPayouts()));
         });
-        return isBooked ? Collections.min(List.of(proof.agreed(), last)) : LocalDate.EPOCH;
+        return isBooked ? Collections.min(List.of(reconciliation.agreed(), last)) : LocalDate.EPOCH;
     }
 
     private void withhold(final Plan of) throws IOException {
@@ -217,7 +219,7 @@ public final class NightRun {
         }
     }
 
-    /** Ends the report with the breaks that a person must decide. Those of another plan's channel are that plan's tasks. */
+    /** Ends the report with the breaks that an operator must decide. Those of another plan's channel are that plan's tasks. */
     private void listBreaks() throws IOException {
         channels.writeLists();
         final String command = report.command("breaks");
@@ -231,7 +233,7 @@ public final class NightRun {
         }
     }
 
-    private void settle(final Payouts each) {
+    private void settle(final PayoutSteps each) {
         final LocalDate[] date = {report.newest()};
         report.attempt("settlement", Step.SETTLED, () -> date[0], () -> {
             final LocalDate settled = each.settled();
@@ -247,7 +249,7 @@ public final class NightRun {
         });
     }
 
-    private void note(final Payouts each) {
+    private void note(final PayoutSteps each) {
         report.attempt("settlement", Step.PAID_OUT, report::newest, each::listUnpaid);
         if (!report.attempt("settlement", Step.SETTLED, report::newest, each::note)) {
             report.unknown(Step.SETTLED, Step.PAID_OUT);

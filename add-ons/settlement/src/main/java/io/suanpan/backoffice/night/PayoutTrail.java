@@ -1,7 +1,7 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.settle.stored.LinePlace;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
+import io.suanpan.backoffice.settle.stored.StatementLineId;
 import io.suanpan.backoffice.sort.SortedLines;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -12,7 +12,9 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** All that the books and the bank's statements say about one payout, up to the end of a book date. Amounts raise the money at the bank. */
+/**
+ * History of one payout in the books and in the bank's statements, up to the end of a book date. A positive amount raises the bank balance.
+ */
 final class PayoutTrail {
 
     private static final String TAB = "\t";
@@ -108,7 +110,7 @@ final class PayoutTrail {
     }
 
     private static boolean isUpTo(final long place, final LocalDate date) {
-        return LinePlace.day(place) != null && !LinePlace.day(place).isAfter(date);
+        return StatementLineId.day(place) != null && !StatementLineId.day(place).isAfter(date);
     }
 
     private void take(final Fact fact, final long[] figures) {

@@ -11,15 +11,15 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Evidence that the steps of an order are all that its rows have moved. Only then can a rule tell which step a new row concerns: a row
- * can also take back or repeat one that a person has decided, or must still decide. For one review.
+ * Checks that an order's booked steps explain all its earlier rows. Only then can a rule tell which step a new row refers to. Otherwise the
+ * row may reverse or repeat an item that an operator has decided, or must still decide. For one review.
  */
 final class SoleItems {
     /** So many rows that no rule books mean a wrong bill. */
     private static final int MOST_OPEN = 100_000;
 
-    private final ChannelNights nights;
-    private final Bearings bearings;
+    private final ChannelReconciliation reconciliation;
+    private final SuspenseTransfers suspenseTransfers;
     private final Predicate<OpenItem> hasRule;
     /** Items that are no steps of their orders, by the number of the order; null = not read yet. */
     private Map<String, List<Other>> others;
@@ -27,13 +27,13 @@ final class SoleItems {
 
     private record Other(Id128 id, KeyParts parts) {}
 
-    SoleItems(final ChannelNights nights, final Bearings bearings, final Predicate<OpenItem> hasRule) {
-        this.nights = nights;
-        this.bearings = bearings;
+    SoleItems(final ChannelReconciliation reconciliation, final SuspenseTransfers suspenseTransfers, final Predicate<OpenItem> hasRule) {
+        this.reconciliation = reconciliation;
+        this.suspenseTransfers = suspenseTransfers;
         this.hasRule = hasRule;
     }
 
-    /** Returns true if the order of an item is known to have no decided item, and no other row that is left to a person. */
+    /** Returns true if the order of an item is known to have no decided item, and no other row that is left to an operator. */
     boolean isSole(final OpenItem item) throws IOException {
         if (others == null) {
             read();
@@ -43,9 +43,10 @@ final class SoleItems {
             return false;
         }
         // Of the dates before the first, only the ledger's corrections tell.
-        final Owner owner = nights.owner(item);
-        return owner == null || !owner.date().isBefore(nights.channel().firstDate())
-            || !bearings.hasCorrection(owner.date(), List.of(item.key(), nights.channel().keys().carried(item.saleNo())));
+        final ItemSale itemSale = reconciliation.itemSale(item);
+        return itemSale == null || !itemSale.date().isBefore(reconciliation.channel().firstDate())
+            || !suspenseTransfers.hasCorrection(itemSale.date(),
+                List.of(item.key(), reconciliation.channel().keys().carried(item.saleNo())));
     }
 
     /** Notes an item that its rule has not booked. Call it after {@link #isSole}. */
@@ -57,14 +58,14 @@ final class SoleItems {
 
     private void read() throws IOException {
         others = new HashMap<>();
-        try (Backlog backlog = nights.backlog()) {
+        try (OpenItemReader backlog = reconciliation.backlog()) {
             for (OpenItem item = backlog.next(); item != null; item = backlog.next()) {
                 if (!item.isOnlyOurs() && !item.kind().isSummed() && !hasRule.test(item)) {
                     onOpen(item);
                 }
             }
         }
-        nights.corrections().entries().forEach(entry -> add(entry.item()));
+        reconciliation.corrections().entries().forEach(entry -> add(entry.item()));
     }
 
     private void add(final OpenItem item) {

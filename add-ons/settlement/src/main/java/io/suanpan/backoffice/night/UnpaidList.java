@@ -1,7 +1,7 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.export.WholeFile;
-import io.suanpan.backoffice.settle.Unpaid;
+import io.suanpan.backoffice.settle.UnpaidItems;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Decision;
@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** List of all that one plan owes and has not paid: a file for people, and the night's messages and states. For one use. */
+/** List of all that one plan owes and has not paid: a file for people, and the end-of-day run's messages and states. For one use. */
 final class UnpaidList {
     static final List<String> COLUMNS = List.of("account", "payout_id", "amount", "since", "age_days", "state", "reason");
     private static final int SHOWN = 10;
@@ -38,7 +38,7 @@ final class UnpaidList {
     void write(final Books books, final Path path) throws IOException {
         try (WholeFile file = new WholeFile(path)) {
             final Sheet sheet = SheetFormat.CSV.open(file.stream(), "unpaid", COLUMNS);
-            new Unpaid(books, plan, item -> add(sheet, item)).list();
+            new UnpaidItems(books, plan, item -> add(sheet, item)).list();
             sheet.finish();
             file.complete();
         }
@@ -53,7 +53,7 @@ final class UnpaidList {
         }
     }
 
-    private void add(final Sheet sheet, final Unpaid.Item item) throws IOException {
+    private void add(final Sheet sheet, final UnpaidItems.Item item) throws IOException {
         sheet.text(Long.toString(item.account())).text(Objects.toString(item.payout(), null)).amount(item.amount(), plan.decimals())
             .text(Objects.toString(item.since(), null))
             .text(item.since() == null ? null : Long.toString(ChronoUnit.DAYS.between(item.since(), report.today())))
@@ -71,7 +71,7 @@ final class UnpaidList {
         }
     }
 
-    private void addTask(final Unpaid.Item item) {
+    private void addTask(final UnpaidItems.Item item) {
         if (item.payout() == null) {
             report.task("account " + item.account() + " is not paid: " + item.reason() + ". Fix that; the newest list of problems in "
                 + plan.output() + " has more", report.command("night"));

@@ -2,7 +2,7 @@ package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.backoffice.settle.stored.Standing;
+import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.backoffice.settle.stored.Withholding;
 import io.suanpan.backoffice.settle.stored.Withholding.Held;
 import io.suanpan.backoffice.settle.stored.Withholding.Part;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Next state of one plan's {@link Withholding}. A run changes only its own channels, and those only for the bills that it has compared.
- * Any other claim is <em>kept</em> until a person decides it. So a lost directory or another plan can only delay money. For one use.
+ * Any other claim is <em>kept</em> until an operator decides it. So a lost directory or another plan can only delay money. For one use.
  */
 final class WithheldList {
     /** Open claims that this run has kept, by the account of their channel. */
@@ -50,10 +50,10 @@ final class WithheldList {
      *
      * @param inherited   parts of other plans, whose open claims count unless this plan has their items
      * @param own         channels of the run that count for the plan
-     * @param differences those whose review has succeeded
+     * @param openBreaks those whose review has succeeded
      */
     WithheldList(final Books books, final Plan plan, final NightDirectory directory, final Dates dates, final Withholding old,
-        final List<Part> inherited, final List<ChannelNights> own, final List<Differences> differences) {
+        final List<Part> inherited, final List<ChannelReconciliation> own, final List<OpenBreaks> openBreaks) {
         this.books = books;
         this.plan = plan;
         this.directory = directory;
@@ -61,16 +61,17 @@ final class WithheldList {
         firstUnsettled = plan.firstUnsettled(dates.settled());
         final Map<Long, List<Held>> claims = claims(old, inherited);
         final SortedMap<Long, Part> parts = new TreeMap<>();
-        own.stream().collect(Collectors.groupingBy(nights -> nights.channel().account())).forEach((account, channels) -> parts.put(account,
-            own(channels, differences.stream().filter(each -> channels.contains(each.nights())).toList(), old.of(account),
-                claims.getOrDefault(account, List.of()))));
+        own.stream().collect(Collectors.groupingBy(reconciliation -> reconciliation.channel().account()))
+            .forEach((account, channels) -> parts.put(account,
+                own(channels, openBreaks.stream().filter(each -> channels.contains(each.reconciliation())).toList(), old.of(account),
+                    claims.getOrDefault(account, List.of()))));
         final List<Part> fresh = List.copyOf(parts.values());
         claims.forEach((account, held) -> {
             final Part known = old.of(account);
             final Part part = known == null ? new Part(account, LocalDate.MAX, LocalDate.MAX, held)
                 : new Part(account, known.next(), known.stopped(), held);
             parts.computeIfAbsent(account,
-                any -> foreign(account == Withholding.UNNAMED && !own.isEmpty() ? unnamed(part, fresh, differences) : part));
+                any -> foreign(account == Withholding.UNNAMED && !own.isEmpty() ? unnamed(part, fresh, openBreaks) : part));
         });
         parts.values()
             .removeIf(part -> part.account() == Withholding.UNNAMED && part.next().equals(LocalDate.MAX) && part.held().isEmpty());
@@ -91,12 +92,12 @@ final class WithheldList {
     }
 
     /** Channels can share an account. The old part can be null. */
-    private Part own(final List<ChannelNights> channels, final List<Differences> reviews, final Part old, final List<Held> claims) {
+    private Part own(final List<ChannelReconciliation> channels, final List<OpenBreaks> reviews, final Part old, final List<Held> claims) {
         final Channel channel = channels.get(0).channel();
-        final LocalDate first = min(channels.stream().map(nights -> nights.channel().firstDate()));
+        final LocalDate first = min(channels.stream().map(reconciliation -> reconciliation.channel().firstDate()));
         final Part before = old != null ? new Part(old.account(), old.next(), old.stopped(), claims)
             : new Part(channel.account(), min(Stream.of(first, dates.firstGuarded())), LocalDate.MAX, claims);
-        if (reviews.size() < channels.size() || !channels.stream().allMatch(ChannelNights::isChecked)) {
+        if (reviews.size() < channels.size() || !channels.stream().allMatch(ChannelReconciliation::isChecked)) {
             return new Part(before.account(), before.next(), min(Stream.of(before.stopped(), first)), before.held());
         }
         final List<Held> held = new ArrayList<>();
@@ -106,18 +107,20 @@ final class WithheldList {
 
         LocalDate skipped = hasPaid(before, min(Stream.of(first, dates.today()))) ? before.next() : LocalDate.MAX;
         LocalDate stopped = before.stopped().isBefore(before.next()) && before.stopped().isAfter(directory.accepted())
-            && channels.stream().noneMatch(nights -> nights.hasCompared(before.stopped())) ? before.stopped() : LocalDate.MAX;
+            && channels.stream().noneMatch(reconciliation -> reconciliation.hasCompared(before.stopped())) ? before.stopped()
+                : LocalDate.MAX;
         final LocalDate doubted = min(Stream.of(skipped, stopped));
         if (doubted.isBefore(first) && !waitsFor(channel.name(), before.account(), doubted,
             "its first-date leaves out dates that are not reconciled, or were stopped. Set it to " + doubted + " or earlier")) {
             skipped = LocalDate.MAX;
             stopped = LocalDate.MAX;
         }
-        final LocalDate unsearched = min(reviews.stream().map(Differences::unsearched));
+        final LocalDate unsearched = min(reviews.stream().map(OpenBreaks::unsearched));
         // A channel that begins in the future can still pay somebody before that.
         final LocalDate unknown = first.isAfter(dates.today()) ? min(Stream.of(skipped, dates.today())) : skipped;
-        return new Part(before.account(), min(Stream.concat(Stream.of(unknown), channels.stream().map(ChannelNights::firstLacking))),
-            min(Stream.concat(Stream.of(stopped, unsearched), reviews.stream().map(Differences::stopped))), held);
+        return new Part(before.account(),
+            min(Stream.concat(Stream.of(unknown), channels.stream().map(ChannelReconciliation::firstLacking))),
+            min(Stream.concat(Stream.of(stopped, unsearched), reviews.stream().map(OpenBreaks::stopped))), held);
     }
 
     /** Returns true if an account may have paid somebody on a date that is not reconciled, and is before another. */
@@ -126,8 +129,8 @@ final class WithheldList {
             return false;
         }
         final AccountRows rows = new AccountRows(books, part.account());
-        final Standing opening = rows.before(part.next());
-        final Standing closing = rows.before(end);
+        final PastBalances opening = rows.before(part.next());
+        final PastBalances closing = rows.before(end);
         return opening == null || closing == null || opening.debitsPosted() != closing.debitsPosted();
     }
 
@@ -142,7 +145,7 @@ final class WithheldList {
     }
 
     /** Lets the channels of this run take over what release 0.6 has written. */
-    private Part unnamed(final Part part, final List<Part> fresh, final List<Differences> reviews) {
+    private Part unnamed(final Part part, final List<Part> fresh, final List<OpenBreaks> reviews) {
         final Set<List<Object>> judged = fresh.stream().flatMap(each -> each.held().stream())
             .map(held -> List.<Object>of(held.claim().account(), held.claim().posting())).collect(Collectors.toSet());
         final List<Held> rest = new ArrayList<>();
@@ -157,17 +160,17 @@ final class WithheldList {
         return new Part(part.account(), LocalDate.MAX, LocalDate.MAX, rest);
     }
 
-    /** Returns what remains of earlier claims: no person has decided them, and the fresh ones do not cover them. */
+    /** Returns what remains of earlier claims: no operator has decided them, and the fresh ones do not cover them. */
     private List<Held> keep(final long channel, final List<Held> fresh, final List<Held> earlier) {
         final Map<List<Object>, Long> covered = new HashMap<>();
         (earlier.isEmpty() ? List.<Held>of() : fresh)
             .forEach(held -> covered.merge(key(held), held.claim().isOpen() ? Math.abs(held.claim().amount()) : 0, Long::sum));
-        final Map<UUID, LocalDate> borne = new HashMap<>();
+        final Map<UUID, LocalDate> charged = new HashMap<>();
         earlier.stream().filter(held -> directory.has(Breaks.Choice.MERCHANT, held.item(), held.owed())).forEach(
-            held -> borne.computeIfAbsent(held.item(), item -> Bearings.decidedOn(books, item, held.claim().account())));
+            held -> charged.computeIfAbsent(held.item(), item -> SuspenseTransfers.decidedOn(books, item, held.claim().account())));
         final List<Held> rest = new ArrayList<>();
         for (final Held held : earlier) {
-            final LocalDate date = held.claim().isOpen() ? borne.get(held.item()) : held.claim().borne();
+            final LocalDate date = held.claim().isOpen() ? charged.get(held.item()) : held.claim().charged();
             final long amount = Math.abs(held.claim().amount());
             final long part = Math.min(amount, covered.getOrDefault(key(held), 0L));
             if (date != null && !held.isGain() && !date.isBefore(firstUnsettled) && !covered.containsKey(key(held))) {
@@ -183,7 +186,7 @@ final class WithheldList {
         return rest;
     }
 
-    /** Lists a channel whose money is not confirmed from a date on. Returns false if a person has decided that we bear that. */
+    /** Lists a channel whose money is not confirmed from a date on. Returns false if an operator has decided to write that off. */
     private boolean waitsFor(final String name, final long account, final LocalDate date, final String cause) {
         final UUID id = BillRules.id("suanpan channel " + account + ' ' + date);
         if (directory.has(Breaks.Choice.US, id, 0)) {

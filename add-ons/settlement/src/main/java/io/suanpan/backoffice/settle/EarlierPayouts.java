@@ -1,16 +1,16 @@
 package io.suanpan.backoffice.settle;
 
-import io.suanpan.backoffice.settle.stored.Arrears;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.ManualReturns;
 import io.suanpan.backoffice.settle.stored.Payout;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.PayoutReader;
 import io.suanpan.backoffice.settle.stored.PayoutRecord;
-import io.suanpan.backoffice.settle.stored.Remark;
-import io.suanpan.backoffice.settle.stored.ReturnsByHand;
 import io.suanpan.backoffice.settle.stored.Run;
+import io.suanpan.backoffice.settle.stored.RunAttribute;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.Step;
+import io.suanpan.backoffice.settle.stored.UnpaidReason;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks a merchant's earlier payouts: against the transfers from the bank account since its last settlement, and those of another plan
- * for all that holds it back. One thread.
+ * Checks whether an earlier payout suspends a merchant. It looks for manual returns since the last settlement, and for unclear payouts of
+ * the merchant's former plan. One thread.
  */
 final class EarlierPayouts {
     /** Days whose records one request reads. */
@@ -47,31 +47,33 @@ final class EarlierPayouts {
     }
 
     /** Returns the settlement with the payouts that need an operator. It has failed if one of them suspends the merchant. */
-    Slip check(final Slip slip) {
-        final Takings takings = slip.takings();
-        final long merchant = slip.merchant().account();
-        final Transfer last = takings.endsAtStart && takings.balance() > 0 ? beforeStart(merchant) : takings.ofFormerPlan();
-        if (last == null && takings.fromBank.isEmpty() && takings.cameBack.isEmpty()) {
-            return slip;
+    MerchantSettlement check(final MerchantSettlement settlement) {
+        final Proceeds proceeds = settlement.proceeds();
+        final long merchant = settlement.merchant().account();
+        final Transfer last = proceeds.endsAtStart && proceeds.balance() > 0 ? beforeStart(merchant) : proceeds.ofFormerPlan();
+        if (last == null && proceeds.fromBank.isEmpty() && proceeds.cameBack.isEmpty()) {
+            return settlement;
         }
         final Runs runs = last == null ? schedule.runs
             : formerRuns.computeIfAbsent(PayoutRecord.of(last).controlAccount(), id -> new Runs(books, id));
-        final List<LocalDate> dates = Stream.concat(ReturnsByHand.dates(runs, schedule.date).stream(),
-            last == null ? Stream.empty() : ReturnsByHand.dates(runs, Step.date(last.id())).stream()).distinct().toList();
-        final List<StatementRow> rows = last == null ? takings.fromBank
-            : ReturnsByHand.rows(books, dates, merchant, PayoutRecord.of(last).nextStatementNs());
+        final List<LocalDate> dates = Stream.concat(ManualReturns.dates(runs, schedule.date).stream(),
+            last == null ? Stream.empty() : ManualReturns.dates(runs, Step.date(last.id())).stream()).distinct().toList();
+        final List<StatementRow> rows = last == null ? proceeds.fromBank
+            : ManualReturns.rows(books, dates, merchant, PayoutRecord.of(last).nextStatementNs());
         if (rows == null) {
-            return slip.failed(Arrears.UNCLEAR_PAYOUT,
+            return settlement.failed(UnpaidReason.UNCLEAR_PAYOUT,
                 "the node lacks postings since its last settlement, which can repeat a returned payout. Rebuild the history");
         }
-        final List<LocalDate> ofOthers = new ArrayList<>(takings.cameBack);
-        runs.all().stream().filter(run -> last != null && runs.isWatched(run, Remark.HARMLESS)).map(Run::bookDate).forEach(ofOthers::add);
+        final List<LocalDate> ofOthers = new ArrayList<>(proceeds.cameBack);
+        runs.all().stream().filter(run -> last != null && runs.isWatched(run, RunAttribute.HARMLESS)).map(Run::bookDate)
+            .forEach(ofOthers::add);
         final List<Payout> payouts = read(ofOthers, merchant);
-        final String problem = ReturnsByHand.after(books, isBooking ? schedule.plan : null, dates, merchant, rows, payouts::add);
+        final String problem = ManualReturns.after(books, isBooking ? schedule.plan : null, dates, merchant, rows, payouts::add);
         final Map<PayoutNumber, Payout> unclear = new LinkedHashMap<>();
-        Stream.concat(slip.claims().unclearPayouts().stream(), payouts.stream()).forEach(payout -> unclear.put(payout.number, payout));
-        return slip.with(new Slip.OpenClaims(List.copyOf(unclear.values()), slip.claims().ofHeldChannels()))
-            .failed(Arrears.UNCLEAR_PAYOUT, payouts.stream().filter(this::holdsBack).findFirst().map(this::describe).orElse(problem));
+        Stream.concat(settlement.claims().unclearPayouts().stream(), payouts.stream())
+            .forEach(payout -> unclear.put(payout.number, payout));
+        return settlement.with(new MerchantSettlement.OpenClaims(List.copyOf(unclear.values()), settlement.claims().ofHeldChannels()))
+            .failed(UnpaidReason.UNCLEAR_PAYOUT, payouts.stream().filter(this::holdsBack).findFirst().map(this::describe).orElse(problem));
     }
 
     /** Later runs find the claims of a payout only among their own plan's runs. */
@@ -95,8 +97,8 @@ final class EarlierPayouts {
 
     /** The last record of a merchant whose rows the plan's start has left unread; null = no plan has settled it. */
     private Transfer beforeStart(final long merchant) {
-        final LocalDate oldest = books.pages(List.of(Statement.of(merchant).limit(Takings.FIRST_ROWS))).get(0).rows().stream()
-            .map(StatementRow::bookDate).filter(Objects::nonNull).findFirst().orElse(schedule.plan.start().minusDays(Books.PORTION));
+        final LocalDate oldest = books.pages(List.of(Statement.of(merchant).limit(Proceeds.FIRST_ROWS))).get(0).rows().stream()
+            .map(StatementRow::bookDate).filter(Objects::nonNull).findFirst().orElse(schedule.plan.start().minusDays(Books.BATCH));
         for (LocalDate end = schedule.plan.start(); end.isAfter(oldest); end = end.minusDays(DAYS)) {
             final Transfer last = records(end.minusDays(DAYS).datesUntil(end), merchant).reduce((older, newer) -> newer).orElse(null);
             if (last != null) {

@@ -3,7 +3,7 @@ package io.suanpan.backoffice.settle;
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.plan.Codes;
 import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.backoffice.settle.stored.Standing;
+import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.backoffice.settle.stored.Step;
 import io.suanpan.backoffice.settle.stored.Withholding.Part;
 import io.suanpan.client.Statement;
@@ -18,8 +18,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Money that a merchant can have received from channels that are held back. It comes from the merchant's own statement, because the cache
- * or the matching of these channels has failed. A credit is free only if its row shows another source. Immutable.
+ * Claims on money that a merchant may have received from channels whose reconciliation has failed. It reads the merchant's own statement,
+ * because the cache or the matching cannot be trusted. A credit is withheld unless its row shows another source. Immutable.
  */
 final class HeldChannels {
     private static final int FIRST_ROWS = 64;
@@ -31,10 +31,10 @@ final class HeldChannels {
     private final long untilNs;
 
     /** Takes the channels for the run of a date. Postings from {@code untilNs} on do not count. */
-    HeldChannels(final Clearance clearance, final LocalDate date, final long untilNs) {
-        clearance.withholding().parts().forEach(part -> channels.put(part.account(), LocalDate.MAX));
-        clearance.heldBack().forEach(part -> channels.put(part.account(), part.next()));
-        first = clearance.heldBack().stream().map(Part::next).min(LocalDate::compareTo).orElse(LocalDate.MAX);
+    HeldChannels(final ReconciliationGate gate, final LocalDate date, final long untilNs) {
+        gate.withholding().parts().forEach(part -> channels.put(part.account(), LocalDate.MAX));
+        gate.heldBack().forEach(part -> channels.put(part.account(), part.next()));
+        first = gate.heldBack().stream().map(Part::next).min(LocalDate::compareTo).orElse(LocalDate.MAX);
         last = date;
         this.untilNs = untilNs;
     }
@@ -77,7 +77,7 @@ final class HeldChannels {
         for (final StatementRow row : call) {
             if (row.creditAccountId() == account && isHeld(account, row)) {
                 held += row.amount();
-            } else if (row.debitAccountId() == account && Standing.isPosting(row) && Codes.role(row) == PostingRole.FEE
+            } else if (row.debitAccountId() == account && PastBalances.isPosting(row) && Codes.role(row) == PostingRole.FEE
                 && call.stream().noneMatch(other -> other.creditAccountId() == account && !isHeld(account, other))) {
                 held -= row.amount();
             }
@@ -93,7 +93,7 @@ final class HeldChannels {
 
     /** A commission, or the posting of a command with an id, does not show which channel has paid it. */
     private boolean isHeld(final long account, final StatementRow credit) {
-        if (!Standing.isPosting(credit) || credit.bookDate().isAfter(last) || Step.of(credit.id(), account) != null
+        if (!PastBalances.isPosting(credit) || credit.bookDate().isAfter(last) || Step.of(credit.id(), account) != null
             || Step.of(credit.otherId(), account) != null) {
             return false;
         }

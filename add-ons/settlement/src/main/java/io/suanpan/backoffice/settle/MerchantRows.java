@@ -23,16 +23,17 @@ import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Postings since the last payday of the merchants of a run, from one pass over those dates. Each {@link Portion} has its own, in the order
- * of their times. Older postings, and all that the node does not serve in bulk, come from statements. Workers can read it at once.
+ * Bulk read of the merchants' postings since their last payday, in one pass over those book dates. It stores them on disk by
+ * {@link MerchantChunk}, in the order of their times. Older postings come from the accounts' statements, and so do all if the node serves
+ * no bulk read. Several workers can read it at once.
  */
 final class MerchantRows implements Closeable {
     private static final long NONE = -1;
 
     private final Schedule schedule;
-    private final int portions;
+    private final int chunks;
     private final Buckets buckets;
-    /** Portion of each merchant that has a payday, and above it the first epoch day that it needs. */
+    /** Chunk of each merchant that has a payday, and above it the first epoch day that it needs. */
     private final Long2LongHashMap places = new Long2LongHashMap(NONE);
     /** Time of the first posting of each epoch day. */
     private final NavigableMap<Integer, Long> beginnings = new TreeMap<>();
@@ -52,8 +53,8 @@ final class MerchantRows implements Closeable {
 
     MerchantRows(final Schedule schedule, final long merchants, final Path directory) {
         this.schedule = schedule;
-        portions = (int) (merchants / Portion.MERCHANTS + 1);
-        buckets = new Buckets(directory, portions);
+        chunks = (int) (merchants / MerchantChunk.MERCHANTS + 1);
+        buckets = new Buckets(directory, chunks);
     }
 
     /** Makes the pass, if that is possible and worth it. */
@@ -90,15 +91,15 @@ final class MerchantRows implements Closeable {
         return hasAll ? 0 : first.getValue();
     }
 
-    /** Passes on the rows that some merchants of a portion have from {@link #sinceNs} until the run began. */
-    void read(final int portion, final boolean isNewestFirst, final Map<Long, ? extends Reader> byAccount) throws IOException {
+    /** Passes on the rows that some merchants of a chunk have from {@link #sinceNs} until the run began. */
+    void read(final int chunk, final boolean isNewestFirst, final Map<Long, ? extends Reader> byAccount) throws IOException {
         final Long2ObjectHashMap<Receiver> receivers = new Long2ObjectHashMap<>();
         byAccount.forEach((account, reader) -> receivers.put(account, new Receiver(reader, sinceNs(account))));
         if (!isRead || receivers.isEmpty()) {
             return;
         }
         final Deque<Delivery> rows = new ArrayDeque<>();
-        buckets.read(portion, isNewestFirst, (bytes, start, length) -> {
+        buckets.read(chunk, isNewestFirst, (bytes, start, length) -> {
             PostingRow.read(bytes, start, length, row -> {
                 for (int side = 0; side < 2; side++) {
                     final long account = side == 0 ? row.debitAccountId() : row.creditAccountId();
@@ -124,11 +125,11 @@ final class MerchantRows implements Closeable {
     private LocalDate place(final MerchantList merchants) throws IOException {
         long first = schedule.date.toEpochDay();
         merchants.rewind();
-        for (int portion = 0; portion < portions; portion++) {
-            for (final Merchant merchant : merchants.next(Portion.MERCHANTS)) {
+        for (int chunk = 0; chunk < chunks; chunk++) {
+            for (final Merchant merchant : merchants.next(MerchantChunk.MERCHANTS)) {
                 if (merchant.fault() == null && schedule.cutoff(merchant.terms()) != null) {
                     final long day = Math.max(0, schedule.firstUnsettled(merchant.terms()).toEpochDay());
-                    places.put(merchant.account(), day << Integer.SIZE | portion);
+                    places.put(merchant.account(), day << Integer.SIZE | chunk);
                     first = Math.min(first, day);
                 }
             }
@@ -137,7 +138,7 @@ final class MerchantRows implements Closeable {
     }
 
     private final class Part implements DayPostings.Reader {
-        private final PostingRow.Writer[] writers = new PostingRow.Writer[portions];
+        private final PostingRow.Writer[] writers = new PostingRow.Writer[chunks];
         private final Map<Integer, Long> firsts = new HashMap<>();
         private int date = -1;
 
@@ -150,8 +151,8 @@ final class MerchantRows implements Closeable {
                 date = row.bookDate();
                 firsts.put(date, row.timestampNs());
             }
-            final int debited = portionOf(row.debitAccountId());
-            final int credited = portionOf(row.creditAccountId());
+            final int debited = chunkOf(row.debitAccountId());
+            final int credited = chunkOf(row.creditAccountId());
             add(debited, row);
             if (credited != debited) {
                 add(credited, row);
@@ -161,24 +162,24 @@ final class MerchantRows implements Closeable {
         @Override
         public void onEnd() throws IOException {
             firsts.forEach(beginnings::putIfAbsent);
-            for (int portion = 0; portion < portions; portion++) {
-                if (writers[portion] != null) {
-                    buckets.add(portion, writers[portion].finish(0));
+            for (int chunk = 0; chunk < chunks; chunk++) {
+                if (writers[chunk] != null) {
+                    buckets.add(chunk, writers[chunk].finish(0));
                 }
             }
         }
 
-        private int portionOf(final long account) {
+        private int chunkOf(final long account) {
             final long place = places.get(account);
             return (int) (hasAll || date >= place >>> Integer.SIZE ? place : NONE);
         }
 
-        private void add(final int portion, final PostingRow row) {
-            if (portion != NONE) {
-                if (writers[portion] == null) {
-                    writers[portion] = new PostingRow.Writer();
+        private void add(final int chunk, final PostingRow row) {
+            if (chunk != NONE) {
+                if (writers[chunk] == null) {
+                    writers[chunk] = new PostingRow.Writer();
                 }
-                writers[portion].add(row);
+                writers[chunk].add(row);
             }
         }
     }

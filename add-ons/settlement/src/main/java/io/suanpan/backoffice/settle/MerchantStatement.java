@@ -15,16 +15,16 @@ final class MerchantStatement {
 
     private final long[] lines;
 
-    MerchantStatement(final Slip slip, final Schedule schedule) {
-        final Calculation figures = slip.figures();
-        final long laterDebits = slip.takings().laterDebits();
-        final List<Claim> all = slip.allClaims(schedule);
-        lines = slip.takings().statementLines(figures, slip.amounts().held());
+    MerchantStatement(final MerchantSettlement settlement, final Schedule schedule) {
+        final Calculation figures = settlement.figures();
+        final long laterDebits = settlement.proceeds().laterDebits();
+        final List<Claim> all = settlement.allClaims(schedule);
+        lines = settlement.proceeds().statementLines(figures, settlement.amounts().held());
         if (all.isEmpty()) {
             withheld = 0;
             claims = List.of();
         } else {
-            final LocalDate cutoff = slip.merchant().terms().cycle().cutoff(schedule.date, schedule.plan.calendar());
+            final LocalDate cutoff = settlement.merchant().terms().cycle().cutoff(schedule.date, schedule.plan.calendar());
             withheld = Math.max(0, Math.min(-line(Line.CARRIED_FORWARD), Calculation.withheld(all, cutoff, laterDebits)));
             claims = all.stream().filter(claim -> withheld > 0 && claim.reduces(cutoff) && (claim.isOpen() || laterDebits > 0)).toList();
         }

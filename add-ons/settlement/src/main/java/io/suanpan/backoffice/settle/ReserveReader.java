@@ -2,16 +2,16 @@ package io.suanpan.backoffice.settle;
 
 import io.suanpan.backoffice.settle.plan.AccountKinds;
 import io.suanpan.backoffice.settle.plan.Merchant;
-import io.suanpan.backoffice.settle.stored.Arrears;
 import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.backoffice.settle.stored.Standing;
+import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.backoffice.settle.stored.Step;
+import io.suanpan.backoffice.settle.stored.UnpaidReason;
 import io.suanpan.client.Account;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import java.util.List;
 
-/** Step of a {@link Portion}: reads the rolling reserves, and the part of each that is due for release. One worker. */
+/** Step of a {@link MerchantChunk}: reads the rolling reserves, and the part of each that is due for release. One worker. */
 final class ReserveReader {
     private final Books books;
     private final Schedule schedule;
@@ -25,50 +25,52 @@ final class ReserveReader {
 
     /** Reads the reserves of the merchants that are not booked yet. A merchant fails if its row no longer names a reserve with money. */
     Worklist read(final Worklist merchants) {
-        return merchants.together(slip -> slip.merchant().reserveAccount() != 0 && !slip.isBooked(), this::readAccounts)
-            .together(slip -> slip.reserve().balance() > 0 && dueNs(slip) > 0, this::readMatured)
-            .together(slip -> !slip.isBooked() && slip.takings().formerReserve() != 0
-                && slip.takings().formerReserve() != slip.merchant().reserveAccount(), this::checkFormerAccounts);
+        return merchants.together(settlement -> settlement.merchant().reserveAccount() != 0 && !settlement.isBooked(), this::readAccounts)
+            .together(settlement -> settlement.reserve().balance() > 0 && dueNs(settlement) > 0, this::readMatured)
+            .together(settlement -> !settlement.isBooked() && settlement.proceeds().formerReserve() != 0
+                && settlement.proceeds().formerReserve() != settlement.merchant().reserveAccount(), this::checkFormerAccounts);
     }
 
     /** Reads the present balances of the reserves. */
-    List<Slip> readAccounts(final List<Slip> of) {
-        return Worklist.zip(of, books.accounts(of.stream().mapToLong(slip -> slip.merchant().reserveAccount()).toArray()),
+    List<MerchantSettlement> readAccounts(final List<MerchantSettlement> of) {
+        return Worklist.zip(of, books.accounts(of.stream().mapToLong(settlement -> settlement.merchant().reserveAccount()).toArray()),
             this::withAccount);
     }
 
-    private Slip withAccount(final Slip slip, final Account reserve) {
+    private MerchantSettlement withAccount(final MerchantSettlement settlement, final Account reserve) {
         if (reserve == null || reserve.ledger() != schedule.plan.ledger()) {
-            return slip.isBooked() ? slip : slip.failed(Arrears.BAD_ACCOUNT,
-                "reserve_account " + slip.merchant().reserveAccount() + " does not exist in the plan's ledger");
+            return settlement.isBooked() ? settlement : settlement.failed(UnpaidReason.BAD_ACCOUNT,
+                "reserve_account " + settlement.merchant().reserveAccount() + " does not exist in the plan's ledger");
         }
-        final boolean isKnown = slip.takings().formerReserve() == reserve.id();
-        if (!slip.isBooked() && !(isKnown ? kinds.unguarded() : kinds).isReserve(reserve.code())) {
-            return slip.failed(Arrears.BAD_ACCOUNT, "reserve_account " + reserve.id() + " has the code " + reserve.code()
+        final boolean isKnown = settlement.proceeds().formerReserve() == reserve.id();
+        if (!settlement.isBooked() && !(isKnown ? kinds.unguarded() : kinds).isReserve(reserve.code())) {
+            return settlement.failed(UnpaidReason.BAD_ACCOUNT, "reserve_account " + reserve.id() + " has the code " + reserve.code()
                 + ", which is not a reserve's. Fix the number, or name the code in account-codes.reserves");
         }
-        return slip.with(new Slip.Reserve(reserve, slip.reserve().matured()));
+        return settlement.with(new MerchantSettlement.Reserve(reserve, settlement.reserve().matured()));
     }
 
     /** A reserve is first in, first out: all credits until an earlier run have matured. */
-    private List<Slip> readMatured(final List<Slip> of) {
-        return Worklist.zip(of, books.pages(of.stream().map(slip -> credits(slip.merchant(), dueNs(slip)).limit(1)).toList()),
+    private List<MerchantSettlement> readMatured(final List<MerchantSettlement> of) {
+        return Worklist.zip(of,
+            books.pages(of.stream().map(settlement -> credits(settlement.merchant(), dueNs(settlement)).limit(1)).toList()),
             this::withMatured);
     }
 
-    private Slip withMatured(final Slip slip, final Statement.Page newest) {
-        final Account reserve = slip.reserve().account();
+    private MerchantSettlement withMatured(final MerchantSettlement settlement, final Statement.Page newest) {
+        final Account reserve = settlement.reserve().account();
         if (!newest.rows().isEmpty()) {
-            return slip.with(new Slip.Reserve(reserve, matured(slip.merchant(), newest.rows().get(0))));
+            return settlement.with(new MerchantSettlement.Reserve(reserve, matured(settlement.merchant(), newest.rows().get(0))));
         }
         if (newest.truncatedAtNs() == 0) {
-            return slip;
+            return settlement;
         }
-        final Standing then = Standing.before(books, reserve.id(), dueNs(slip) + 1);
+        final PastBalances then = PastBalances.before(books, reserve.id(), dueNs(settlement) + 1);
         if (then == null) {
-            return slip.failed(Arrears.BAD_ACCOUNT, "the node no longer has all postings of the reserve account. Rebuild its history");
+            return settlement.failed(UnpaidReason.BAD_ACCOUNT,
+                "the node no longer has all postings of the reserve account. Rebuild its history");
         }
-        return slip.with(new Slip.Reserve(reserve, then.creditsPosted()));
+        return settlement.with(new MerchantSettlement.Reserve(reserve, then.creditsPosted()));
     }
 
     /** A new plan settles earlier dates late, so its runs do not show the age of what another plan has kept. The ids do. */
@@ -84,23 +86,25 @@ final class ReserveReader {
                     matured = row.creditsPosted() - row.amount();
                 }
             }
-            rows = books.read(credits(merchant, rows.get(rows.size() - 1).timestampNs() - 1).limit(Takings.FIRST_ROWS)).rows();
+            rows = books.read(credits(merchant, rows.get(rows.size() - 1).timestampNs() - 1).limit(Proceeds.FIRST_ROWS)).rows();
         }
         return matured;
     }
 
-    private List<Slip> checkFormerAccounts(final List<Slip> of) {
-        return Worklist.zip(of, books.accounts(of.stream().mapToLong(slip -> slip.takings().formerReserve()).toArray()), (slip, former) -> {
-            if (Books.free(former) <= 0) {
-                return slip;
-            }
-            return slip.failed(Arrears.LOST_RESERVE, "has a reserve of " + schedule.plan.money(Books.free(former)) + " on account "
-                + former.id() + ". Keep that as its reserve_account until it is empty, or move the money");
-        });
+    private List<MerchantSettlement> checkFormerAccounts(final List<MerchantSettlement> of) {
+        return Worklist.zip(of, books.accounts(of.stream().mapToLong(settlement -> settlement.proceeds().formerReserve()).toArray()),
+            (settlement, former) -> {
+                if (Books.free(former) <= 0) {
+                    return settlement;
+                }
+                return settlement.failed(UnpaidReason.LOST_RESERVE,
+                    "has a reserve of " + schedule.plan.money(Books.free(former)) + " on account "
+                        + former.id() + ". Keep that as its reserve_account until it is empty, or move the money");
+            });
     }
 
-    private long dueNs(final Slip slip) {
-        return schedule.reserveDueNs(slip.merchant().terms());
+    private long dueNs(final MerchantSettlement settlement) {
+        return schedule.reserveDueNs(settlement.merchant().terms());
     }
 
     private static Statement credits(final Merchant merchant, final long toNs) {

@@ -5,8 +5,8 @@ import io.suanpan.backoffice.settle.calculation.Terms;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Payout;
 import io.suanpan.backoffice.settle.stored.PayoutRecord;
-import io.suanpan.backoffice.settle.stored.Remark;
 import io.suanpan.backoffice.settle.stored.Run;
+import io.suanpan.backoffice.settle.stored.RunAttribute;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.Step;
 import io.suanpan.client.StatementRow;
@@ -30,7 +30,7 @@ final class Schedule {
     final long previousNs;
 
     final Runs runs;
-    /** Earlier payouts that need a person, by the accounts of their merchants. */
+    /** Earlier payouts that need an operator, by the accounts of their merchants. */
     final Map<Long, List<Payout>> unclear;
     final HeldChannels heldChannels;
 
@@ -40,15 +40,15 @@ final class Schedule {
     private final Map<String, Long> settledNs = new HashMap<>();
     private final Map<String, LocalDate> unsettled = new HashMap<>();
 
-    Schedule(final Plan plan, final Runs runs, final LocalDate date, final Clearance clearance, final Map<Long, List<Payout>> unclear) {
-        this.claims = clearance.withholding().claims().stream().collect(Collectors.groupingBy(Claim::account));
+    Schedule(final Plan plan, final Runs runs, final LocalDate date, final ReconciliationGate gate, final Map<Long, List<Payout>> unclear) {
+        this.claims = gate.withholding().claims().stream().collect(Collectors.groupingBy(Claim::account));
         this.unclear = unclear;
         this.plan = plan;
         this.runs = runs;
         this.date = date;
         final Run previous = runs.before(date);
         untilNs = runs.of(date) == null ? Long.MAX_VALUE : runs.of(date).begunNs();
-        heldChannels = new HeldChannels(clearance, date, untilNs);
+        heldChannels = new HeldChannels(gate, date, untilNs);
         previousNs = previous == null ? 0 : previous.begunNs();
         for (final Terms terms : plan.terms()) {
             final LocalDate cutoff = terms.cycle().cutoff(date, plan.calendar());
@@ -62,7 +62,7 @@ final class Schedule {
         }
     }
 
-    /** Last book date whose takings are due; null = these merchants have had no payday since the run before. */
+    /** Last book date whose proceeds are due; null = these merchants have had no payday since the run before. */
     LocalDate cutoff(final Terms terms) {
         return cutoffs.get(terms.name());
     }
@@ -77,9 +77,9 @@ final class Schedule {
     }
 
     /** The run before, if it has left merchants unpaid; otherwise null. */
-    Run withArrears() {
+    Run withUnpaidMerchants() {
         final Run previous = runs.before(date);
-        return previous != null && (previous.problems() > 0 || runs.remarked(previous, Remark.UNLISTED) > 0) ? previous : null;
+        return previous != null && (previous.problems() > 0 || runs.attribute(previous, RunAttribute.UNLISTED) > 0) ? previous : null;
     }
 
     /** Time before which all postings of these merchants were due in earlier runs; 0 = none is known. */

@@ -26,47 +26,48 @@ public final class SettleReport {
         DRY_RUN,
         /** Files were written again. */
         REWRITTEN,
-        /** The night has not reconciled the date. It settles it when it has. */
+        /** The end-of-day run has not reconciled the date. It settles it when it has. */
         WAITS_FOR_NIGHT
     }
 
     private final Outcome outcome;
     private final Plan plan;
     private final LocalDate date;
-    /** Null = the figures are those of the sweep. */
+    /** Null = the figures are those of the pass. */
     private final Run run;
     /** Null = this call has read no merchant. */
-    private final Sweep sweep;
+    private final SettlementPass pass;
     private final List<Path> files;
-    private Clearance clearance = new Clearance(Withholding.NONE, List.of(), null, null);
+    private ReconciliationGate gate = new ReconciliationGate(Withholding.NONE, List.of(), null, null);
 
-    private SettleReport(final Outcome outcome, final Plan plan, final LocalDate date, final Run run, final Sweep sweep,
+    private SettleReport(final Outcome outcome, final Plan plan, final LocalDate date, final Run run, final SettlementPass pass,
         final List<Path> files) {
         this.outcome = outcome;
         this.plan = plan;
         this.date = date;
         this.run = run;
-        this.sweep = sweep;
+        this.pass = pass;
         this.files = List.copyOf(files);
     }
 
-    static SettleReport of(final Outcome outcome, final Plan plan, final LocalDate date, final Sweep sweep, final Clearance clearance,
+    static SettleReport of(final Outcome outcome, final Plan plan, final LocalDate date, final SettlementPass pass,
+        final ReconciliationGate gate,
         final List<Path> files) {
-        final SettleReport report = new SettleReport(outcome, plan, date, null, sweep, files);
-        report.clearance = clearance;
+        final SettleReport report = new SettleReport(outcome, plan, date, null, pass, files);
+        report.gate = gate;
         return report;
     }
 
-    static SettleReport ofWaiting(final Plan plan, final LocalDate date, final Clearance clearance, final List<Path> files) {
-        return of(Outcome.WAITS_FOR_NIGHT, plan, date, null, clearance, files);
+    static SettleReport ofWaiting(final Plan plan, final LocalDate date, final ReconciliationGate gate, final List<Path> files) {
+        return of(Outcome.WAITS_FOR_NIGHT, plan, date, null, gate, files);
     }
 
     static SettleReport ofEarlier(final Plan plan, final LocalDate date, final Run run, final List<Path> files) {
         return new SettleReport(run.bookDate().equals(date) ? Outcome.ALREADY_SETTLED : Outcome.COVERED, plan, date, run, null, files);
     }
 
-    static SettleReport ofRewrite(final Plan plan, final Run run, final Sweep sweep, final List<Path> files) {
-        return new SettleReport(Outcome.REWRITTEN, plan, run.bookDate(), run, sweep, files);
+    static SettleReport ofRewrite(final Plan plan, final Run run, final SettlementPass pass, final List<Path> files) {
+        return new SettleReport(Outcome.REWRITTEN, plan, run.bookDate(), run, pass, files);
     }
 
     public Outcome outcome() {
@@ -75,22 +76,22 @@ public final class SettleReport {
 
     /** Number of payouts in the bank file of the date. */
     public long payouts() {
-        return paysNothing() ? 0 : run == null ? sweep.totals.payouts() : run.payouts();
+        return paysNothing() ? 0 : run == null ? pass.totals.payouts() : run.payouts();
     }
 
     /** Sum of the payouts. */
     public long total() {
-        return paysNothing() ? 0 : run == null ? sweep.totals.total() : run.total();
+        return paysNothing() ? 0 : run == null ? pass.totals.total() : run.total();
     }
 
     /** Number of merchants that could not be settled. Their money stays on their accounts. */
     public long problems() {
-        return paysNothing() ? 0 : run == null ? sweep.problems.count() : run.problems();
+        return paysNothing() ? 0 : run == null ? pass.problems.count() : run.problems();
     }
 
-    /** Returns true if the money of a channel is withheld as a whole, which needs a person. */
+    /** Returns true if the money of a channel is withheld as a whole, which needs an operator. */
     public boolean holdsChannelsBack() {
-        return !clearance.heldBack().isEmpty();
+        return !gate.heldBack().isEmpty();
     }
 
     /** Files that this call has put into the output directory. */
@@ -100,7 +101,7 @@ public final class SettleReport {
 
     /** Warning about the plan; null = there is none. */
     public String warning() {
-        return clearance.withholding().unreconciled().equals(LocalDate.MAX) ? null : plan.billWarning();
+        return gate.withholding().unreconciled().equals(LocalDate.MAX) ? null : plan.billWarning();
     }
 
     /** Prints the report for people. */
@@ -111,28 +112,28 @@ public final class SettleReport {
             case COVERED -> "the settlement of " + run.bookDate() + " has paid it; nothing is paid again";
             case DRY_RUN -> "dry run; nothing was changed";
             case REWRITTEN -> "files written again";
-            case WAITS_FOR_NIGHT -> "NOT SETTLED: " + clearance.waitsFor() + ". Run suanpan night, which then settles it. "
+            case WAITS_FOR_NIGHT -> "NOT SETTLED: " + gate.waitsFor() + ". Run suanpan night, which then settles it. "
                 + "To pay it by the books alone, add --unreconciled";
         });
-        if (sweep != null) {
+        if (pass != null) {
             for (final Line line : Line.ALL) {
-                out.printf(Locale.ROOT, "  %-18s %22s%n", line.text(), plan.money(sweep.totals.line(line)));
+                out.printf(Locale.ROOT, "  %-18s %22s%n", line.text(), plan.money(pass.totals.line(line)));
             }
         }
         if (!paysNothing()) {
             out.printf(Locale.ROOT, "  %-18s %22s to %,d merchant%s%n", "payouts", plan.money(total()), payouts(),
                 payouts() == 1 ? "" : "s");
         }
-        if (sweep != null && sweep.totals.withheld() > 0) {
-            out.println("Of what is carried forward, " + plan.money(sweep.totals.withheld()) + " is withheld for breaks.");
+        if (pass != null && pass.totals.withheld() > 0) {
+            out.println("Of what is carried forward, " + plan.money(pass.totals.withheld()) + " is withheld for breaks.");
         }
-        if (outcome == Outcome.DRY_RUN && clearance.waitsFor() != null) {
-            out.println("WOULD WAIT: " + clearance.waitsFor() + ". Only --unreconciled pays these amounts now.");
+        if (outcome == Outcome.DRY_RUN && gate.waitsFor() != null) {
+            out.println("WOULD WAIT: " + gate.waitsFor() + ". Only --unreconciled pays these amounts now.");
         } else if (isUnreconciled()) {
-            out.println("NOT RECONCILED: bills are missing from " + clearance.unreconciled()
+            out.println("NOT RECONCILED: bills are missing from " + gate.unreconciled()
                 + " on, so their money is paid by the books. Their breaks can only reduce later payouts.");
         }
-        clearance.heldBack().forEach(part -> out.println("HELD BACK: the money of account " + part.account() + " from " + part.next()
+        gate.heldBack().forEach(part -> out.println("HELD BACK: the money of account " + part.account() + " from " + part.next()
             + " on, because a control total has failed, or that date is not reconciled. Run suanpan night: it shows the cause."));
         files.forEach(file -> out.println("wrote " + file));
         if (outcome == Outcome.ALREADY_SETTLED && run.state() == Run.State.SETTLED && files.isEmpty()) {
@@ -141,9 +142,9 @@ public final class SettleReport {
         if (outcome == Outcome.SETTLED && payouts() > 0 && files.stream().noneMatch(Outbox::isBankFile)) {
             out.println("No bank file was written: this date already had one.");
         }
-        if (sweep != null && sweep.changes.count() > 0) {
-            out.printf(Locale.ROOT, "CHANGED BANK ACCOUNTS: %,d. Confirm them before the bank gets the file.%n", sweep.changes.count());
-            sweep.changes.first().forEach(change -> out.println("  " + change));
+        if (pass != null && pass.changes.count() > 0) {
+            out.printf(Locale.ROOT, "CHANGED BANK ACCOUNTS: %,d. Confirm them before the bank gets the file.%n", pass.changes.count());
+            pass.changes.first().forEach(change -> out.println("  " + change));
         }
         if (problems() > 0) {
             out.printf(Locale.ROOT, "problems: %,d. The money of these merchants stays on their accounts; the next date tries again.%n",
@@ -159,23 +160,23 @@ public final class SettleReport {
         final JsonBytes json = new JsonBytes(1_024).startObject().name("book_date").text(date.toString())
             .name("outcome").text(outcome.name().toLowerCase(Locale.ROOT)).name("ledger").plain(plan.ledger())
             .name("payouts").plain(payouts()).name("total").plain(total()).name("problems").plain(problems());
-        if (sweep != null) {
-            json.name("statements").plain(sweep.totals.statements()).name("lines").startObject();
-            Line.ALL.forEach(line -> json.name(line.column()).plain(sweep.totals.line(line)));
-            json.endObject().name("withheld").plain(sweep.totals.withheld());
-            json.name("changed_bank_accounts").plain(sweep.changes.count()).name("first_changes").startArray();
-            sweep.changes.first().forEach(json::escaped);
+        if (pass != null) {
+            json.name("statements").plain(pass.totals.statements()).name("lines").startObject();
+            Line.ALL.forEach(line -> json.name(line.column()).plain(pass.totals.line(line)));
+            json.endObject().name("withheld").plain(pass.totals.withheld());
+            json.name("changed_bank_accounts").plain(pass.changes.count()).name("first_changes").startArray();
+            pass.changes.first().forEach(json::escaped);
             json.endArray();
         }
         if (isUnreconciled()) {
-            json.name("unreconciled_from").text(clearance.unreconciled().toString()).name("would_wait").bool(clearance.waitsFor() != null);
+            json.name("unreconciled_from").text(gate.unreconciled().toString()).name("would_wait").bool(gate.waitsFor() != null);
         }
-        if (clearance.waitsFor() != null) {
-            json.name("waits_for").escaped(clearance.waitsFor());
+        if (gate.waitsFor() != null) {
+            json.name("waits_for").escaped(gate.waitsFor());
         }
         if (holdsChannelsBack()) {
             json.name("held_back_channels").startArray();
-            clearance.heldBack().forEach(part -> json.text(Long.toString(part.account())));
+            gate.heldBack().forEach(part -> json.text(Long.toString(part.account())));
             json.endArray();
         }
         json.name("first_problems").startArray();
@@ -188,7 +189,7 @@ public final class SettleReport {
     }
 
     private boolean isUnreconciled() {
-        return sweep != null && clearance.unreconciled() != null;
+        return pass != null && gate.unreconciled() != null;
     }
 
     private boolean paysNothing() {
@@ -196,10 +197,10 @@ public final class SettleReport {
     }
 
     private List<String> questions() {
-        return sweep == null ? List.of() : sweep.problems.questions();
+        return pass == null ? List.of() : pass.problems.questions();
     }
 
     private List<String> firstProblems() {
-        return run == null && sweep != null ? sweep.problems.first() : List.of();
+        return run == null && pass != null ? pass.problems.first() : List.of();
     }
 }

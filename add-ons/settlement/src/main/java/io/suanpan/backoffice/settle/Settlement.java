@@ -8,8 +8,8 @@ import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.plan.MerchantList;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.backoffice.settle.stored.Remark;
 import io.suanpan.backoffice.settle.stored.Run;
+import io.suanpan.backoffice.settle.stored.RunAttribute;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.backoffice.settle.stored.Step;
@@ -64,13 +64,13 @@ public final class Settlement {
         return this;
     }
 
-    /** Lets it compare the bills as they are now. Otherwise a date that the night has not reconciled waits. */
+    /** Lets it compare the bills as they are now. Otherwise a date that the end-of-day run has not reconciled waits. */
     public Settlement reconcilingWith(final Reconciler value) {
         reconciler = value;
         return this;
     }
 
-    /** Pays a date by the books, although the night has not reconciled it yet. */
+    /** Pays a date by the books, although the end-of-day run has not reconciled it yet. */
     public Settlement payingUnreconciled() {
         paysUnreconciled = true;
         return this;
@@ -101,9 +101,9 @@ public final class Settlement {
             return SettleReport.ofEarlier(plan, date, runs.covering(date), late);
         }
         requireReady(runs, date, newestFile);
-        final Clearance clearance = clearance(runs, date, true);
-        if (clearance.waitsFor() != null) {
-            return SettleReport.ofWaiting(plan, date, clearance, late);
+        final ReconciliationGate gate = gate(runs, date, true);
+        if (gate.waitsFor() != null) {
+            return SettleReport.ofWaiting(plan, date, gate, late);
         }
         for (final Run earlier : runs.all()) { // a slower process may have been killed before it could do that
             if (earlier.equals(runs.before(date))
@@ -112,19 +112,19 @@ public final class Settlement {
             }
         }
         try (MerchantList merchants = MerchantList.read(plan)) {
-            Portion.Pass pass = runs.of(date) == null ? Portion.Pass.FIRST : Portion.Pass.AGAIN;
+            MerchantChunk.Mode mode = runs.of(date) == null ? MerchantChunk.Mode.FIRST : MerchantChunk.Mode.AGAIN;
             runs = begun(runs, date, merchants.fingerprint());
-            if (clearance.unreconciled() != null && !isSettled(runs, date) && runs.unreconciledFrom(runs.of(date)) == null) {
-                runs = runs.with(plan, runs.of(date), Remark.UNRECONCILED, clearance.unreconciled().toEpochDay());
+            if (gate.unreconciled() != null && !isSettled(runs, date) && runs.unreconciledFrom(runs.of(date)) == null) {
+                runs = runs.with(plan, runs.of(date), RunAttribute.UNRECONCILED, gate.unreconciled().toEpochDay());
             }
             for (int i = 0; i < PASSES && !isSettled(runs, date); i++) {
-                final SettleReport report = sweep(runs, date, merchants, pass, clearance);
+                final SettleReport report = pass(runs, date, merchants, mode, gate);
                 if (report != null) {
                     return report;
                 }
                 runs = runs();
                 requirePlan(runs, date, merchants.fingerprint());
-                pass = Portion.Pass.AGAIN;
+                mode = MerchantChunk.Mode.AGAIN;
             }
         }
         if (!isSettled(runs, date)) {
@@ -135,8 +135,8 @@ public final class Settlement {
         return SettleReport.ofEarlier(plan, date, runs.covering(date), outbox.publish(runs));
     }
 
-    private Clearance clearance(final Runs runs, final LocalDate date, final boolean publishes) throws IOException {
-        final Clearance found = Clearance.of(books, plan, runs, date, reconciler, publishes);
+    private ReconciliationGate gate(final Runs runs, final LocalDate date, final boolean publishes) throws IOException {
+        final ReconciliationGate found = ReconciliationGate.of(books, plan, runs, date, reconciler, publishes);
         if (!date.isBefore(found.withholding().stopped())) {
             throw new SettleException("the end-of-day run has stopped at book date " + date + ", so the channels may not have its money. "
                 + "Run suanpan night: it shows the cause, and settles when that is fixed");
@@ -144,7 +144,7 @@ public final class Settlement {
         return paysUnreconciled ? found.byTheBooks() : found;
     }
 
-    /** Renames the bank files that have come back into the output directory. Returns a message for each that a person must look at. */
+    /** Renames the bank files that have come back into the output directory. Returns a message for each that an operator must look at. */
     public List<String> setAsideReturnedFiles() throws IOException {
         outbox.setAsideReturned(runs());
         return outbox.returned().stream().map(Settlement::describe).toList();
@@ -163,16 +163,16 @@ public final class Settlement {
             return SettleReport.ofEarlier(plan, date, runs.covering(date), List.of());
         }
         final Account bank = requireReady(runs, date, newestFile);
-        final Clearance clearance = clearance(runs, date, false);
+        final ReconciliationGate gate = gate(runs, date, false);
         try (MerchantList merchants = MerchantList.read(plan)) {
-            final Sweep sweep = new Sweep(books, days, plan, runs, date, Portion.Pass.DRY, clearance);
-            sweep.run(merchants, null, progress);
+            final SettlementPass pass = new SettlementPass(books, days, plan, runs, date, MerchantChunk.Mode.DRY, gate);
+            pass.run(merchants, null, progress);
             final long available = bank.available().orElse(Long.MAX_VALUE);
-            if (runs.of(date) == null && available < sweep.totals.total()) {
-                sweep.problems.add("bank-account " + bank.id(),
+            if (runs.of(date) == null && available < pass.totals.total()) {
+                pass.problems.add("bank-account " + bank.id(),
                     "has only " + plan.money(available) + ", so some payouts would be declined");
             }
-            return SettleReport.of(SettleReport.Outcome.DRY_RUN, plan, date, sweep, clearance, List.of());
+            return SettleReport.of(SettleReport.Outcome.DRY_RUN, plan, date, pass, gate, List.of());
         }
     }
 
@@ -200,11 +200,11 @@ public final class Settlement {
         }
         final Path stage = outbox.stage(LocalDate.EPOCH, nonce());
         try (MerchantList merchants = MerchantList.read(plan)) {
-            final Sweep sweep = new Sweep(books, days, plan, runs, date, Portion.Pass.REWRITE,
-                Clearance.ofBegun(books, runs, run,
+            final SettlementPass pass = new SettlementPass(books, days, plan, runs, date, MerchantChunk.Mode.REWRITE,
+                ReconciliationGate.ofBegun(books, runs, run,
                     Objects.requireNonNullElse(Withholding.read(books, runs, run.settledNs()), Withholding.NONE)));
-            sweep.run(merchants, stage, progress);
-            if (withBankFile && sweep.bankFile != run.bankFile()) {
+            pass.run(merchants, stage, progress);
+            if (withBankFile && pass.bankFile != run.bankFile()) {
                 throw new SettleException(
                     "the bank file of " + date + " would differ from the first. Use the plan and the merchants of that "
                         + "run. If the bank never got the file, you can instead --decide it as rejected");
@@ -212,11 +212,11 @@ public final class Settlement {
             if (withBankFile) {
                 runs.markDelivered(plan, run); // the lost directory may come back
             }
-            if (withBankFile && runs.remarked(run, Remark.TAKEN) > 0) {
+            if (withBankFile && runs.attribute(run, RunAttribute.TAKEN) > 0) {
                 runs.markTaken(plan, List.of(run), false);
             }
             files.addAll(outbox.move(stage, withBankFile));
-            return SettleReport.ofRewrite(plan, run, sweep, files);
+            return SettleReport.ofRewrite(plan, run, pass, files);
         } finally {
             outbox.discard(stage);
         }
@@ -332,16 +332,16 @@ public final class Settlement {
     }
 
     /** Makes a pass, and tries to end the run. Null = another process has ended it, or the files lack a payout that the ledger has. */
-    private SettleReport sweep(final Runs runs, final LocalDate date, final MerchantList merchants, final Portion.Pass pass,
-        final Clearance clearance) throws IOException {
+    private SettleReport pass(final Runs runs, final LocalDate date, final MerchantList merchants, final MerchantChunk.Mode mode,
+        final ReconciliationGate gate) throws IOException {
         final int nonce = nonce();
-        final Sweep sweep = new Sweep(books, days, plan, runs, date, pass, clearance);
+        final SettlementPass pass = new SettlementPass(books, days, plan, runs, date, mode, gate);
         final Path stage = outbox.stage(date, nonce);
         boolean isWhole = false;
         try {
-            sweep.run(merchants, stage, progress);
+            pass.run(merchants, stage, progress);
             outbox.force(stage);
-            isWhole = sweep.isWhole();
+            isWhole = pass.isWhole();
         } catch (final IOException e) {
             if (!isSettled(runs(), date)) { // otherwise the process that has ended the run has deleted this directory
                 throw e;
@@ -354,12 +354,12 @@ public final class Settlement {
         if (!isWhole) {
             return null;
         }
-        if (sweep.unexplained > 0) {
-            runs.with(plan, runs.of(date), Remark.UNEXPLAINED, sweep.unexplained);
+        if (pass.unexplained > 0) {
+            runs.with(plan, runs.of(date), RunAttribute.UNEXPLAINED, pass.unexplained);
         }
-        final Runs ended = runs.end(plan, runs.of(date), sweep.totals, sweep.bankFile, sweep.problems.count(), nonce);
+        final Runs ended = runs.end(plan, runs.of(date), pass.totals, pass.bankFile, pass.problems.count(), nonce);
         final List<Path> files = outbox.publish(ended);
-        return ended.of(date).nonce() == nonce ? SettleReport.of(SettleReport.Outcome.SETTLED, plan, date, sweep, clearance, files) : null;
+        return ended.of(date).nonce() == nonce ? SettleReport.of(SettleReport.Outcome.SETTLED, plan, date, pass, gate, files) : null;
     }
 
     private void releaseStrays(final Runs runs, final Run run) {

@@ -49,31 +49,31 @@ final class StatementFiles implements Closeable {
         table = SheetFormat.CSV.open(out, "statements", COLUMNS);
     }
 
-    void add(final Slip slip) throws IOException {
-        final String account = Long.toString(slip.merchant().account());
-        table.text(dateText).text(account).text(slip.merchant().party().name()).text(plan.currency());
-        for (final long amount : slip.statement().lines()) {
+    void add(final MerchantSettlement settlement) throws IOException {
+        final String account = Long.toString(settlement.merchant().account());
+        table.text(dateText).text(account).text(settlement.merchant().party().name()).text(plan.currency());
+        for (final long amount : settlement.statement().lines()) {
             table.amount(amount, plan.decimals());
         }
-        table.amount(slip.payout(), plan.decimals()).text(number(slip)).amount(slip.takings().notDue(), plan.decimals())
-            .amount(slip.statement().withheld, plan.decimals()).endRow();
+        table.amount(settlement.payout(), plan.decimals()).text(number(settlement)).amount(settlement.proceeds().notDue(), plan.decimals())
+            .amount(settlement.statement().withheld, plan.decimals()).endRow();
     }
 
-    /** Writes the files of some merchants of a portion. Any thread. */
-    void writeOwn(final List<Slip> slips, final MerchantRows recent, final int portion) throws IOException {
-        final Map<Long, Paper> papers = new HashMap<>();
-        for (final Slip slip : own == null ? List.<Slip>of() : slips) {
-            final long account = slip.merchant().account();
+    /** Writes the files of some merchants of a chunk. Any thread. */
+    void writeOwn(final List<MerchantSettlement> settlements, final MerchantRows recent, final int chunk) throws IOException {
+        final Map<Long, HtmlStatement> pages = new HashMap<>();
+        for (final MerchantSettlement settlement : own == null ? List.<MerchantSettlement>of() : settlements) {
+            final long account = settlement.merchant().account();
             final Path path = own.resolve(account + "." + plan.statementFiles());
             if (plan.statementFiles().equals("html")) {
-                papers.put(account, new Paper(books, plan, run, slip, path).begin(recent.sinceNs(account)));
+                pages.put(account, new HtmlStatement(books, plan, run, settlement, path).begin(recent.sinceNs(account)));
             } else {
-                writeSheet(path, slip);
+                writeSheet(path, settlement);
             }
         }
-        recent.read(portion, false, papers);
-        for (final Paper paper : papers.values()) {
-            paper.finish();
+        recent.read(chunk, false, pages);
+        for (final HtmlStatement page : pages.values()) {
+            page.finish();
         }
     }
 
@@ -88,24 +88,25 @@ final class StatementFiles implements Closeable {
         file.close();
     }
 
-    private String number(final Slip slip) {
-        return slip.payout() == 0 ? null : new PayoutNumber(date, slip.merchant().account(), false).toString();
+    private String number(final MerchantSettlement settlement) {
+        return settlement.payout() == 0 ? null : new PayoutNumber(date, settlement.merchant().account(), false).toString();
     }
 
-    private void writeSheet(final Path path, final Slip slip) throws IOException {
+    private void writeSheet(final Path path, final MerchantSettlement settlement) throws IOException {
         try (OutputStream stream = new BufferedOutputStream(Files.newOutputStream(path))) {
             final Sheet sheet = SheetFormat.of(path).open(stream, "statement " + date, List.of("line", "amount", "note"));
-            sheet.text("merchant").text(null).text(slip.merchant().party().name()).endRow();
-            sheet.text("account").text(null).text(Long.toString(slip.merchant().account())).endRow();
+            sheet.text("merchant").text(null).text(settlement.merchant().party().name()).endRow();
+            sheet.text("account").text(null).text(Long.toString(settlement.merchant().account())).endRow();
             sheet.text("book date").text(null).text(dateText).endRow();
             sheet.text("currency").text(null).text(plan.currency()).endRow();
             for (final Line line : Line.ALL) {
-                sheet.text(line.text()).amount(slip.statement().line(line), plan.decimals()).text(null).endRow();
+                sheet.text(line.text()).amount(settlement.statement().line(line), plan.decimals()).text(null).endRow();
             }
-            sheet.text("payout").amount(slip.payout(), plan.decimals()).text(number(slip)).endRow();
-            sheet.text("not due yet").amount(slip.takings().notDue(), plan.decimals()).text("in a later statement").endRow();
-            if (slip.statement().withheld > 0) {
-                sheet.text("withheld").amount(slip.statement().withheld, plan.decimals()).text("part of what is carried forward").endRow();
+            sheet.text("payout").amount(settlement.payout(), plan.decimals()).text(number(settlement)).endRow();
+            sheet.text("not due yet").amount(settlement.proceeds().notDue(), plan.decimals()).text("in a later statement").endRow();
+            if (settlement.statement().withheld > 0) {
+                sheet.text("withheld").amount(settlement.statement().withheld, plan.decimals()).text("part of what is carried forward")
+                    .endRow();
             }
             sheet.finish();
         }

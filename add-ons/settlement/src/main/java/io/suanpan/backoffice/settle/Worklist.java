@@ -8,32 +8,32 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** Settlements of a {@link Portion} between two steps, in the order of the list of merchants. A step returns a new one. */
-record Worklist(List<Slip> all) {
-    /** Those that are {@linkplain Slip#isActive active}, and meet a condition. */
-    List<Slip> active(final Predicate<Slip> condition) {
-        return all.stream().filter(slip -> slip.isActive() && condition.test(slip)).toList();
+/** Settlements of a {@link MerchantChunk} between two steps, in the order of the list of merchants. A step returns a new one. */
+record Worklist(List<MerchantSettlement> all) {
+    /** Those that are {@linkplain MerchantSettlement#isActive active}, and meet a condition. */
+    List<MerchantSettlement> active(final Predicate<MerchantSettlement> condition) {
+        return all.stream().filter(settlement -> settlement.isActive() && condition.test(settlement)).toList();
     }
 
     /** Applies a step to each active settlement that meets a condition. */
-    Worklist each(final Predicate<Slip> condition, final UnaryOperator<Slip> step) {
+    Worklist each(final Predicate<MerchantSettlement> condition, final UnaryOperator<MerchantSettlement> step) {
         return together(condition, some -> some.stream().map(step).toList());
     }
 
     /** The same for a step that takes them together, because it makes one request. It returns one for each, in their order. */
-    Worklist together(final Predicate<Slip> condition, final UnaryOperator<List<Slip>> step) {
-        return unfailed(slip -> slip.isActive() && condition.test(slip), step);
+    Worklist together(final Predicate<MerchantSettlement> condition, final UnaryOperator<List<MerchantSettlement>> step) {
+        return unfailed(settlement -> settlement.isActive() && condition.test(settlement), step);
     }
 
     /** The same, but also for merchants that have no payday so far. */
-    Worklist unfailed(final Predicate<Slip> condition, final UnaryOperator<List<Slip>> step) {
+    Worklist unfailed(final Predicate<MerchantSettlement> condition, final UnaryOperator<List<MerchantSettlement>> step) {
         final int[] chosen = IntStream.range(0, all.size()).filter(i -> all.get(i).failure() == null && condition.test(all.get(i)))
             .toArray();
-        final List<Slip> results = step.apply(IntStream.of(chosen).mapToObj(all::get).toList());
+        final List<MerchantSettlement> results = step.apply(IntStream.of(chosen).mapToObj(all::get).toList());
         if (results.size() != chosen.length) {
             throw new IllegalStateException("a step has returned " + results.size() + " of " + chosen.length + " settlements");
         }
-        final List<Slip> next = new ArrayList<>(all);
+        final List<MerchantSettlement> next = new ArrayList<>(all);
         for (int i = 0; i < chosen.length; i++) {
             next.set(chosen[i], results.get(i));
         }
@@ -41,7 +41,8 @@ record Worklist(List<Slip> all) {
     }
 
     /** Gives each settlement the answer at its index. */
-    static <T> List<Slip> zip(final List<Slip> slips, final List<T> answers, final BiFunction<Slip, T, Slip> step) {
-        return IntStream.range(0, slips.size()).mapToObj(i -> step.apply(slips.get(i), answers.get(i))).toList();
+    static <T> List<MerchantSettlement> zip(final List<MerchantSettlement> settlements, final List<T> answers,
+        final BiFunction<MerchantSettlement, T, MerchantSettlement> step) {
+        return IntStream.range(0, settlements.size()).mapToObj(i -> step.apply(settlements.get(i), answers.get(i))).toList();
     }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.backoffice.settle.stored.Notices;
+import io.suanpan.backoffice.settle.stored.PlanPublisher;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
@@ -322,7 +322,7 @@ class EveryRowTest {
 
     @Test
     void shouldPublishEveryChangeOfANoticeApartFromTheBankAccount() throws IOException {
-        final Notices notices = new Notices(new Books(shop.client), Plan.read(shop.home.resolve("plan.conf")));
+        final PlanPublisher notices = new PlanPublisher(new Books(shop.client), Plan.read(shop.home.resolve("plan.conf")));
         for (int version = 0; version < 600; version++) {
             shop.send(shop.posting(Command.transfer(), 2909, Shop.COSTS, 0, 1).id(planNotice(version)));
         }

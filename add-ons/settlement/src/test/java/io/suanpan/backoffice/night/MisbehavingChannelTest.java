@@ -32,8 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Months with a channel that misbehaves, and an operator who changes plans, replaces bills, loses the night's directory and restores old copies of it. The
- * oracle knows only what money the channel has really moved, and reads the payouts from the bank files.
+ * Months with a channel that misbehaves, and an operator who changes plans, replaces bills, loses the night's directory and restores old
+ * copies of it. The oracle knows only what money the channel has really moved, and reads the payouts from the bank files.
  */
 @Tag(Campaign.SCALED)
 class MisbehavingChannelTest {

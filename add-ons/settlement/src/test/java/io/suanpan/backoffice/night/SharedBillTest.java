@@ -137,7 +137,10 @@ class SharedBillTest {
         }
     }
 
-    /** The sales are 100 on the first date and 20 on the second, and no bill has come. Without the setting, release 0.5 has paid in each row. */
+    /**
+     * The sales are 100 on the first date and 20 on the second, and no bill has come. Without the setting, release 0.5 has paid in each
+     * row.
+     */
     @ParameterizedTest
     @CsvSource(textBlock = """
         # setting, the night has tried dates, then, settled date, paid

@@ -259,7 +259,7 @@ final class Shop implements AutoCloseable {
         final Plan plan = Plan.read(home.resolve("plan.conf"));
         final DayPostings days = new DayPostings(home.resolve("cache"), ReconcileProgress.NONE);
         return new Settlement(client, plan, SettleProgress.NONE).reading(days)
-            .reconcilingWith(new Drafts(client, plan, days, ReconcileProgress.NONE));
+            .reconcilingWith(new DraftReconciliation(client, plan, days, ReconcileProgress.NONE));
     }
 
     Breaks breaks() {

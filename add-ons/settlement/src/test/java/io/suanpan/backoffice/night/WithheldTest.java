@@ -13,7 +13,7 @@ import io.suanpan.backoffice.settle.Reconciler;
 import io.suanpan.backoffice.settle.SettleReport;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.backoffice.settle.stored.Remark;
+import io.suanpan.backoffice.settle.stored.RunAttribute;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.backoffice.settle.stored.Withholding;
@@ -233,7 +233,7 @@ class WithheldTest {
         shop.write("merchants.csv", "account,name,bank_account\n" + MARKET + ",Market,2\n");
         shop.night();
         bill(sale("A", 100) + ' ' + sale("B", 600) + ",no");
-        final Reconciler drafts = new Drafts(shop.client, Plan.read(shop.home.resolve("plan.conf")),
+        final Reconciler drafts = new DraftReconciliation(shop.client, Plan.read(shop.home.resolve("plan.conf")),
             new DayPostings(shop.home.resolve("cache"), ReconcileProgress.NONE), ReconcileProgress.NONE);
 
         assertEquals(100, shop.settlement().reconcilingWith((known, date, isAsOfThen, publishes) -> {
@@ -386,7 +386,7 @@ class WithheldTest {
                 .userData128(halves.get(part)).userData64(part == 0 ? 1 : posting.getLeastSignificantBits()).userData32(6));
         }
         shop.send(shop.posting(Command.transfer(), Shop.BANK, 2909, 0, 11)
-            .id(io.suanpan.backoffice.settle.stored.Step.REMARK.id(LocalDate.EPOCH, 5, Remark.WITHHELD.ordinal())).userData64(-7)
+            .id(io.suanpan.backoffice.settle.stored.Step.ATTRIBUTE.id(LocalDate.EPOCH, 5, RunAttribute.WITHHELD.ordinal())).userData64(-7)
             .userData128(new UUID(Shop.day(1).toEpochDay(), LocalDate.MAX.toEpochDay())));
         if (!hasChannel) {
             shop.write("night.conf", WITHOUT_CHANNELS);

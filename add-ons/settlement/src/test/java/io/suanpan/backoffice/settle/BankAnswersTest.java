@@ -399,9 +399,9 @@ class BankAnswersTest extends OnLedger {
     }
 
     private List<Long> tasks() throws IOException {
-        final List<Unpaid.Item> items = new ArrayList<>();
-        new Unpaid(new Books(books.client), books.plan(), items::add).list();
-        return items.stream().filter(Unpaid.Item::needsPerson).map(Unpaid.Item::account).distinct().toList();
+        final List<UnpaidItems.Item> items = new ArrayList<>();
+        new UnpaidItems(new Books(books.client), books.plan(), items::add).list();
+        return items.stream().filter(UnpaidItems.Item::needsPerson).map(UnpaidItems.Item::account).distinct().toList();
     }
 
     private String report(final String group, final int count, final String first) {

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
 import io.suanpan.backoffice.settle.bank.StatementLines;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.SettleException;
-import io.suanpan.backoffice.settle.stored.Standing;
 import io.suanpan.backoffice.settle.stored.Withholding;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
@@ -180,8 +180,9 @@ class ForgottenPostingsTest {
                 books.require("a step", List.of(steps.get(i).id(new UUID(1, i))));
                 final long timeNs = books.records(List.of(new UUID(1, i))).get(0).timestampNs();
                 before
-                    .forEach(account -> assertEquals(new Standing(account.debitsPosted(), account.creditsPosted(), account.debitsPending()),
-                        Standing.before(books, account.id(), timeNs)));
+                    .forEach(
+                        account -> assertEquals(new PastBalances(account.debitsPosted(), account.creditsPosted(), account.debitsPending()),
+                            PastBalances.before(books, account.id(), timeNs)));
             }
         }
     }

@@ -132,9 +132,9 @@ class InterruptedSettlementTest extends OnLedger {
         books.settlement().takingChangedPlan().run(date);
         books.list(books.rows());
         try (MerchantList merchants = MerchantList.read(books.plan())) {
-            new Sweep(new Books(books.client), new DayPostings(null, ReconcileProgress.NONE), books.plan(),
+            new SettlementPass(new Books(books.client), new DayPostings(null, ReconcileProgress.NONE), books.plan(),
                 Runs.read(books.client, books.control), date,
-                Portion.Pass.AGAIN, new Clearance(Withholding.NONE, List.of(), null, null))
+                MerchantChunk.Mode.AGAIN, new ReconciliationGate(Withholding.NONE, List.of(), null, null))
                 .run(merchants, null, SettleProgress.NONE);
         }
         assertEquals(0, books.free(books.account(1)));

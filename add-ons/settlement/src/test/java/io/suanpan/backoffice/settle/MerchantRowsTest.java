@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Settlement from one pass over the dates. */
 class MerchantRowsTest extends OnLedger {
-    private static final int MERCHANTS = Portion.MERCHANTS + 3;
+    private static final int MERCHANTS = MerchantChunk.MERCHANTS + 3;
 
     /** A key that may not read all accounts settles from their statements, as with an earlier release. */
     @Test
@@ -117,19 +117,19 @@ class MerchantRowsTest extends OnLedger {
         final Acquirer books = acquirer(Acquirer.DAILY).merchants(1);
         List.of(100, 200, 300).forEach(amount -> books.pay(1, amount));
         final LocalDate date = books.cut();
-        final Takings takings = Takings.upTo(new Schedule(books.plan(), Runs.read(books.client, books.control), date,
-            new Clearance(Withholding.NONE, List.of(), null, null), Map.of()),
+        final Proceeds proceeds = Proceeds.upTo(new Schedule(books.plan(), Runs.read(books.client, books.control), date,
+            new ReconciliationGate(Withholding.NONE, List.of(), null, null), Map.of()),
             books.account(1), date, false);
         final Statement all = Statement.of(books.account(1)).newestFirst();
         final List<StatementRow> rows = books.client.execute(all).rows();
         if (isOfCache) {
-            rows.stream().filter(row -> row.amount() != 200).forEach(takings::onRecent);
+            rows.stream().filter(row -> row.amount() != 200).forEach(proceeds::onRecent);
         } else {
-            takings.onPage(books.client.execute(all.limit(1)), false);
-            takings.onPage(books.client.execute(all.toNs(rows.get(2).timestampNs())), false);
+            proceeds.onPage(books.client.execute(all.limit(1)), false);
+            proceeds.onPage(books.client.execute(all.toNs(rows.get(2).timestampNs())), false);
         }
-        assertTrue(takings.problem().contains("rebuild the node's history"), takings::problem);
-        assertEquals(isOfCache, takings.problem().contains("Delete the cache"), takings::problem);
+        assertTrue(proceeds.problem().contains("rebuild the node's history"), proceeds::problem);
+        assertEquals(isOfCache, proceeds.problem().contains("Delete the cache"), proceeds::problem);
     }
 
     @ParameterizedTest

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.settle.bank.AnswerFile;
 import io.suanpan.backoffice.settle.bank.Problems;
-import io.suanpan.backoffice.settle.bank.Verdict;
+import io.suanpan.backoffice.settle.bank.ReportedStatus;
 import io.suanpan.backoffice.settle.plan.Address;
 import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.MerchantList;
@@ -143,7 +143,7 @@ class SettleInputTest {
         final String answer = "payout_id;status;amount\n20261124-7;paid;1.234,50\n";
         assertBad("bank.answers-decimal-mark", () -> rows(plan(PLAN), answer));
         try (AnswerFile file = AnswerFile.read(home.resolve("answer"), plan(PLAN + "bank.answers-decimal-mark = \",\""), null)) {
-            assertEquals(123_450, Verdict.read(file.verdicts()).amount());
+            assertEquals(123_450, ReportedStatus.read(file.statuses()).amount());
         }
     }
 

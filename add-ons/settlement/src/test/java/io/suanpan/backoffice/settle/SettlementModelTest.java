@@ -110,7 +110,7 @@ class SettlementModelTest {
         final int days = random.nextInt(1, 10);
         final int minimum = random.nextInt(3) * 700;
         final int activity = random.nextInt(1, 10);
-        final List<Posting> takings = new ArrayList<>();
+        final List<Posting> proceeds = new ArrayList<>();
         final List<Posting> reserve = new ArrayList<>();
         long owed;
 
@@ -133,7 +133,7 @@ class SettlementModelTest {
                 } else {
                     books.send(books.charge(number, amount, random.nextBoolean() ? 2 : 60));
                 }
-                takings.add(new Posting(books.today, isPayment ? amount : -amount, isPayment));
+                proceeds.add(new Posting(books.today, isPayment ? amount : -amount, isPayment));
             }
         }
 
@@ -160,13 +160,13 @@ class SettlementModelTest {
                 .noneMatch(day -> day.isAfter(before) && !day.isAfter(date))) {
                 return;
             }
-            final List<Posting> due = takings.stream().filter(posting -> !settledWith(posting.date).isAfter(date)).toList();
+            final List<Posting> due = proceeds.stream().filter(posting -> !settledWith(posting.date).isAfter(date)).toList();
             final List<Posting> ripe = reserve.stream().filter(kept -> !kept.date.plusDays(days).isAfter(date)).toList();
-            takings.removeAll(due);
+            proceeds.removeAll(due);
             reserve.removeAll(ripe);
             owed += Stream.concat(due.stream(), ripe.stream()).mapToLong(Posting::amount).sum();
             final long payments = due.stream().filter(Posting::isPayment).mapToLong(Posting::amount).sum();
-            final long payable = Math.max(0, owed + Math.min(0, takings.stream().mapToLong(Posting::amount).sum()));
+            final long payable = Math.max(0, owed + Math.min(0, proceeds.stream().mapToLong(Posting::amount).sum()));
             final long kept = Math.min(payable, payments * percent / 100);
             reserve.add(new Posting(date, kept, false));
             owed -= kept;

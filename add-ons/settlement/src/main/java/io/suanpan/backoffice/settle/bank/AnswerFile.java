@@ -29,8 +29,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Answer of the bank, in a table or ISO 20022 {@code pain.002}. The whole file is checked and copied before anything is booked. Verdicts on
- * whole bank files come after those on the payouts that they contain. Main thread.
+ * Answer of the bank, in a table or ISO 20022 {@code pain.002}. The whole file is checked and copied before anything is booked. Reported
+ * statuses on whole bank files come after those on the payouts that they contain. Main thread.
  */
 public final class AnswerFile implements Closeable {
     private static final Set<String> PENDING = Set.of("ACCC", "ACCP", "ACFC", "ACIS", "ACPD", "ACSC", "ACSP", "ACTC", "ACWC", "ACWP",
@@ -41,7 +41,7 @@ public final class AnswerFile implements Closeable {
 
     private final Plan plan;
     private final Problems problems;
-    private final Spool verdicts = new Spool();
+    private final Spool statuses = new Spool();
     private final Map<LocalDate, Long> rejections = new HashMap<>();
     private final Set<LocalDate> rejectedFiles = new HashSet<>();
     private final Set<LocalDate> executedFiles = new HashSet<>();
@@ -88,14 +88,14 @@ public final class AnswerFile implements Closeable {
         return !rejectsAll && executedFiles.contains(run.bookDate()) ? Payout.Reach.EXCEPTION : Payout.Reach.ALONE;
     }
 
-    /** Reads the verdicts with {@link Verdict#read}. */
-    public Spool verdicts() throws IOException {
-        return verdicts.rewind();
+    /** Reads the reported statuses with {@link ReportedStatus#read}. */
+    public Spool statuses() throws IOException {
+        return statuses.rewind();
     }
 
     @Override
     public void close() throws IOException {
-        verdicts.close();
+        statuses.close();
     }
 
     private void readTable(final InputFile file, final AnswerMap map) throws IOException {
@@ -119,7 +119,7 @@ public final class AnswerFile implements Closeable {
                 fate = fate.because(cells.text(reason));
             }
             add(map.columns().isEmpty() ? cells.requiredNumber(id) : PayoutNumber.within(cells.text(id)), fate,
-                isForeign ? Verdict.FOREIGN : amount < 0 || cells.text(amount).isBlank() || Cells.isDash(cells.text(amount)) ? -1
+                isForeign ? ReportedStatus.FOREIGN : amount < 0 || cells.text(amount).isBlank() || Cells.isDash(cells.text(amount)) ? -1
                     : amount(cells, amount),
                 -1, cells.line());
         }
@@ -183,7 +183,7 @@ public final class AnswerFile implements Closeable {
             switch (element.name()) {
                 case "OrgnlMsgId", "OrgnlPmtInfId" -> scope.id = element.text();
                 case "OrgnlNbOfTxs" -> scope.count = element.count();
-                case "OrgnlCtrlSum" -> scope.amount = isOfOtherPlan(scope) ? Verdict.FOREIGN : element.amount(plan.decimals());
+                case "OrgnlCtrlSum" -> scope.amount = isOfOtherPlan(scope) ? ReportedStatus.FOREIGN : element.amount(plan.decimals());
                 case "NbOfTxsPerSts" -> scope.exceptions += status(element.required("DtldSts")) == scope.status ? 0
                     : Math.min(Integer.MAX_VALUE, element.required("DtldNbOfTxs").count());
                 case "GrpSts", "PmtInfSts" -> scope.status = status(element);
@@ -202,7 +202,8 @@ public final class AnswerFile implements Closeable {
         scope.listedExceptions += status == scope.status ? 0 : 1;
         add(payout.required("OrgnlEndToEndId").text(),
             status == Evidence.REJECTED && (isDuplicate || scope.isInOtherMessage()) ? Evidence.DOUBTFUL : status,
-            amount == null ? -1 : plan.currency().equals(amount.attribute("Ccy")) ? amount.amount(plan.decimals()) : Verdict.FOREIGN, -1,
+            amount == null ? -1 : plan.currency().equals(amount.attribute("Ccy")) ? amount.amount(plan.decimals()) : ReportedStatus.FOREIGN,
+            -1,
             payout.line());
     }
 
@@ -258,7 +259,7 @@ public final class AnswerFile implements Closeable {
         if (number == null) {
             problems.add("line " + line, BadInputException.quote(id) + " is not the number of a payout, such as 20261124-20010001");
         } else {
-            new Verdict(number, status, amount, payouts, line).write(verdicts);
+            new ReportedStatus(number, status, amount, payouts, line).write(statuses);
             count++;
             if (!number.isFile() || number.account() == plan.controlAccount()) {
                 tally(number, status);

@@ -36,12 +36,12 @@ public final class AnswerReport {
         return effects[Effect.GIVEN_BACK.ordinal()];
     }
 
-    /** Number of verdicts that have ended nothing yet. */
+    /** Number of reported statuses that have ended nothing yet. */
     public long pending() {
         return effects[Effect.PENDING.ordinal()];
     }
 
-    /** Number of answers that a person must look at. */
+    /** Number of answers that an operator must look at. */
     public long problems() {
         return problems.count();
     }

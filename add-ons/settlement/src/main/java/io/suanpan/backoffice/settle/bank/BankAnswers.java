@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 
 /**
- * Books what the bank says about payouts, in answers and in statements, and what a person decides. A file can be applied any number of
+ * Books what the bank says about payouts, in answers and in statements, and what an operator decides. A file can be applied any number of
  * times, and files in any order. One thread.
  */
 public final class BankAnswers {
@@ -53,12 +53,13 @@ public final class BankAnswers {
     /**
      * Applies the statements of a day.
      *
-     * @param proved newest date with a proof. Up to the one that the first call names, lines only end open payouts: the books have all else
+     * @param proved newest date that has passed bank reconciliation. Up to the one that the first call names, lines only end open payouts:
+     *     the books have all else
      */
     public AnswerReport note(final StatementLines lines, final LocalDate proved) throws IOException {
-        try (Hearing hearing = new Hearing(books, plan, Path.of("statement-" + lines.day()), progress)) {
-            hearing.hear(lines, proved);
-            return hearing.finish();
+        try (PayoutStatusUpdater updater = new PayoutStatusUpdater(books, plan, Path.of("statement-" + lines.day()), progress)) {
+            updater.apply(lines, proved);
+            return updater.finish();
         }
     }
 
@@ -68,17 +69,17 @@ public final class BankAnswers {
      * @param agreed newest date on which the bank's balance agrees with the books, with all statements booked; null = the plan has none
      */
     public AnswerReport confirm(final LocalDate agreed) throws IOException {
-        try (Hearing hearing = new Hearing(books, plan, Path.of("rejections"), progress)) {
-            hearing.confirm(agreed, true);
-            return hearing.finish();
+        try (PayoutStatusUpdater updater = new PayoutStatusUpdater(books, plan, Path.of("rejections"), progress)) {
+            updater.confirm(agreed, true);
+            return updater.finish();
         }
     }
 
-    /** Books a person's decision on a payout, or on all payouts of a file that wait for one. */
+    /** Books an operator's decision on a payout, or on all payouts of a file that wait for one. */
     public AnswerReport decide(final PayoutNumber number, final Decision decision) throws IOException {
-        try (Hearing hearing = new Hearing(books, plan, Path.of(number.toString()), progress)) {
-            hearing.decide(number, decision);
-            return hearing.finish();
+        try (PayoutStatusUpdater updater = new PayoutStatusUpdater(books, plan, Path.of(number.toString()), progress)) {
+            updater.decide(number, decision);
+            return updater.finish();
         }
     }
 
@@ -86,27 +87,28 @@ public final class BankAnswers {
         if (BankFiles.isOne(file)) {
             return notification(file);
         }
-        try (Hearing hearing = new Hearing(books, plan, file, progress);
-            AnswerFile answer = AnswerFile.read(file, plan, hearing.problems)) {
-            hearing.hear(answer);
-            if (confirms && !hearing.hasStatements()) {
-                hearing.confirm(null, false);
+        try (PayoutStatusUpdater updater = new PayoutStatusUpdater(books, plan, file, progress);
+            AnswerFile answer = AnswerFile.read(file, plan, updater.problems)) {
+            updater.apply(answer);
+            if (confirms && !updater.hasStatements()) {
+                updater.confirm(null, false);
             }
-            return hearing.finish();
+            return updater.finish();
         }
     }
 
     private AnswerReport notification(final Path file) throws IOException {
-        try (Hearing hearing = new Hearing(books, plan, file, progress); StatementLines lines = new StatementLines(plan, null)) {
-            final RankedLines ranked = new RankedLines(books, lines::add);
+        try (PayoutStatusUpdater updater = new PayoutStatusUpdater(books, plan, file, progress);
+            StatementLines lines = new StatementLines(plan, null)) {
+            final BankChargeClassifier ranked = new BankChargeClassifier(books, lines::add);
             BankFiles.USUAL.read(file, entry -> {
                 if (entry.booked() && entry.currency().equals(plan.currency())) {
                     ranked.accept(entry);
                 }
             });
             ranked.flush();
-            hearing.hear(lines, null);
-            return hearing.finish();
+            updater.apply(lines, null);
+            return updater.finish();
         }
     }
 }

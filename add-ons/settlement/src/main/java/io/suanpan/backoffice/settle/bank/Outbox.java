@@ -1,8 +1,8 @@
 package io.suanpan.backoffice.settle.bank;
 
 import io.suanpan.backoffice.settle.plan.Plan;
-import io.suanpan.backoffice.settle.stored.Remark;
 import io.suanpan.backoffice.settle.stored.Run;
+import io.suanpan.backoffice.settle.stored.RunAttribute;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
@@ -63,7 +63,7 @@ public final class Outbox {
             .max(Comparator.naturalOrder()).orElse("");
     }
 
-    /** Forgets the newest date, because a person has said which files the bank has. */
+    /** Forgets the newest date, because an operator has said which files the bank has. */
     public void forgetNewest() throws IOException {
         DurableFiles.delete(directory.resolve(NEWEST));
     }
@@ -77,7 +77,7 @@ public final class Outbox {
         for (final Run run : runs.all()) {
             final List<Path> own = files.stream()
                 .filter(file -> file.getFileName().toString().matches(PAYOUTS + run.bookDate() + "\\.(csv|xml|xlsx|txt)")).toList();
-            if (runs.remarked(run, Remark.TAKEN) > 0) {
+            if (runs.attribute(run, RunAttribute.TAKEN) > 0) {
                 for (final Path file : own) {
                     returned.add(file.resolveSibling(RETURNED + file.getFileName() + ".do-not-send"));
                     DurableFiles.rename(file, returned.get(returned.size() - 1));

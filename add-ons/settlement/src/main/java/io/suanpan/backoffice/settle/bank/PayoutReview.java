@@ -7,8 +7,8 @@ import io.suanpan.backoffice.settle.stored.Evidence;
 import io.suanpan.backoffice.settle.stored.Payout;
 import io.suanpan.backoffice.settle.stored.PayoutBook;
 import io.suanpan.backoffice.settle.stored.PayoutState;
-import io.suanpan.backoffice.settle.stored.Remark;
 import io.suanpan.backoffice.settle.stored.Run;
+import io.suanpan.backoffice.settle.stored.RunAttribute;
 import io.suanpan.backoffice.settle.stored.Runs;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Looks at all payouts of a run together, after the evidence is noted. Only here does a rejection free money: it can be about a second
- * copy of the file, whatever its words are. One thread.
+ * Reviews all payouts of a run together, after the bank's statuses are recorded. A rejection can refer to a duplicate upload of the file,
+ * so only this review lets it release money. One thread.
  */
 public final class PayoutReview {
     private final PayoutBook book;
@@ -48,7 +48,7 @@ public final class PayoutReview {
         throws IOException {
         final Map<Long, List<Payout>> merchants = new HashMap<>();
         final PayoutBook book = new PayoutBook(books, plan);
-        for (final Run run : runs.all().stream().filter(each -> runs.isWatched(each, Remark.HARMLESS)).toList()) {
+        for (final Run run : runs.all().stream().filter(each -> runs.isWatched(each, RunAttribute.HARMLESS)).toList()) {
             final List<Payout> own = new ArrayList<>();
             book.walk(runs, run, payouts -> {
                 if (mayBook) {
@@ -57,7 +57,7 @@ public final class PayoutReview {
                 payouts.stream().filter(payout -> payout.holdsBackMerchant() || payout.question() != null).forEach(own::add);
             });
             if (mayBook && own.isEmpty()) {
-                runs.endWatch(plan, run, Remark.HARMLESS);
+                runs.endWatch(plan, run, RunAttribute.HARMLESS);
             }
             own.forEach(payout -> merchants.computeIfAbsent(payout.number.account(), any -> new ArrayList<>()).add(payout));
         }
@@ -65,7 +65,7 @@ public final class PayoutReview {
     }
 
     /**
-     * Confirms rejections and returns, or leaves them to a person. Returns the number of payouts that were given back.
+     * Confirms rejections and returns, or leaves them to an operator. Returns the number of payouts that were given back.
      *
      * @param agreed newest date on which the bank's balance agrees with the books; null = the plan has no statements
      */

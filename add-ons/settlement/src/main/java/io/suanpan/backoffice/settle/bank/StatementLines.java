@@ -3,8 +3,8 @@ package io.suanpan.backoffice.settle.bank;
 import io.suanpan.backoffice.camt.BankEntry;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Evidence;
-import io.suanpan.backoffice.settle.stored.LinePlace;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
+import io.suanpan.backoffice.settle.stored.StatementLineId;
 import io.suanpan.client.spool.Spool;
 import java.io.Closeable;
 import java.io.IOException;
@@ -31,7 +31,7 @@ public final class StatementLines implements Closeable {
         this.day = day;
     }
 
-    /** Takes a booked movement from {@link RankedLines}. */
+    /** Takes a booked movement from {@link BankChargeClassifier}. */
     public void add(final BankEntry entry) {
         final PayoutNumber number = PayoutNumber.of(entry);
         if (number == null || entry.amount() == 0 || entry.isCharge()) {
@@ -53,8 +53,8 @@ public final class StatementLines implements Closeable {
         return day;
     }
 
-    /** Ends the adding. Read the lines with {@link Verdict#read}. */
-    Spool verdicts() throws IOException {
+    /** Ends the adding. Read the lines with {@link ReportedStatus#read}. */
+    Spool statuses() throws IOException {
         files.forEach((number, sum) -> add(number, sum, 1));
         files.clear();
         return lines.rewind();
@@ -66,12 +66,12 @@ public final class StatementLines implements Closeable {
 
     /** Place of the first line; the others follow it. */
     long firstPlace() {
-        return LinePlace.first(day, hash);
+        return StatementLineId.first(day, hash);
     }
 
     private void add(final PayoutNumber number, final long amount, final long line) {
         try {
-            new Verdict(number, amount < 0 ? Evidence.DEBIT : Evidence.CREDIT, Math.abs(amount), count++, line).write(lines);
+            new ReportedStatus(number, amount < 0 ? Evidence.DEBIT : Evidence.CREDIT, Math.abs(amount), count++, line).write(lines);
             hash = (hash + (number + " " + amount).hashCode()) * 0x9E37_79B9;
         } catch (final IOException e) {
             throw new UncheckedIOException(e);

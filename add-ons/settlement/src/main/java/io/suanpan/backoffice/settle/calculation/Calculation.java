@@ -15,7 +15,7 @@ public record Calculation(long due, long released, long kept, long payout) {
     /**
      * Figures of a merchant's account and reserve.
      *
-     * @param cutoff      last book date whose takings are due
+     * @param cutoff      last book date whose proceeds are due
      * @param free        balance less holds
      * @param sales       sum of the sales that have become due
      * @param notDue      sum of the postings after the cutoff
@@ -41,7 +41,7 @@ public record Calculation(long due, long released, long kept, long payout) {
         return new Calculation(due, released, kept, payable - kept < terms.minimum() ? 0 : Math.min(most, payable - kept));
     }
 
-    /** Part of the due money that claims take. One that was borne after the cutoff counts, so that no later sale covers it. */
+    /** Part of the due money that claims take. One that was charged after the cutoff counts, so that no later sale covers it. */
     public static long withheld(final List<Claim> claims, final LocalDate cutoff, final long laterDebits) {
         return Math.addExact(sum(claims, claim -> claim.isOpen() && claim.reduces(cutoff)),
             Math.min(laterDebits, sum(claims, claim -> !claim.isOpen() && claim.reduces(cutoff))));

@@ -5,14 +5,14 @@ import java.util.Locale;
 import java.util.UUID;
 
 /**
- * Amount that a merchant loses if a channel is right about one difference.
+ * Amount that a merchant loses if a channel is right about one break.
  *
- * @param since   first book date whose takings it reduces
- * @param borne   book date on which the merchant's account has borne it; null = it has not
- * @param posting id of the sale, or of another posting of the difference
+ * @param since   first book date whose proceeds it reduces
+ * @param charged   book date on which the merchant's account was charged; null = not yet
+ * @param posting id of the sale, or of another posting of the break
  */
-public record Claim(long account, long amount, Cause cause, LocalDate since, LocalDate borne, UUID posting) {
-    /** Kind of the difference. Ledgers store the positions. */
+public record Claim(long account, long amount, Cause cause, LocalDate since, LocalDate charged, UUID posting) {
+    /** Kind of the break. Ledgers store the positions. */
     public enum Cause {
         /** The next bill can still have the sale. */
         SALE_NOT_YET_CONFIRMED,
@@ -32,11 +32,11 @@ public record Claim(long account, long amount, Cause cause, LocalDate since, Loc
     }
 
     public boolean isOpen() {
-        return borne == null;
+        return charged == null;
     }
 
-    /** Returns true if the takings up to a book date have money that the claim takes. */
+    /** Returns true if the proceeds up to a book date have money that the claim takes. */
     public boolean reduces(final LocalDate cutoff) {
-        return !since.isAfter(cutoff) && (isOpen() || borne.isAfter(cutoff));
+        return !since.isAfter(cutoff) && (isOpen() || charged.isAfter(cutoff));
     }
 }

@@ -50,7 +50,7 @@ public record Cycle(Kind kind, int number) {
         return number < least || number > most ? null : new Cycle(kind, number);
     }
 
-    /** Last book date whose takings are due when a date is settled. It never goes back from one date to the next. */
+    /** Last book date whose proceeds are due when a date is settled. It never goes back from one date to the next. */
     public LocalDate cutoff(final LocalDate settled, final BankCalendar calendar) {
         final LocalDate payday = calendar.atOrBefore(settled.plusDays(1));
         return switch (kind) {

@@ -250,7 +250,7 @@ public final class Plan {
         return kinds;
     }
 
-    /** Cutoffs of all cycles in the settlement of a date. A cutoff is the last book date whose takings are due. */
+    /** Cutoffs of all cycles in the settlement of a date. A cutoff is the last book date whose proceeds are due. */
     public List<LocalDate> cutoffs(final LocalDate date) {
         return terms().stream().map(each -> each.cycle().cutoff(date, calendar())).distinct().toList();
     }

@@ -25,10 +25,10 @@ public record AttributionNote(UUID item, long channel, LocalDate since) {
 
     /** Encodes that kind. */
     public static Command ofSuspenseAccount(final Plan plan, final UUID id, final long account) {
-        return Board.note(plan, id).userData64(account);
+        return NoteAccount.note(plan, id).userData64(account);
     }
 
     public Command toCommand(final Plan plan, final UUID id) {
-        return Board.note(plan, id).userData128(item).userData64(channel).userData32((int) since.toEpochDay());
+        return NoteAccount.note(plan, id).userData128(item).userData64(channel).userData32((int) since.toEpochDay());
     }
 }

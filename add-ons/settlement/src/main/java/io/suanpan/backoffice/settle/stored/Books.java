@@ -27,10 +27,13 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Requests of a settlement or a night to its node. Each has an answer of the ledger, or ends in a {@link SettleException}. Thread-safe. */
+/**
+ * Access of settlement and the end-of-day run to their node. Each call returns the ledger's answer, or throws a {@link SettleException}.
+ * Thread-safe.
+ */
 public final class Books implements Records {
     /** Records or commands of one request. */
-    public static final int PORTION = 2_048;
+    public static final int BATCH = 2_048;
     /** Most rows that one request asks for: the least room that a node has for them. */
     public static final int ROWS = 8_190;
 
@@ -71,7 +74,7 @@ public final class Books implements Records {
                 return client.execute(request);
             } catch (final UnansweredException e) {
                 if (tries == MOST_TRIES || !e.getMessage().contains(Reason.PAGES_EXHAUSTED.text())) {
-                    throw new SettleException("the node does not answer a read: " + e.getMessage() + cure(e.getMessage()) + REPEAT, null,
+                    throw new SettleException("the node does not answer a read: " + e.getMessage() + fix(e.getMessage()) + REPEAT, null,
                         e);
                 }
                 LockSupport.parkNanos(PAUSE_NS);
@@ -189,7 +192,7 @@ public final class Books implements Records {
     /** Returns true if an account has moved no money from the beginning of a book date until a time. Needs no row before that. */
     public boolean hasRested(final long account, final LocalDate since, final long untilNs) {
         final Balances closing = closing(account, since.minusDays(1));
-        final Standing later = closing == null ? null : Standing.before(this, account, untilNs);
+        final PastBalances later = closing == null ? null : PastBalances.before(this, account, untilNs);
         return later != null && later.debitsPosted() == closing.debitsPosted() && later.creditsPosted() == closing.creditsPosted();
     }
 
@@ -232,10 +235,10 @@ public final class Books implements Records {
     }
 
     public static SettleException declined(final String what, final Outcome outcome) {
-        return new SettleException(what + " was declined as " + outcome.text() + cure(outcome.text()) + REPEAT);
+        return new SettleException(what + " was declined as " + outcome.text() + fix(outcome.text()) + REPEAT);
     }
 
-    private static String cure(final String answer) {
+    private static String fix(final String answer) {
         if (answer.contains(Reason.OUT_OF_BOUNDS.text())) {
             return ": SUANPAN_KEY must be an API key with no restrictions except --ledgers";
         }

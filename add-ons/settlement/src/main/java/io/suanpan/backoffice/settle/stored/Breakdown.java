@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
- * Figures that explain one payout, as notes on the {@link Board}. No payout depends on them. The usual payout takes one note, because
+ * Figures that explain one payout, as notes on the {@link NoteAccount}. No payout depends on them. The usual payout takes one note, because
  * zeros at the end are left out.
  *
  * <pre>{@code
@@ -37,23 +37,24 @@ public record Breakdown(Map<Line, Long> lines, long withheld, List<Claim> claims
         final List<Claim> claims) {
         final long[] numbers = LongStream.concat(
             LongStream.concat(STORED.stream().mapToLong(line -> lines[line.ordinal()]), LongStream.of(withheld)),
-            Board.encode(claims.stream().sorted(Comparator.comparingLong(claim -> -claim.amount())).limit(MOST_CLAIMS).toList())).toArray();
+            NoteAccount.encode(claims.stream().sorted(Comparator.comparingLong(claim -> -claim.amount())).limit(MOST_CLAIMS).toList()))
+            .toArray();
         int length = numbers.length;
         while (claims.isEmpty() && length > 0 && numbers[length - 1] == 0) {
             length--;
         }
-        return Board.notes(plan, part -> id(number, part), Arrays.copyOf(numbers, length));
+        return NoteAccount.notes(plan, part -> id(number, part), Arrays.copyOf(numbers, length));
     }
 
     /** Null = the payout has none, because an earlier release has made it. */
     static Breakdown read(final Records books, final long control, final PayoutNumber number) {
-        final long[] numbers = Board.numbers(books, control, part -> id(number, part));
+        final long[] numbers = NoteAccount.numbers(books, control, part -> id(number, part));
         if (numbers == null) {
             return null;
         }
         final long[] figures = Arrays.copyOf(numbers, STORED.size() + 1);
         return new Breakdown(STORED.stream().collect(Collectors.toMap(line -> line, line -> figures[STORED.indexOf(line)])),
-            figures[STORED.size()], Board.decode(numbers, figures.length));
+            figures[STORED.size()], NoteAccount.decode(numbers, figures.length));
     }
 
     /** Payout whose first note has an id; null = it is another id. */

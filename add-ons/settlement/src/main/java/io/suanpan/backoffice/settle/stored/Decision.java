@@ -2,7 +2,7 @@ package io.suanpan.backoffice.settle.stored;
 
 import java.util.Locale;
 
-/** A person's word on a payout, after asking the bank. */
+/** Decision of an operator on a payout, after asking the bank. */
 public enum Decision {
     /** The merchant has the money. */
     PAID(Evidence.PAID, PayoutState.PAID),

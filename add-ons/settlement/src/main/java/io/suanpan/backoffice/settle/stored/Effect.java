@@ -2,7 +2,7 @@ package io.suanpan.backoffice.settle.stored;
 
 import java.util.Locale;
 
-/** Effect of a verdict on the books. */
+/** Effect of a reported status on the books. */
 public enum Effect {
     /** The payout was captured. */
     PAID,

@@ -2,7 +2,7 @@ package io.suanpan.backoffice.settle.stored;
 
 import java.util.regex.Pattern;
 
-/** Kind of news about a payout. Ledgers store the positions of the constants. */
+/** Kind of information that the bank gives about a payout. Ledgers store the ordinals of the constants. */
 public enum Evidence {
     /** An answer says that the bank will pay. */
     ACCEPTED,
@@ -25,7 +25,7 @@ public enum Evidence {
 
     private static final Pattern DUPLICATE = Pattern.compile("\\b(AM05|DU0[1-5])\\b|dupl|doppel|重复", Pattern.CASE_INSENSITIVE);
 
-    /** The evidence, given the bank's reason. A known word only calls a person sooner: no rejection frees money by itself. */
+    /** The evidence, given the bank's reason. A known word only calls an operator sooner: no rejection frees money by itself. */
     public Evidence because(final String reason) {
         return this == REJECTED && DUPLICATE.matcher(reason).find() ? DOUBTFUL : this;
     }

@@ -14,6 +14,7 @@ public final class Notes {
             return false;
         }
         final UUID id = new UUID(posting.id().hi(), posting.id().lo());
-        return Step.of(id) != null || posting.credit().accountId() == Board.account(posting.ledger()) || Suspects.isNote(id, posting);
+        return Step.of(id) != null || posting.credit().accountId() == NoteAccount.account(posting.ledger())
+            || PossibleReturns.isNote(id, posting);
     }
 }

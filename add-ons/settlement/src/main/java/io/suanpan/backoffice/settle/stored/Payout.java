@@ -45,7 +45,7 @@ public final class Payout {
     String obstacle;
 
     /** Read only for a returned payout. */
-    Suspects suspects = Suspects.NONE;
+    PossibleReturns possibleReturns = PossibleReturns.NONE;
     private PayoutState state = PayoutState.WRITTEN;
     private Reach reach = Reach.ALONE;
     private int evidence;
@@ -71,7 +71,7 @@ public final class Payout {
         creditLine = lines.creditLine();
     }
 
-    /** Returns true if the hold was ended without a note: by a plain answer, an earlier release or a person. */
+    /** Returns true if the hold was ended without a note: by a plain answer, an earlier release or an operator. */
     boolean isAheadOfNotes() {
         return money != Money.HELD && (state == PayoutState.WRITTEN || state == PayoutState.ACCEPTED || state == PayoutState.REJECTED
             || (state == PayoutState.GIVEN_BACK && money == Money.AT_BANK && !has(Evidence.PAID) && !has(Evidence.RETURNED)));
@@ -85,7 +85,7 @@ public final class Payout {
     }
 
     /** Takes evidence, unless it has had that kind. */
-    public void hear(final Evidence news) {
+    public void apply(final Evidence news) {
         if (!has(news)) {
             final boolean mayBeOfCopy = has(Evidence.ODD_LINE) && (news == Evidence.CREDIT || news == Evidence.RETURNED);
             evidence |= news.bit();
@@ -93,47 +93,47 @@ public final class Payout {
         }
     }
 
-    public void hearRejection(final Reach its, final boolean isFileAccepted) {
+    public void applyRejection(final Reach its, final boolean isFileAccepted) {
         if (!has(Evidence.REJECTED)) {
             if (isFileAccepted && its != Reach.EXCEPTION) {
-                hear(Evidence.ACCEPTED);
+                apply(Evidence.ACCEPTED);
             }
             reach = its;
-            hear(Evidence.REJECTED);
+            apply(Evidence.REJECTED);
         }
     }
 
     /** Takes good news about the whole file. It does not overrule a rejection that names this payout. */
-    public void hearOfFile(final Evidence news) {
+    public void applyFileStatus(final Evidence news) {
         if (!has(Evidence.REJECTED) || reach == Reach.WHOLE_FILE) {
-            hear(news);
+            apply(news);
         } else if (reach == Reach.ALONE) {
-            hear(Evidence.ACCEPTED);
+            apply(Evidence.ACCEPTED);
         }
     }
 
-    /** Takes a debit of a statement, at a {@link LinePlace}. */
-    public void hearDebit(final long amount, final long line) {
-        if (amount != hold.amount() || LinePlace.areTwo(debitLine, line)) {
-            hear(Evidence.ODD_LINE);
+    /** Takes a debit of a statement, at a {@link StatementLineId}. */
+    public void applyDebit(final long amount, final long line) {
+        if (amount != hold.amount() || StatementLineId.areTwo(debitLine, line)) {
+            apply(Evidence.ODD_LINE);
         } else if (isNews(debitLine, line)) {
             debitLine = line;
             isChanged = true;
-            hear(Evidence.DEBIT);
+            apply(Evidence.DEBIT);
         }
     }
 
     /** A credit of less than half is more likely another payment that quotes the number than a return less a fee. */
-    public void hearCredit(final long amount, final long line) {
-        if (amount > hold.amount() || amount < hold.amount() - amount || LinePlace.areTwo(creditLine, line)) {
-            hear(Evidence.ODD_LINE);
+    public void applyCredit(final long amount, final long line) {
+        if (amount > hold.amount() || amount < hold.amount() - amount || StatementLineId.areTwo(creditLine, line)) {
+            apply(Evidence.ODD_LINE);
         } else if (has(Evidence.CREDIT) && fee != hold.amount() - amount) {
-            hear(Evidence.ODD_LINE);
+            apply(Evidence.ODD_LINE);
         } else if (isNews(creditLine, line)) {
             creditLine = line;
             isChanged = true;
             fee = hold.amount() - amount;
-            hear(Evidence.CREDIT);
+            apply(Evidence.CREDIT);
         }
     }
 
@@ -181,7 +181,7 @@ public final class Payout {
 
     /** Day of the statement with its debit; null = there is none. */
     public LocalDate debitDay() {
-        return LinePlace.day(debitLine);
+        return StatementLineId.day(debitLine);
     }
 
     /** Returns true if the bank has said both yes and no. */
@@ -197,8 +197,8 @@ public final class Payout {
 
     /** Returns true if the merchant's account may have money that the bank has paid or kept. */
     public boolean holdsBackMerchant() {
-        return state == PayoutState.MISMATCHED || suspects().suspend(this)
-            || (state == PayoutState.RETURNED && !isBooked() && !suspects.delayReturn())
+        return state == PayoutState.MISMATCHED || possibleReturns().suspend(this)
+            || (state == PayoutState.RETURNED && !isBooked() && !possibleReturns.delayReturn())
             || (money == Money.WITH_MERCHANT && (state.needsPerson() || !isBooked()));
     }
 
@@ -207,12 +207,12 @@ public final class Payout {
         return state == PayoutState.RETURNING && has(Evidence.ODD_RETURN) && !has(Evidence.RETURNED);
     }
 
-    /** Matter for a person; null = there is none. */
+    /** Matter for an operator; null = there is none. */
     public String problem() {
-        if (suspects().suspend(this)) {
+        if (possibleReturns().suspend(this)) {
             return question();
         }
-        if (!isBooked() && !suspects().delayReturn()) {
+        if (!isBooked() && !possibleReturns().delayReturn()) {
             return "is " + state.text() + ", but that cannot be booked" + (obstacle == null ? "" : ": " + obstacle);
         }
         if (isReturnInDoubt()) {
@@ -226,13 +226,13 @@ public final class Payout {
 
     /** Matter of a transfer that can be its return; null = there is none. Unless it is a {@link #problem}, all other money is paid. */
     public String question() {
-        return suspects().question(this);
+        return possibleReturns().question(this);
     }
 
     /** Decisions that can end its {@link #problem} or {@link #question}. */
     public List<Decision> choices() {
         if (question() != null) {
-            return suspects.repeats().isEmpty() ? List.of(Decision.BOOKED, Decision.DEPOSIT) : List.of(Decision.DEPOSIT);
+            return possibleReturns.repeats().isEmpty() ? List.of(Decision.BOOKED, Decision.DEPOSIT) : List.of(Decision.DEPOSIT);
         }
         if (isReturnInDoubt()) {
             return List.of(Decision.PAID, Decision.RETURNED);
@@ -242,7 +242,7 @@ public final class Payout {
 
     /** Claims for the transfers that may repeat its return. */
     public List<Claim> claims() {
-        return suspects().repeats().stream().map(row -> new Claim(number.account(), ReturnsByHand.net(row), Claim.Cause.REFUND,
+        return possibleReturns().repeats().stream().map(row -> new Claim(number.account(), ManualReturns.net(row), Claim.Cause.REFUND,
             Objects.requireNonNullElse(row.bookDate(), LocalDate.EPOCH), null, row.id())).toList();
     }
 
@@ -264,12 +264,12 @@ public final class Payout {
         return step.id(number.bookDate(), number.account(), attempt);
     }
 
-    private Suspects suspects() {
-        return state.freesMoney() ? suspects : Suspects.NONE;
+    private PossibleReturns possibleReturns() {
+        return state.freesMoney() ? possibleReturns : PossibleReturns.NONE;
     }
 
     /** The line of a daily statement takes the place of a notification's. */
     private static boolean isNews(final long known, final long line) {
-        return known == 0 || (LinePlace.day(known) == null && LinePlace.day(line) != null);
+        return known == 0 || (StatementLineId.day(known) == null && StatementLineId.day(line) != null);
     }
 }

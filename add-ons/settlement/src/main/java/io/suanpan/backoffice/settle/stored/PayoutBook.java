@@ -37,15 +37,15 @@ public final class PayoutBook {
 
     /** Passes on all payouts of a run. */
     public void walk(final Runs runs, final Run run, final Reader reader) throws IOException {
-        final List<Payout> portion = new ArrayList<>();
+        final List<Payout> batch = new ArrayList<>();
         try {
             runs.payouts(run, hold -> {
-                portion.add(new Payout(new PayoutNumber(run.bookDate(), hold.debitAccountId(), false), hold));
-                if (portion.size() == Books.PORTION) {
-                    pass(portion, reader);
+                batch.add(new Payout(new PayoutNumber(run.bookDate(), hold.debitAccountId(), false), hold));
+                if (batch.size() == Books.BATCH) {
+                    pass(batch, reader);
                 }
             });
-            pass(portion, reader);
+            pass(batch, reader);
         } catch (final UncheckedIOException e) {
             throw e.getCause();
         }
@@ -68,9 +68,9 @@ public final class PayoutBook {
         final List<Run> watched = changed.stream().filter(payout -> !payout.state().isPlain() || payout.money == Payout.Money.WITH_MERCHANT)
             .map(payout -> payout.number.bookDate()).distinct().map(runs::of).toList();
         final List<Command> commands = new ArrayList<>();
-        watched.forEach(run -> commands.add(runs.remark(plan, run, Remark.WATCHED, 0)));
+        watched.forEach(run -> commands.add(runs.attributeMark(plan, run, RunAttribute.WATCHED, 0)));
         changed.forEach(payout -> commands.add(payout.toNote()));
-        watched.forEach(run -> commands.add(runs.remark(plan, run, Remark.WATCHED, 0))); // for a review that has begun meanwhile
+        watched.forEach(run -> commands.add(runs.attributeMark(plan, run, RunAttribute.WATCHED, 0))); // a review may have begun
         books.require("a note on a payout", commands);
         final List<Payout.Money> before = payouts.stream().map(payout -> payout.money).toList();
         endHolds(payouts.stream().filter(payout -> payout.money == Payout.Money.HELD && !payout.isBooked()).toList());
@@ -84,21 +84,21 @@ public final class PayoutBook {
         return effects;
     }
 
-    /** Takes a person's word on the transfers that can be a payout's return. {@link #write} must follow. */
+    /** Takes an operator's word on the transfers that can be a payout's return. {@link #write} must follow. */
     public void decideTransfers(final Payout payout, final Decision decision) {
-        final Suspects suspects = Suspects.read(books, payout);
-        if (suspects.areUnknown()) {
+        final PossibleReturns possibleReturns = PossibleReturns.read(books, payout);
+        if (possibleReturns.areUnknown()) {
             throw new SettleException("no transfer needs a decision for " + payout.number + ". Nothing was done");
         }
         if (payout.question() == null) {
             return;
         }
-        final Transfer posting = suspects.guess() == null ? null : books.record(suspects.booking.otherId());
+        final Transfer posting = possibleReturns.guess() == null ? null : books.record(possibleReturns.booking.otherId());
         final boolean isRefunded = posting != null && posting.refunded() == posting.amount();
-        if (decision == Decision.BOOKED && (isRefunded || !suspects.repeats().isEmpty())) {
+        if (decision == Decision.BOOKED && (isRefunded || !possibleReturns.repeats().isEmpty())) {
             throw new SettleException("settlement has given back " + payout.number + " too. Reverse your transfers, or use --as deposit");
         }
-        if (decision == Decision.BOOKED && suspects.delayReturn()) {
+        if (decision == Decision.BOOKED && possibleReturns.delayReturn()) {
             payout.decide(Decision.PAID);
             return;
         }
@@ -106,14 +106,14 @@ public final class PayoutBook {
             // The ledger refunds a posting only up to its amount, so the id can be new each time.
             books.require("the return of " + payout.number, List.of(Command.refund(posting.id()).id(UUID.randomUUID())));
         }
-        books.require("a note on a payout", suspects.answer(payout, decision == Decision.DEPOSIT));
-        payout.suspects = Suspects.read(books, payout);
+        books.require("a note on a payout", possibleReturns.answer(payout, decision == Decision.DEPOSIT));
+        payout.possibleReturns = PossibleReturns.read(books, payout);
     }
 
-    private void pass(final List<Payout> portion, final Reader reader) {
+    private void pass(final List<Payout> batch, final Reader reader) {
         try {
-            reader.onPayouts(stored.complete(portion));
-            portion.clear();
+            reader.onPayouts(stored.complete(batch));
+            batch.clear();
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -169,19 +169,19 @@ public final class PayoutBook {
     }
 
     private void giveBack(final Payout payout, final Transfer posting, final List<Transfer> returns) {
-        final Suspects known = Suspects.read(books, payout);
-        final ReturnsByHand.Found byHand = ReturnsByHand.before(books, payout, posting, known.deposits);
-        books.require("a note on a payout", known.ask(payout, byHand.suspects()));
+        final PossibleReturns known = PossibleReturns.read(books, payout);
+        final ManualReturns.Found byHand = ManualReturns.before(books, payout, posting, known.deposits);
+        books.require("a note on a payout", known.ask(payout, byHand.possibleReturns()));
         if (byHand.used() != null) {
-            final long amount = ReturnsByHand.net(byHand.used());
+            final long amount = ManualReturns.net(byHand.used());
             send(payout, Step.RETURN, returns,
                 Command.refund(posting.id()).amount(posting.amount() - amount).userData64(amount).userData128(byHand.used().id()));
-        } else if (byHand.suspects().isEmpty()) {
+        } else if (byHand.possibleReturns().isEmpty()) {
             send(payout, Step.RETURN, returns, Command.refund(posting.id()));
         } else {
             payout.obstacle = "a transfer may have given it back already";
         }
-        payout.suspects = Suspects.read(books, payout);
+        payout.possibleReturns = PossibleReturns.read(books, payout);
     }
 
     private static Command toBank(final Transfer hold, final long amount) {

@@ -6,7 +6,7 @@ import java.util.UUID;
 /**
  * Data of a payout's note about the bank's statements. {@link Payout} writes the notes.
  *
- * @param debitLine  {@link LinePlace} of the payout's debit; 0 = no statement has it
+ * @param debitLine  {@link StatementLineId} of the payout's debit; 0 = no statement has it
  * @param creditLine the same for the credit of its return
  * @param fee        amount that the bank has kept of the return
  */

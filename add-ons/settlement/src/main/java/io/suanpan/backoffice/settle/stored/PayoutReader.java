@@ -67,18 +67,18 @@ public final class PayoutReader {
     }
 
     private void readMoney(final Payout payout, final boolean mayBeUndone) {
-        final int takings = (payout.isCaptured() ? 1 : 0) + (mayBeUndone ? done(payout, Step.LATE).size() : 0);
+        final int proceeds = (payout.isCaptured() ? 1 : 0) + (mayBeUndone ? done(payout, Step.LATE).size() : 0);
         if (mayBeUndone) {
-            payout.money = takings > done(payout, Step.RETURN).size() ? Payout.Money.AT_BANK : Payout.Money.WITH_MERCHANT;
+            payout.money = proceeds > done(payout, Step.RETURN).size() ? Payout.Money.AT_BANK : Payout.Money.WITH_MERCHANT;
         }
         if (payout.isAheadOfNotes()) {
             final boolean isOfFile = !payout.isCaptured()
                 && done(payout, Step.GIVE_BACK).stream().allMatch(release -> release.userData32() == OF_FILE);
-            payout.catchUp(takings > 0, isOfFile ? Payout.Reach.WHOLE_FILE : Payout.Reach.EXCEPTION);
+            payout.catchUp(proceeds > 0, isOfFile ? Payout.Reach.WHOLE_FILE : Payout.Reach.EXCEPTION);
         }
         payout.isFeeBooked = payout.fee() > 0 && !done(payout, Step.RETURN_FEE).isEmpty();
-        if (payout.state().freesMoney() && takings > 0) {
-            payout.suspects = Suspects.read(books, payout);
+        if (payout.state().freesMoney() && proceeds > 0) {
+            payout.possibleReturns = PossibleReturns.read(books, payout);
         }
     }
 }

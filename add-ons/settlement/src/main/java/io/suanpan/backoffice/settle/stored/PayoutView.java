@@ -32,7 +32,7 @@ public final class PayoutView {
     private final Source books;
     private final JsonBytes json;
     private final PayoutReader reader;
-    private final NoticeReader notices;
+    private final PublishedPlans notices;
 
     /** Books of a node. */
     public interface Source extends Records {
@@ -50,7 +50,7 @@ public final class PayoutView {
         this.books = books;
         this.json = json;
         reader = new PayoutReader(books);
-        notices = new NoticeReader(books);
+        notices = new PublishedPlans(books);
     }
 
     /** Writes the fields of a payout. Returns false if there is none. */
@@ -82,7 +82,7 @@ public final class PayoutView {
     /** Writes the payouts of all merchants, newest first. Returns the time at which the next page begins; 0 = there is none. */
     public long writeAll(final long firstDay, final long toNs, final int limit, final Predicate<PayoutNumber> isWanted) {
         final List<Transfer> notes = books.ledgers().stream().filter(ledger -> ledger > 0 && ledger <= LAST_CURRENCY)
-            .flatMap(ledger -> books.credits(Board.account(ledger), toNs, NOTES_A_PAGE).stream())
+            .flatMap(ledger -> books.credits(NoteAccount.account(ledger), toNs, NOTES_A_PAGE).stream())
             .sorted(Comparator.comparingLong(note -> -note.timestampNs())).limit(NOTES_A_PAGE)
             .takeWhile(note -> note.bookDate() != null && note.bookDate().toEpochDay() > firstDay).toList();
         json.name("payouts").startArray();
@@ -97,9 +97,9 @@ public final class PayoutView {
         return read == notes.size() && read < NOTES_A_PAGE ? 0 : notes.get(read - 1).timestampNs() - 1;
     }
 
-    /** Writes the terms of a merchant, if a night has published them, with the next payday for the takings of a book date. */
-    public void writeTerms(final long account, final LocalDate takings) {
-        final NoticeReader.Published found = notices.terms(account);
+    /** Writes the terms of a merchant, if an end-of-day run has published them, with the next payday for the proceeds of a book date. */
+    public void writeTerms(final long account, final LocalDate proceeds) {
+        final PublishedPlans.Published found = notices.terms(account);
         if (found == null) {
             return;
         }
@@ -113,11 +113,11 @@ public final class PayoutView {
         if (found.reserveAccount() != 0) {
             json.name("reserve_account_id").unsigned(found.reserveAccount());
         }
-        final Transfer arrears = books.record(Step.ARREARS.id(settled, account));
-        if (arrears.result() == Reason.OK) {
-            json.name("held_back").text(word(Arrears.of(arrears)));
+        final Transfer unpaid = books.record(Step.ARREARS.id(settled, account));
+        if (unpaid.result() == Reason.OK) {
+            json.name("held_back").text(word(UnpaidReason.of(unpaid)));
         }
-        final LocalDate payday = notices.payday(found, takings, settled);
+        final LocalDate payday = notices.payday(found, proceeds, settled);
         if (payday != null) {
             json.name("payday").text(payday.toString());
         }

@@ -35,9 +35,9 @@ public final class Runs {
     private final boolean areWhole;
     private final NavigableMap<LocalDate, Run> runs = new TreeMap<>();
     private final Set<LocalDate> delivered = new HashSet<>();
-    /** Newest number of each remark; for {@link Remark#WATCHED}, the count of its marks. */
-    private final Map<LocalDate, Map<Remark, Long>> remarks = new HashMap<>();
-    /** Marks of {@link Remark#WITHHELD}, by their times. */
+    /** Newest value of each attribute; for {@link RunAttribute#WATCHED}, the count of its marks. */
+    private final Map<LocalDate, Map<RunAttribute, Long>> attributes = new HashMap<>();
+    /** Marks of {@link RunAttribute#WITHHELD}, by their times. */
     private final NavigableMap<Long, Transfer> withholdings = new TreeMap<>();
     /** Newest mark of {@link Step#RESTORED}; null = there is none. */
     private StatementRow restored;
@@ -85,7 +85,7 @@ public final class Runs {
         return value(runs.lastEntry());
     }
 
-    /** Whether the ledger was restored, and can lack runs about which no person has told it. */
+    /** Whether the ledger was restored, and can lack runs about which no operator has told it. */
     public boolean mayLackRuns() {
         return books.epochNs() > Math.max(restored == null ? 0 : restored.timestampNs(), runs.isEmpty() ? 0 : last().begunNs());
     }
@@ -113,8 +113,9 @@ public final class Runs {
 
     /** Tries to end a run with the files of this process. */
     public Runs end(final Plan plan, final Run run, final Totals sums, final long bankFile, final long problems, final int nonce) {
-        books.send(List.of(remark(plan, run, Remark.SHORT_IDS, 0), remark(plan, run, Remark.SUMS, sums.line(Line.FEES))
-            .userData128(new UUID(sums.line(Line.PAYMENTS), sums.line(Line.REFUNDS) + sums.line(Line.CHARGEBACKS)))));
+        books.send(
+            List.of(attributeMark(plan, run, RunAttribute.SHORT_IDS, 0), attributeMark(plan, run, RunAttribute.SUMS, sums.line(Line.FEES))
+                .userData128(new UUID(sums.line(Line.PAYMENTS), sums.line(Line.REFUNDS) + sums.line(Line.CHARGEBACKS)))));
         return mark(plan, run.bankAccount(), nextTurn(run).userData32(nonce).userData64(sums.total())
             .userData128(new UUID(bankFile, sums.payouts() << Integer.SIZE | problems)));
     }
@@ -127,9 +128,9 @@ public final class Runs {
         mark(plan, run.bankAccount(), Command.transfer().id(books.attempt(Step.DELIVERED, run.bookDate(), control, 0).id()));
     }
 
-    /** Notes whether the bank files of some runs have left the output directory. */
+    /** Notes whether the bank files of some runs have left the output directory. After a decline, the next run tries again. */
     public void markTaken(final Plan plan, final List<Run> some, final boolean isTaken) {
-        some.forEach(run -> books.send(remark(plan, run, Remark.TAKEN, isTaken ? 1 : 0))); // after a decline, the next run tries again
+        some.forEach(run -> books.send(attributeMark(plan, run, RunAttribute.TAKEN, isTaken ? 1 : 0)));
     }
 
     /** Identity of the ledger, as text. */
@@ -156,7 +157,7 @@ public final class Runs {
         final SplittableRandom numbers = new SplittableRandom(before == null ? control : before.timestampNs());
         UUID id;
         do {
-            id = Step.REMARK.id(LocalDate.EPOCH, numbers.nextLong() & Long.MAX_VALUE, Remark.WITHHELD.ordinal());
+            id = Step.ATTRIBUTE.id(LocalDate.EPOCH, numbers.nextLong() & Long.MAX_VALUE, RunAttribute.WITHHELD.ordinal());
         } while (books.record(id).result() == Reason.DECLINED);
         final Outcome outcome = books
             .send(asMark(plan, plan.bankAccount(), Command.transfer().id(id).userData64(series).userData128(dates)));
@@ -168,16 +169,16 @@ public final class Runs {
 
     /** First book date that a run has paid without its bill; null = it had all bills. */
     public LocalDate unreconciledFrom(final Run run) {
-        return remarked(run, Remark.UNRECONCILED) < 0 ? null : LocalDate.ofEpochDay(remarked(run, Remark.UNRECONCILED));
+        return attribute(run, RunAttribute.UNRECONCILED) < 0 ? null : LocalDate.ofEpochDay(attribute(run, RunAttribute.UNRECONCILED));
     }
 
     public boolean hasShortIds(final Run run) {
-        return remarked(run, Remark.SHORT_IDS) >= 0;
+        return attribute(run, RunAttribute.SHORT_IDS) >= 0;
     }
 
     /** Returns true if a payout has left its usual way, and no review has closed its run. */
     public boolean hasUnusualPayouts() {
-        return runs.values().stream().anyMatch(run -> isWatched(run, Remark.CLOSED));
+        return runs.values().stream().anyMatch(run -> isWatched(run, RunAttribute.CLOSED));
     }
 
     /** Returns true if the bank should have executed the file of a run before a day, and has said nothing about it. */
@@ -188,37 +189,38 @@ public final class Runs {
 
     /** Returns true if the bank has said nothing about the file of a run. */
     public boolean isUnanswered(final Plan plan, final Run run) {
-        return remarked(run, Remark.ACCEPTED) < 0 && new PayoutBook(books, plan).areAllWritten(this, run);
+        return attribute(run, RunAttribute.ACCEPTED) < 0 && new PayoutBook(books, plan).areAllWritten(this, run);
     }
 
-    /** Number of a remark; -1 = the run has none. */
-    public long remarked(final Run run, final Remark remark) {
-        return remarks.getOrDefault(run.bookDate(), Map.of()).getOrDefault(remark, -1L);
+    /** Value of an attribute; -1 = the run has none. */
+    public long attribute(final Run run, final RunAttribute attribute) {
+        return attributes.getOrDefault(run.bookDate(), Map.of()).getOrDefault(attribute, -1L);
     }
 
     /** Whether a payout of the run has left its usual way since the last review with an end. */
-    public boolean isWatched(final Run run, final Remark end) {
-        return remarked(run, Remark.WATCHED) > Math.max(remarked(run, end), remarked(run, Remark.CLOSED));
+    public boolean isWatched(final Run run, final RunAttribute end) {
+        return attribute(run, RunAttribute.WATCHED) > Math.max(attribute(run, end), attribute(run, RunAttribute.CLOSED));
     }
 
-    public void endWatch(final Plan plan, final Run run, final Remark end) {
-        books.require("a mark", List.of(remark(plan, run, end, remarked(run, Remark.WATCHED))));
+    public void endWatch(final Plan plan, final Run run, final RunAttribute end) {
+        books.require("a mark", List.of(attributeMark(plan, run, end, attribute(run, RunAttribute.WATCHED))));
     }
 
     /** First day whose statement decides payouts; null = no statement was booked. */
     public LocalDate firstStatement() {
-        return remarks.values().stream().filter(ofRun -> ofRun.containsKey(Remark.STATEMENTS))
-            .map(ofRun -> LocalDate.ofEpochDay(ofRun.get(Remark.STATEMENTS))).min(LocalDate::compareTo).orElse(null);
+        return attributes.values().stream().filter(ofRun -> ofRun.containsKey(RunAttribute.STATEMENTS))
+            .map(ofRun -> LocalDate.ofEpochDay(ofRun.get(RunAttribute.STATEMENTS))).min(LocalDate::compareTo).orElse(null);
     }
 
-    public Command remark(final Plan plan, final Run run, final Remark remark, final long number) {
-        final UUID id = Step.REMARK.id(run.bookDate(), UUID.randomUUID().getLeastSignificantBits() & Long.MAX_VALUE, remark.ordinal());
+    public Command attributeMark(final Plan plan, final Run run, final RunAttribute attribute, final long number) {
+        final UUID id = Step.ATTRIBUTE.id(run.bookDate(), UUID.randomUUID().getLeastSignificantBits() & Long.MAX_VALUE,
+            attribute.ordinal());
         return asMark(plan, run.bankAccount(), Command.transfer().id(id).userData64(number));
     }
 
-    /** Makes a remark. Returns the runs as they are afterwards. */
-    public Runs with(final Plan plan, final Run run, final Remark remark, final long number) {
-        return mark(plan, run.bankAccount(), remark(plan, run, remark, number));
+    /** Sets an attribute. Returns the runs as they are afterwards. */
+    public Runs with(final Plan plan, final Run run, final RunAttribute attribute, final long number) {
+        return mark(plan, run.bankAccount(), attributeMark(plan, run, attribute, number));
     }
 
     /** Passes on the holds of a run's payouts, with their present status. */
@@ -284,12 +286,13 @@ public final class Runs {
             delivered.add(Step.date(row.id()));
         } else if (step == Step.RESTORED) {
             restored = row;
-        } else if (row.id().equals(Step.REMARK.id(LocalDate.EPOCH, Step.account(row.id()), Remark.WITHHELD.ordinal()))) {
+        } else if (row.id().equals(Step.ATTRIBUTE.id(LocalDate.EPOCH, Step.account(row.id()), RunAttribute.WITHHELD.ordinal()))) {
             withholdings.put(row.timestampNs(), row);
-        } else if (Step.of(row.id()) == Step.REMARK && Remark.of(row.id()) != null) {
-            final Remark remark = Remark.of(row.id());
-            remarks.computeIfAbsent(Step.date(row.id()), date -> new EnumMap<>(Remark.class))
-                .merge(remark, remark == Remark.WATCHED ? 1 : row.userData64(), (old, own) -> remark == Remark.WATCHED ? old + own : own);
+        } else if (Step.of(row.id()) == Step.ATTRIBUTE && RunAttribute.of(row.id()) != null) {
+            final RunAttribute attribute = RunAttribute.of(row.id());
+            attributes.computeIfAbsent(Step.date(row.id()), date -> new EnumMap<>(RunAttribute.class))
+                .merge(attribute, attribute == RunAttribute.WATCHED ? 1 : row.userData64(),
+                    (old, own) -> attribute == RunAttribute.WATCHED ? old + own : own);
         }
     }
 

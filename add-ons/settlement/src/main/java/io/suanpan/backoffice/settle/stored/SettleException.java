@@ -3,7 +3,7 @@ package io.suanpan.backoffice.settle.stored;
 import io.suanpan.backoffice.input.ExplainedException;
 import java.time.LocalDate;
 
-/** Thrown when a settlement cannot go on. Nothing is lost, and the command can be repeated. The message names the cause and the cure. */
+/** Thrown when a settlement cannot go on. Nothing is lost, and the command can be repeated. The message names the cause and the fix. */
 public final class SettleException extends ExplainedException {
     private static final long serialVersionUID = 1L;
 

@@ -27,19 +27,19 @@ public final class SettlementView {
                 end = mark;
             } else if (step == Step.PAID_OUT) {
                 isAnswered = true;
-            } else if (step == Step.REMARK) {
-                add(Remark.of(mark.id()), mark);
+            } else if (step == Step.ATTRIBUTE) {
+                add(RunAttribute.of(mark.id()), mark);
             }
         }
 
-        private void add(final Remark remark, final Transfer mark) {
-            if (remark == Remark.SUMS) {
+        private void add(final RunAttribute attribute, final Transfer mark) {
+            if (attribute == RunAttribute.SUMS) {
                 sums = mark;
-            } else if (remark == Remark.FAILED) {
+            } else if (attribute == RunAttribute.FAILED) {
                 failed = mark;
                 isWatched = false;
-            } else if (remark == Remark.WATCHED || remark == Remark.CLOSED) {
-                isWatched = remark == Remark.WATCHED;
+            } else if (attribute == RunAttribute.WATCHED || attribute == RunAttribute.CLOSED) {
+                isWatched = attribute == RunAttribute.WATCHED;
             }
         }
     }
@@ -51,7 +51,7 @@ public final class SettlementView {
 
     /** Writes all plans of the end-of-day run, or none if the caller may not read the control account of one. */
     public void write(final LongPredicate mayRead) {
-        final List<Long> plans = new NoticeReader(books).plans();
+        final List<Long> plans = new PublishedPlans(books).plans();
         json.name("plans").startArray();
         if (plans.stream().allMatch(mayRead::test)) {
             plans.forEach(this::writePlan);

@@ -37,16 +37,16 @@ public enum Step {
     PAID_OUT,
     /** Mark: the bank file of a run has appeared, so no copy of it may. */
     DELIVERED,
-    /** Mark: a person has said after a restore which bank files the bank has. The id has the day of the restore. */
+    /** Mark: an operator has said after a restore which bank files the bank has. The id has the day of the restore. */
     RESTORED,
     /** Note with the state of a {@link Payout}. The attempts count the notes. */
     NOTE,
     /** Transfer of the fee that the bank has kept of a return. */
     RETURN_FEE,
-    /** Note of {@link Arrears}. */
+    /** Note of {@link UnpaidReason}. */
     ARREARS,
-    /** Mark: a {@link Remark}, whose kind stands in place of the attempt. A random number stands in place of the account. */
-    REMARK;
+    /** Mark: a {@link RunAttribute}, whose kind stands in place of the attempt. A random number stands in place of the account. */
+    ATTRIBUTE;
 
     public static final int ATTEMPTS = 128;
 

@@ -19,9 +19,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
 /**
- * Result of the reconciliations for one plan, by channel. The night puts it into the ledger, and every settlement reads it there. It is
- * lists of notes on the {@link Board}: the claims, as release 0.6 reads them; the amounts in the merchants' favour; and the channels and
- * items to which both belong. A {@link Remark#WITHHELD} then makes all valid at once.
+ * Result of the reconciliations for one plan, by channel. The end-of-day run puts it into the ledger, and every settlement reads it there.
+ * It is lists of notes on the {@link NoteAccount}: the claims, as release 0.6 reads them; the amounts in the merchants' favour; and the
+ * channels and items to which both belong. A {@link RunAttribute#WITHHELD} then makes all valid at once.
  */
 public record Withholding(List<Part> parts) {
     public static final Withholding NONE = new Withholding(List.of());
@@ -39,7 +39,7 @@ public record Withholding(List<Part> parts) {
     /**
      * State of one channel's account.
      *
-     * @param next    first book date whose bills are not all compared; {@link LocalDate#MAX} = a person has ended the channel
+     * @param next    first book date whose bills are not all compared; {@link LocalDate#MAX} = an operator has ended the channel
      * @param stopped first book date that must not be settled; {@link LocalDate#MAX} = none
      */
     public record Part(long account, LocalDate next, LocalDate stopped, List<Held> held) {
@@ -70,9 +70,9 @@ public record Withholding(List<Part> parts) {
             return claim.amount() < 0;
         }
 
-        /** The same with another amount, and the date on which that was borne, or null. */
-        public Held with(final long amount, final LocalDate borne) {
-            return new Held(new Claim(claim.account(), amount, claim.cause(), claim.since(), borne, claim.posting()), item, owed, since,
+        /** The same with another amount, and the date on which that was charged, or null. */
+        public Held with(final long amount, final LocalDate charged) {
+            return new Held(new Claim(claim.account(), amount, claim.cause(), claim.since(), charged, claim.posting()), item, owed, since,
                 changed, isMargin);
         }
     }
@@ -93,17 +93,18 @@ public record Withholding(List<Part> parts) {
             return NONE;
         }
         final long series = mark.userData64();
-        final long[] claims = series == 0 ? new long[0] : Board.numbers(books, mark.creditAccountId(), ids(CLAIMS, series));
+        final long[] claims = series == 0 ? new long[0] : NoteAccount.numbers(books, mark.creditAccountId(), ids(CLAIMS, series));
         if (claims == null) {
             return null;
         }
         // The other notes are younger, so a history that has the claims has them too.
-        final long[] parts = series == 0 ? null : Board.numbers(books, mark.creditAccountId(), ids(PARTS, series));
-        return parts == null ? unnamed(mark, Board.decode(claims, 0)) : decode(LongBuffer.wrap(parts), Board.decode(claims, 0).iterator(),
-            Board.decode(Board.numbers(books, mark.creditAccountId(), ids(GAINS, series)), 0).iterator());
+        final long[] parts = series == 0 ? null : NoteAccount.numbers(books, mark.creditAccountId(), ids(PARTS, series));
+        return parts == null ? unnamed(mark, NoteAccount.decode(claims, 0))
+            : decode(LongBuffer.wrap(parts), NoteAccount.decode(claims, 0).iterator(),
+                NoteAccount.decode(NoteAccount.numbers(books, mark.creditAccountId(), ids(GAINS, series)), 0).iterator());
     }
 
-    /** Returns true if no night has written one, or none since the ledger was restored. */
+    /** Returns true if no end-of-day run has written one, or none since the ledger was restored. */
     private static boolean mayBeLost(final Books books, final Runs runs) {
         final Transfer mark = runs.withholding(Long.MAX_VALUE);
         return mark == null || mark.timestampNs() < books.epochNs();
@@ -133,7 +134,7 @@ public record Withholding(List<Part> parts) {
         return claims(false);
     }
 
-    /** Null = no night has named that account. */
+    /** Null = no end-of-day run has named that account. */
     public Part of(final long account) {
         return parts.stream().filter(part -> part.account == account).findAny().orElse(null);
     }
@@ -166,13 +167,13 @@ public record Withholding(List<Part> parts) {
                     .add(held.item.getLeastSignificantBits()).add(held.owed)
                     .add(held.since.toEpochDay()).add(held.changed.toEpochDay()));
         }
-        Board.open(books, plan);
-        final List<Command> notes = new ArrayList<>(Board.notes(plan, ids(CLAIMS, series), Board.encode(claims()).toArray()));
-        notes.addAll(Board.notes(plan, ids(GAINS, series), Board.encode(claims(true)).toArray()));
-        notes.addAll(Board.notes(plan, ids(PARTS, series), numbers.build().toArray()));
-        for (int first = 0; first < notes.size(); first += Books.PORTION) {
-            books.require("a note of withheld money, to account " + Board.account(plan.ledger()) + ",",
-                notes.subList(first, Math.min(notes.size(), first + Books.PORTION)));
+        NoteAccount.open(books, plan);
+        final List<Command> notes = new ArrayList<>(NoteAccount.notes(plan, ids(CLAIMS, series), NoteAccount.encode(claims()).toArray()));
+        notes.addAll(NoteAccount.notes(plan, ids(GAINS, series), NoteAccount.encode(claims(true)).toArray()));
+        notes.addAll(NoteAccount.notes(plan, ids(PARTS, series), numbers.build().toArray()));
+        for (int first = 0; first < notes.size(); first += Books.BATCH) {
+            books.require("a note of withheld money, to account " + NoteAccount.account(plan.ledger()) + ",",
+                notes.subList(first, Math.min(notes.size(), first + Books.BATCH)));
         }
         return series;
     }

@@ -1,0 +1,245 @@
+package io.suanpan.backoffice.night;
+
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.night.NightReport.Outcome;
+import io.suanpan.backoffice.settle.AccountLists;
+import io.suanpan.backoffice.settle.NegativeBalances;
+import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.client.TrialBalance;
+import io.suanpan.engine.acts.NightNote.State;
+import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.file.FileLookup;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Bank reconciliation of one currency: checks that the bank holds what the customers own. First, the bank's closing balances must equal
+ * their mirror accounts in the books. Second, those accounts and the channels' receivables must cover the customers' balances. Balances are
+ * cumulative, so a date that passes also covers all earlier ones.
+ */
+final class BankReconciliation {
+    /** Older dates that have not passed are not tried again. */
+    static final int MOST_DAYS = 31;
+    /** A weekend and a late statement raise no alarm. */
+    private static final int LEAST_PATIENCE_DAYS = 4;
+
+    private final Bank bank;
+    private final Books books;
+    private final AccountLists accounts;
+    private final List<Plan> plans;
+    private final List<Long> mirrors;
+    private final NightDirectory directory;
+    private final NightReport report;
+    private NegativeBalances debts;
+    /** Newest date whose figures were right in this run. */
+    private LocalDate passed = LocalDate.EPOCH;
+    private LocalDate firstOpen;
+    /** Whether equal balances are not enough, because they would free money. */
+    private boolean readsAllLines;
+    private LocalDate agreed = LocalDate.EPOCH;
+
+    /**
+     * Creates the bank reconciliation.
+     *
+     * @param plans settlements of the currency
+     */
+    BankReconciliation(final Bank bank, final Books books, final AccountLists accounts, final List<Plan> plans,
+        final NightDirectory directory,
+        final NightReport report) {
+        this.bank = bank;
+        this.books = books;
+        this.accounts = accounts;
+        this.plans = plans;
+        this.mirrors = Stream.concat(plans.stream().map(Plan::bankAccount), Stream.ofNullable(bank.rules()).map(BankRules::mirror))
+            .distinct().toList();
+        this.directory = directory;
+        this.report = report;
+    }
+
+    /**
+     * Tries each date behind the newest one that has passed, and notes the state of all. A failure counts only if no later date passes.
+     *
+     * @param open first date for which the bills do not confirm what the channels owe
+     * @param hasUnusualPayouts whether a rejection can be waiting for the bank's balance
+     */
+    void run(final LocalDate last, final LocalDate open, final boolean hasUnusualPayouts) throws IOException {
+        firstOpen = open;
+        readsAllLines = hasUnusualPayouts;
+        final LocalDate before = newest();
+        final List<Finding> findings = new ArrayList<>();
+        for (final LocalDate date : report.dates()) {
+            if (date.isAfter(before) && !date.isAfter(last) && date.isAfter(last.minusDays(MOST_DAYS))) {
+                findings.add(attempt(date));
+            }
+        }
+        final LocalDate proved = newest();
+        for (final Finding finding : findings) {
+            final boolean counts = finding.date().isAfter(proved) && !finding.date().isBefore(passed);
+            if (counts || !finding.isMissing()) {
+                report.add(counts ? finding.outcome() : Outcome.DONE,
+                    finding.date() + " bank of ledger " + bank.money().ledger() + ": " + finding.text());
+            }
+            if (finding.date().isAfter(proved)) {
+                NightDirectory.write(failure(finding.date()), finding.text() + '\n');
+            } else {
+                Files.deleteIfExists(failure(finding.date()));
+            }
+            if (counts && finding.outcome() != Outcome.DONE) {
+                report.stop(Step.PROVED, finding.date());
+            }
+        }
+        for (final LocalDate date : report.dates()) {
+            final State state = date.isAfter(proved) ? State.WAITING : FileLookup.exists(file(date)) ? State.DONE : State.COVERED;
+            report.note(date, Step.PROVED, state, state == State.WAITING ? 1 : 0);
+        }
+        final LocalDate oldest = report.dates().stream().filter(proved::isBefore).findFirst().orElse(last);
+        if (oldest.plusDays(patienceDays(bank)).isBefore(last)) {
+            report.stop(Step.PROVED, oldest);
+            report.add(Outcome.DONE, oldest + " bank of ledger " + bank.money().ledger()
+                + ": NEEDS A PERSON: no date has passed bank reconciliation since this one. Fix the cause shown for the newest date");
+        }
+    }
+
+    /** Days after which money that is still on its way needs an operator. */
+    static int patienceDays(final Bank bank) {
+        return Math.max(LEAST_PATIENCE_DAYS, bank.transitDays());
+    }
+
+    /** Deletes the bank reconciliations that rest on a statement which was replaced. One that was moved away has not changed. */
+    void forgetOutdated() throws IOException {
+        final BankDays days = new BankDays(bank, books);
+        for (final LocalDate date : report.dates()) {
+            final Path file = directory.file(date, "statements-" + bank.money().ledger() + ".txt");
+            final String known = FileLookup.exists(file) ? Files.readString(file).strip() : "";
+            if (days.missing(date) != null || known.startsWith(days.stamp(date) + ' ')) {
+                continue;
+            }
+            final StringBuilder hashes = new StringBuilder(" ");
+            for (final Path statement : days.files(date)) {
+                hashes.append(ChannelReconciliation.hash(statement));
+            }
+            if (!known.isEmpty() && !known.endsWith(hashes.toString())) {
+                directory.forgetProofs(bank.money().ledger(), date, report.today());
+            }
+            NightDirectory.write(file, days.stamp(date) + hashes + '\n');
+        }
+    }
+
+    /** Newest date on which the bank's balance agrees with the books; 1970 = none. */
+    LocalDate agreed() {
+        return Collections.max(List.of(agreed, newest()));
+    }
+
+    /** Newest date that has passed bank reconciliation; 1970 = none. */
+    LocalDate newest() {
+        return report.dates().stream().filter(date -> FileLookup.exists(file(date))).max(LocalDate::compareTo).orElse(LocalDate.EPOCH);
+    }
+
+    private Finding attempt(final LocalDate date) {
+        final Path missing = new BankDays(bank, books).missing(date);
+        try {
+            return missing != null ? new Finding(date, Outcome.DONE, "waits for " + missing, true) : prove(date);
+        } catch (final IOException | RuntimeException e) {
+            return new Finding(date, Outcome.of(e), e.getMessage(), false);
+        }
+    }
+
+    private Finding prove(final LocalDate date) throws IOException {
+        final Map<String, BankDays.Balance> balances = new BankDays(bank, books).read(date, entry -> {});
+        if (balances.containsValue(null)) {
+            return new Finding(date, Outcome.DONE, "waits for a statement with rows, which shows a balance", true);
+        }
+        final BigInteger closing = balances.values().stream().map(balance -> BigInteger.valueOf(balance.closing())).reduce(BigInteger.ZERO,
+            BigInteger::add);
+        final List<TrialBalance> trial = books.read(TrialBalance.at(date));
+        final BigInteger mirror = debits(trial, Set.of(bank.code()));
+        final BigInteger receivable = debits(trial, bank.receivableCodes());
+        debts = debts != null ? debts : new NegativeBalances(books, accounts, bank.money().ledger(), bank.customerCodes(), plans);
+        final BigInteger overdrawn = debts.at(date);
+        final BigInteger customers = overdrawn.subtract(debits(trial, bank.customerCodes()));
+        if (rows(trial, bank.customerCodes()).findAny().isEmpty()) {
+            throw new BadInputException(
+                "no account had one of the customer-codes " + bank.customerCodes() + ". List the codes of your customers' accounts");
+        }
+        final ItemsInTransit transit = closing.equals(mirror) && !readsAllLines ? null
+            : new ItemsInTransit(bank, books, mirrors, date, directory);
+        final BigInteger payouts = closing.equals(mirror) ? BigInteger.ZERO : transit.payouts();
+        final BigInteger rest = closing.add(payouts).subtract(mirror);
+        final BigInteger later = rest.signum() != 0 && transit.isBookedLater(rest) ? rest : BigInteger.ZERO;
+        final BigInteger unexplained = rest.subtract(later);
+        final BigInteger own = mirror.add(receivable).subtract(customers);
+        final String figures = line("closing balance at the bank", closing) + line("payouts in transit", payouts)
+            + line("booked on a later date", later.negate()) + line("unexplained", unexplained.negate())
+            + line("= bank in the books", mirror)
+            + line("channels owe", receivable) + line("customers own", customers.negate()) + line("= left over", own)
+            + (overdrawn.signum() == 0 ? "" : line("customers owe, not counted", overdrawn));
+        final String suspect = transit == null ? null : transit.suspect();
+        agreed = unexplained.signum() == 0 && suspect == null ? date : agreed;
+        if (own.signum() < 0) {
+            return new Finding(date, Outcome.STOPPED,
+                "the customers own " + bank.money().text(own.negate()) + " more than the bank and the channels have" + figures, false);
+        }
+        if (unexplained.signum() == 0 && suspect != null) {
+            return new Finding(date, Outcome.STOPPED, "NOT reconciled: " + suspect + figures, false);
+        }
+        if (unexplained.signum() == 0) {
+            passed = date;
+            if (!date.isBefore(firstOpen)) {
+                return new Finding(date, Outcome.DONE,
+                    "NOT reconciled: the bank agrees, but a bill of " + firstOpen + " is missing, has open rows or is not paid" + figures,
+                    true);
+            }
+            final long awaited = transit == null ? 0 : transit.awaited();
+            if (awaited != 0) {
+                return new Finding(date, Outcome.DONE,
+                    "NOT reconciled: waits for remittances of " + bank.money().text(BigInteger.valueOf(awaited)) + figures, true);
+            }
+            NightDirectory.write(file(date), "book date " + date + ", accounts " + String.join(", ", balances.keySet()) + figures + '\n');
+            return new Finding(date, Outcome.DONE, "reconciled" + figures, false);
+        }
+        final String text = "NOT reconciled: the bank has " + bank.money().text(unexplained.abs())
+            + (unexplained.signum() < 0 ? " less" : " more")
+            + " than the books say, "
+            + (transit.gap() != null ? "and " + transit.gap()
+                : "so compare the lines in " + transit.openLines() + " with the mirror's statement");
+        return new Finding(date, unexplained.signum() < 0 && transit.gap() == null ? Outcome.STOPPED : Outcome.DONE, text + figures, false);
+    }
+
+    private Stream<TrialBalance> rows(final List<TrialBalance> trial, final Set<Integer> codes) {
+        return trial.stream().filter(row -> row.ledger() == bank.money().ledger() && codes.contains(row.code()));
+    }
+
+    private BigInteger debits(final List<TrialBalance> trial, final Set<Integer> codes) {
+        return rows(trial, codes).map(row -> row.debitsPosted().subtract(row.creditsPosted())).reduce(BigInteger.ZERO, BigInteger::add);
+    }
+
+    private String line(final String name, final BigInteger amount) {
+        return String.format(Locale.ROOT, "%n  %-28s %22s", name, bank.money().text(amount));
+    }
+
+    private Path failure(final LocalDate date) {
+        return directory.file(date, "no-proof-" + bank.money().ledger() + ".txt");
+    }
+
+    private Path file(final LocalDate date) {
+        return directory.proof(bank.money().ledger(), date);
+    }
+
+    /**
+     * Result of one date.
+     *
+     * @param isMissing whether it only waits for a file or a break
+     */
+    private record Finding(LocalDate date, Outcome outcome, String text, boolean isMissing) {}
+}

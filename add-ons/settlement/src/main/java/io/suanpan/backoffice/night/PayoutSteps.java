@@ -1,0 +1,217 @@
+package io.suanpan.backoffice.night;
+
+import io.suanpan.backoffice.day.DayPostings;
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.FileStamp;
+import io.suanpan.backoffice.night.NightReport.Outcome;
+import io.suanpan.backoffice.reconcile.OrderNumber;
+import io.suanpan.backoffice.settle.Reconciler;
+import io.suanpan.backoffice.settle.SettleReport;
+import io.suanpan.backoffice.settle.Settlement;
+import io.suanpan.backoffice.settle.bank.AnswerReport;
+import io.suanpan.backoffice.settle.bank.BankAnswers;
+import io.suanpan.backoffice.settle.bank.SettleProgress;
+import io.suanpan.backoffice.settle.bank.StatementLines;
+import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.PlanPublisher;
+import io.suanpan.backoffice.settle.stored.Run;
+import io.suanpan.backoffice.settle.stored.RunAttribute;
+import io.suanpan.backoffice.settle.stored.Runs;
+import io.suanpan.client.SuanpanClient;
+import io.suanpan.engine.acts.NightNote.State;
+import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.file.FileLookup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Steps of an end-of-day run for one settlement plan. Their state is in the ledger. */
+final class PayoutSteps {
+    private final SuanpanClient client;
+    private final Plan plan;
+    private final NightDirectory directory;
+    private final NightReport report;
+    private final DayPostings days;
+    private final SettleProgress progress;
+
+    PayoutSteps(final SuanpanClient client, final Plan plan, final NightDirectory directory, final NightReport report,
+        final DayPostings days, final SettleProgress progress) {
+        this.days = days;
+        this.client = client;
+        this.plan = plan;
+        this.directory = directory;
+        this.report = report;
+        this.progress = progress;
+    }
+
+    /** Files of the bank in a directory, by name, without hidden ones and downloads that are under way. */
+    static List<Path> answers(final Path directory) throws IOException {
+        if (!FileLookup.isDirectory(directory)) {
+            throw new BadInputException(directory + ": is not a directory. Create it, or fix settlement.answers");
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(file -> FileLookup.isRegularFile(file) && !file.getFileName().toString().matches("\\..*|.*\\.(part|tmp)"))
+                .sorted().toList();
+        }
+    }
+
+    /** Newest book date that is settled; 1970 = none is. */
+    LocalDate settled() {
+        return Channels.settled(new Books(client), plan);
+    }
+
+    /** Books an answer of the bank, unless an earlier run has booked all of it. */
+    void answer(final Path file) throws IOException {
+        once(file.getFileName().toString(), FileStamp.of(file), () -> {
+            final AnswerReport answer = bank().note(file);
+            tell(answer);
+            return answer.problems() == 0;
+        });
+    }
+
+    /** Books the lines of a day's statements, unless an earlier run has. */
+    void statements(final BankDays days, final LocalDate date, final LocalDate proved) throws IOException {
+        final String stamp = days.stamp(date);
+        if (!stamp.isEmpty()) {
+            once("statements/" + date, stamp + days.essence(), () -> {
+                try (StatementLines lines = new StatementLines(plan, date)) {
+                    days.read(date, lines::add);
+                    final AnswerReport answer = bank().note(lines, proved);
+                    tellNews(answer);
+                    return answer.problems() + answer.pending() == 0;
+                }
+            });
+        }
+    }
+
+    /** See {@link BankAnswers#confirm}. */
+    void confirm(final LocalDate agreed) throws IOException {
+        tellNews(bank().confirm(agreed));
+    }
+
+    Plan plan() {
+        return plan;
+    }
+
+    /** Tells the console the plan, once for each book date. See {@link PlanPublisher#publish}. */
+    void publish(final List<Plan> all) throws IOException {
+        once("notices/", report.today().toString(),
+            () -> new PlanPublisher(new Books(client), plan).publish(all.indexOf(plan) + 1, all.size(),
+                report.today(), directory.file(".notices-" + plan.controlAccount())));
+    }
+
+    void listUnpaid() throws IOException {
+        new UnpaidList(plan, report).write(new Books(client), directory.file("unpaid-" + plan.controlAccount() + ".csv"));
+    }
+
+    void setAsideReturnedFiles() throws IOException {
+        for (final String returned : new Settlement(client, plan, progress).setAsideReturnedFiles()) {
+            report.add(Outcome.STOPPED, returned);
+            report.stop(Step.PAID_OUT, report.newest());
+        }
+    }
+
+    /**
+     * Settles a date. For a settled one, this only delivers files that a killed run has left behind. Returns false if the date waits.
+     *
+     * @param unexplained accounts of the channels whose control total has failed
+     */
+    boolean settle(final LocalDate date, final Set<Long> unexplained) throws IOException {
+        final SettleReport settled = new Settlement(client, plan, progress).reading(days)
+            .reconcilingWith((known, day, isAsOfThen, publishes) -> new Reconciler.Result(known, true, Set.of(), unexplained, null))
+            .run(date);
+        final boolean waits = settled.outcome() == SettleReport.Outcome.WAITS_FOR_NIGHT;
+        if (waits || settled.outcome() == SettleReport.Outcome.SETTLED || !settled.files().isEmpty()) {
+            report.add(waits ? Outcome.WAITING : Outcome.DONE, settled::print);
+        }
+        return !waits;
+    }
+
+    /** Returns true if a rejection can be waiting for the bank's balance. */
+    boolean hasUnusualPayouts() {
+        return runs().hasUnusualPayouts();
+    }
+
+    /** Date of the newest settlement, if the control total of a merchant has failed in it; otherwise the last of all dates. */
+    LocalDate unexplained() {
+        final Runs runs = runs();
+        final Run run = runs.last();
+        return run != null && runs.attribute(run, RunAttribute.UNEXPLAINED) > 0 ? run.bookDate() : LocalDate.MAX;
+    }
+
+    /** Notes the state of each date. Merchants that a run has left out matter only until the next one, which tries them again. */
+    void note() throws IOException {
+        final LocalDate unexplained = unexplained();
+        if (unexplained.isBefore(report.today())) {
+            directory.forgetProofs(plan.ledger(), unexplained, report.today());
+            report.dates().stream().filter(date -> !date.isBefore(unexplained)).forEach(date -> report.stop(Step.PROVED, date));
+            report.audit(unexplained + ": the control totals of merchants have failed");
+        }
+        final Runs runs = runs();
+        for (final LocalDate date : report.dates()) {
+            final Run run = runs.covering(date);
+            if (run == null || run.state() == Run.State.BEGUN) {
+                report.note(date, Step.SETTLED, State.WAITING, 0);
+                report.note(date, Step.PAID_OUT, State.WAITING, 0);
+                continue;
+            }
+            final boolean isOwn = run.bookDate().equals(date);
+            final State done = isOwn ? State.DONE : State.COVERED;
+            report.note(date, Step.SETTLED, done, isOwn ? run.payouts() : 0);
+            report.note(date, Step.PAID_OUT, run.state() == Run.State.PAID_OUT ? done : State.WAITING, isOwn ? run.payouts() : 0);
+            if (isOwn && runs.isUnheard(plan, run, report.today())) {
+                report.stop(Step.PAID_OUT, date);
+                report.add(Outcome.DONE,
+                    date + ": NEEDS A PERSON: the bank has not answered its file. If it is still in " + plan.output()
+                        + ", send it. Otherwise ask the bank whether it has arrived, and do not send it again before that");
+            }
+            if (isOwn && run.problems() > 0 && runs.covering(date.plusDays(1)) == null) {
+                report.stop(Step.SETTLED, date);
+                report.add(Outcome.STOPPED,
+                    date + ": merchants that could not be settled: " + run.problems() + ". Their list is in " + plan.output()
+                        + "; the next date tries them again");
+            }
+        }
+    }
+
+    /** The mark only saves time: the ledger takes each piece of evidence once. */
+    private void once(final String name, final String version, final Booking booking) throws IOException {
+        final Path mark = directory.file("answers").resolve(plan.controlAccount() + "-" + OrderNumber.hash(name));
+        final String stamp = version + '@' + client.epochNs(); // a restore can have lost the bookings
+        if (!(FileLookup.exists(mark) && Files.readString(mark).equals(stamp)) && booking.book()) {
+            NightDirectory.write(mark, stamp);
+        }
+    }
+
+    private void tellNews(final AnswerReport answer) {
+        if (answer.paid() + answer.givenBack() + answer.problems() > 0) {
+            tell(answer);
+        }
+    }
+
+    private void tell(final AnswerReport answer) {
+        report.add(answer.problems() == 0 ? Outcome.DONE : Outcome.STOPPED, answer::print);
+        if (answer.problems() > 0) {
+            report.stop(Step.PAID_OUT, report.newest());
+        }
+    }
+
+    private BankAnswers bank() {
+        return new BankAnswers(client, plan, progress);
+    }
+
+    private Runs runs() {
+        return Runs.read(client, plan.controlAccount());
+    }
+
+    @FunctionalInterface
+    private interface Booking {
+        /** Returns whether nothing is left to book. */
+        boolean book() throws IOException;
+    }
+}

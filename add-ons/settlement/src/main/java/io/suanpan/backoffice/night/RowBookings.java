@@ -1,0 +1,289 @@
+package io.suanpan.backoffice.night;
+
+import io.suanpan.backoffice.reconcile.Movement;
+import io.suanpan.backoffice.reconcile.OpenItem;
+import io.suanpan.backoffice.reconcile.bill.Kind;
+import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.client.OrderCommand;
+import io.suanpan.client.OrderEvent;
+import io.suanpan.client.OrderRecord;
+import io.suanpan.client.Reason;
+import io.suanpan.client.Transfer;
+import io.suanpan.engine.wire.ReferenceFrames;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Books rows of a channel's bills as steps of their orders, such as chargebacks and failed refunds. A step is booked on the current date,
+ * so its item ends only when that date is reconciled. Until then, the order's timeline shows that it is booked. For one review.
+ */
+final class RowBookings {
+    /** Each search costs some reads. So many sales that the books lack mean a wrong bill. */
+    private static final int MOST_SALES = 100_000;
+
+    private final Books books;
+    private final Channel channel;
+    private final BillOrders orders;
+    private final ChannelPayments payments;
+    private final ChannelReconciliation reconciliation;
+    private final NightReport report;
+    /** Steps that stand for an item already. */
+    private final Set<UUID> claimed = new HashSet<>();
+    private int sales;
+
+    /** Kind of a fact. */
+    private enum Fact {
+        CHARGEBACK,
+        CHARGEBACK_REVERSAL,
+        REFUND,
+        FAILED_REFUND,
+        FAILED_SALE,
+        CAPTURE;
+
+        /** Null = the item is none. */
+        static Fact of(final OpenItem item) {
+            if (item.isFailedSale() || item.isUndoneSale()) {
+                return FAILED_SALE;
+            }
+            if (item.isSaleBeyondOurs()) {
+                return CAPTURE;
+            }
+            if (item.failedRefund() > 0) {
+                return FAILED_REFUND;
+            }
+            return item.lackingNo() == null || Long.signum(item.owed()) != item.kind().sign() ? null : switch (item.kind()) {
+                case CHARGEBACK -> CHARGEBACK;
+                case CHARGEBACK_REVERSAL -> CHARGEBACK_REVERSAL;
+                case REFUND -> REFUND;
+                default -> null;
+            };
+        }
+    }
+
+    /** Step of an order, with the fact that it can stand for and the amount that it has moved. */
+    private record Move(OrderEvent step, Fact fact, long amount) {}
+
+    RowBookings(final Books books, final ChannelReconciliation reconciliation, final NightReport report) {
+        this.books = books;
+        this.channel = reconciliation.channel();
+        this.orders = reconciliation.orders();
+        this.payments = new ChannelPayments(books, reconciliation, report);
+        this.reconciliation = reconciliation;
+        this.report = report;
+    }
+
+    /**
+     * Finds the step that the books have for an item already. Returns its book date; null = they lack it. The report then gets the call
+     * for a payment that no rule can book.
+     */
+    LocalDate find(final OpenItem item) {
+        final Fact fact = Fact.of(item);
+        final boolean isSought = fact != null && (fact != Fact.CAPTURE || ++sales <= MOST_SALES);
+        final BillOrders.Found found = isSought ? orders.order(item.parts(), item.saleNo()) : null;
+        final LocalDate date = found == null ? null : claim(item, fact, found);
+        if (date == null && isSought && fact == Fact.CAPTURE
+            && item.since().plusDays(channel.carryDays()).isBefore(reconciliation.next())) {
+            payments.advise(item);
+        }
+        return date;
+    }
+
+    /**
+     * Returns true if the plan has a rule that books an item. A failure after a paid row can be another attempt, so no rule books that.
+     *
+     * @param isYoung whether a later bill can still have another attempt of a sale
+     */
+    boolean hasRule(final OpenItem item, final boolean isYoung) {
+        final Fact fact = Fact.of(item);
+        return fact != null && !item.changed().isBefore(channel.rules().from()) && switch (fact) {
+            case CHARGEBACK, CHARGEBACK_REVERSAL -> channel.rules().disputes();
+            case FAILED_REFUND -> channel.rules().failures();
+            case REFUND -> channel.rules().refunds();
+            case FAILED_SALE -> channel.rules().refunds() && !isYoung && item.isFailedSale();
+            case CAPTURE -> channel.rules().captures() && !isYoung && sales <= MOST_SALES;
+        };
+    }
+
+    /** Books an item on its order, if nothing is in doubt. Returns the book date of its step; null = it is not booked. */
+    LocalDate book(final OpenItem item) {
+        final Fact fact = Fact.of(item);
+        final BillOrders.Found declined = fact == Fact.CAPTURE ? payments.declined(item) : null;
+        final BillOrders.Found found = fact == null || declined != null ? declined
+            : (fact == Fact.CAPTURE ? orders.withUnpaid() : orders).order(item.parts(), item.saleNo());
+        final OrderCommand call = found == null ? null : switch (fact) {
+            case CHARGEBACK, CHARGEBACK_REVERSAL -> dispute(item, found);
+            case FAILED_REFUND -> failure(item, found);
+            case REFUND -> refund(item, found);
+            case FAILED_SALE -> failedSale(item, found);
+            case CAPTURE -> declined != null ? payments.call(item, found) : capture(item, found);
+        };
+        if (call == null) {
+            return null;
+        }
+        final String refusal = books.call(call.scope(found.scope()));
+        final LocalDate date = refusal == null ? claim(item, fact, orders.read(found.scope(), found.number())) : null;
+        report.add(NightReport.Outcome.DONE, item.changed() + " " + channel.name() + ": the "
+            + fact.name().toLowerCase(Locale.ROOT).replace('_', ' ') + (item.kind() == Kind.REFUND ? ' ' + item.orderNo() : "")
+            + " of order " + found.number() + (found.scope() == null ? "" : " of " + found.scope())
+            + (date != null ? " is booked" : " is not booked: " + Objects.toString(refusal, "the order has had that number")));
+        return date;
+    }
+
+    /** Passes on the steps that have taken from a sale, and their amounts, if no bill was compared with it and no item has taken it. */
+    void takeDebits(final ItemSale itemSale, final BiConsumer<OrderEvent, Long> debits) {
+        if (itemSale.order() != null) {
+            moves(itemSale.order()).stream().filter(move -> move.fact != Fact.CHARGEBACK_REVERSAL && move.fact != Fact.FAILED_REFUND
+                && move.fact != Fact.CAPTURE)
+                .filter(
+                    move -> itemSale.order().done(OrderEvent.Kind.REFUND_FAILED, Objects.toString(move.step.number(), "")).findAny()
+                        .isEmpty())
+                .filter(move -> claimed.add(move.step.id())).forEach(move -> debits.accept(move.step, move.amount));
+        }
+    }
+
+    /**
+     * Finds a posting of a later date that is the same movement as a row of the bill: kind, number and amount agree. Returns its book
+     * date; null = there is none.
+     */
+    LocalDate find(final OpenItem item, final ItemSale itemSale) {
+        final LocalDate ofStep = Fact.of(item) == null || itemSale.order() == null ? null : claim(item, Fact.of(item), itemSale.order());
+        if (ofStep != null) {
+            return ofStep;
+        }
+        for (final Transfer record : item.lackingNo() == null || !item.kind().isOfOrder() ? List.<Transfer>of()
+            : books.search(item.kind().isDispute() ? item.lackingNo() : item.orderNo())) {
+            if (record.result() == Reason.OK && record.step() == null && record.creditAccountId() == channel.account()
+                && itemSale.shares().containsKey(record.debitAccountId()) && record.amount() == -item.owed() && record.refunded() == 0
+                && !record.kind().equals("hold") && isNew(record.bookDate()) && claimed.add(record.id())) {
+                return record.bookDate();
+            }
+        }
+        return null;
+    }
+
+    private LocalDate claim(final OpenItem item, final Fact fact, final BillOrders.Found found) {
+        final long amount = fact == Fact.FAILED_SALE ? Math.min(-item.owed(), found.order().captured()) : Math.abs(item.owed());
+        for (final Move move : moves(found)) {
+            final boolean hasNumber = item.kind() != Kind.REFUND
+                || item.orderNo().equals(Objects.toString(move.step.number(), found.number()));
+            if (move.fact == fact && move.amount == amount && hasNumber && claimed.add(move.step.id())) {
+                return move.step.bookDate();
+            }
+        }
+        return null;
+    }
+
+    /** Steps of the dates that are not reconciled. An outcome moves the difference to the one before it. */
+    private List<Move> moves(final BillOrders.Found found) {
+        final Map<String, Long> won = new HashMap<>();
+        final List<Move> moves = new ArrayList<>();
+        for (final OrderEvent step : found.order().timeline().stream().filter(each -> each.result() == Reason.OK).toList()) {
+            switch (step.kind()) {
+                case DISPUTE -> moves.add(new Move(step, Fact.CHARGEBACK, step.amount()));
+                case PAYMENT, CAPTURE -> moves.add(new Move(step, Fact.CAPTURE, step.isByChannel() ? step.amount() : 0));
+                case REFUND_FAILED -> moves.add(new Move(step, Fact.FAILED_REFUND, step.amount()));
+                case REFUND, CANCELLATION -> moves.add(Movement.FAILED_SALE.equals(step.number())
+                    ? new Move(step, Fact.FAILED_SALE, step.amount()) : new Move(step, Fact.REFUND, step.amount() + step.fee()));
+                case DISPUTE_WON, DISPUTE_LOST -> {
+                    final long more = won(step) - Objects.requireNonNullElse(won.put(step.number(), won(step)), 0L);
+                    moves.add(new Move(step, more > 0 ? Fact.CHARGEBACK_REVERSAL : Fact.CHARGEBACK, Math.abs(more)));
+                }
+                default -> {
+                    // The others move no money.
+                }
+            }
+        }
+        return moves.stream().filter(move -> move.amount > 0 && isNew(move.step.bookDate())).toList();
+    }
+
+    private boolean isNew(final LocalDate bookDate) {
+        return bookDate != null && !reconciliation.hasRead(bookDate);
+    }
+
+    private OrderCommand capture(final OpenItem item, final BillOrders.Found found) {
+        return payments.mayBePaidByHand(item, found.order()) ? null : ChannelCaptures.call(books, item, found);
+    }
+
+    /** Null = an operator must decide: the bill does not say which attempt has failed. */
+    private static OrderCommand failure(final OpenItem item, final BillOrders.Found found) {
+        final List<OrderEvent> made = found.refunds(item.orderNo());
+        return made.size() == 1 && made.get(0).amount() == item.failedRefund()
+            ? OrderCommand.failRefund(found.number(), item.orderNo()).attempt(made.get(0).attempt()) : null;
+    }
+
+    /** Null = an operator must decide: the row can be one of our refunds under another number, or have a part of a fee on top. */
+    private static OrderCommand refund(final OpenItem item, final BillOrders.Found found) {
+        final OrderRecord order = found.order();
+        final List<OrderEvent> made = found.done(OrderEvent.Kind.REFUND).toList();
+        final boolean isInDoubt = made.stream().anyMatch(step -> step.amount() == -item.owed() || item.orderNo().equals(step.number()))
+            || order.refunded() > made.stream().mapToLong(OrderEvent::amount).sum() || order.net() + order.fee() != order.captured();
+        return isInDoubt || !ReferenceFrames.isValid(item.orderNo()) ? null
+            : OrderCommand.refund(found.number(), item.orderNo()).amount(-item.owed()).byChannel();
+    }
+
+    /** Null = an operator must decide: the row is not the whole sale, or some of it has gone back. */
+    private static OrderCommand failedSale(final OpenItem item, final BillOrders.Found found) {
+        final OrderRecord order = found.order();
+        return -item.owed() == order.net() + order.fee() && order.refunded() + order.disputed() + order.chargedBack() == 0
+            ? OrderCommand.refund(found.number(), Movement.FAILED_SALE).amount(order.captured()).byChannel() : null;
+    }
+
+    /** Null = an operator must decide: a dispute with that amount can be the same one under another number. */
+    private static OrderCommand dispute(final OpenItem item, final BillOrders.Found found) {
+        final long amount = Math.abs(item.owed());
+        final Map<String, Long> taken = found.done(OrderEvent.Kind.DISPUTE)
+            .collect(Collectors.toMap(OrderEvent::number, step -> step.amount() - won(outcome(found, step.number()))));
+        final List<String> same = taken.keySet().stream().filter(each -> taken.get(each) == amount).toList();
+        final String number = ReferenceFrames.isValid(item.lackingNo()) ? item.lackingNo() : item.id().toString();
+        if (item.kind() == Kind.CHARGEBACK_REVERSAL) {
+            final String ended = same.size() == 1 ? same.get(0) : number;
+            return taken.getOrDefault(ended, 0L) < amount ? null : nextOutcome(found, ended, amount, taken.get(ended) == amount);
+        }
+        if (!same.isEmpty()) {
+            return null;
+        }
+        if (won(outcome(found, number)) >= amount) { // a second chargeback of the case
+            return nextOutcome(found, number, -amount, false);
+        }
+        final OrderRecord order = found.order();
+        final OrderCommand call = OrderCommand.dispute(found.number(), number).amount(amount);
+        return amount > order.captured() - order.refunded() - order.disputed() - order.chargedBack() ? call.despiteRefunds() : call;
+    }
+
+    /** Outcome that wins an amount more than the last one. */
+    private static OrderCommand nextOutcome(final BillOrders.Found found, final String number, final long more, final boolean winsAll) {
+        final OrderEvent last = outcome(found, number);
+        final long won = won(last) + more;
+        final OrderCommand call = won == 0 ? OrderCommand.loseDispute(found.number(), number)
+            : OrderCommand.winDispute(found.number(), number);
+        if (won > 0 && !winsAll) {
+            call.amount(won);
+        }
+        if (last != null && last.isFeeReturned()) { // no row of the bill charges it again
+            call.returnFee();
+        }
+        return last == null ? call : call.round(Math.max(1, last.round()) + 1);
+    }
+
+    /** Newest outcome of a dispute; null = it has none. */
+    private static OrderEvent outcome(final BillOrders.Found found, final String number) {
+        return Stream.of(OrderEvent.Kind.DISPUTE_WON, OrderEvent.Kind.DISPUTE_LOST).flatMap(kind -> found.done(kind, number))
+            .max(Comparator.comparingInt(OrderEvent::round)).orElse(null);
+    }
+
+    private static long won(final OrderEvent outcome) {
+        return outcome != null && outcome.kind() == OrderEvent.Kind.DISPUTE_WON ? outcome.amount() : 0;
+    }
+}

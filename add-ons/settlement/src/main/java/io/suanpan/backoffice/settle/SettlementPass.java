@@ -1,0 +1,192 @@
+package io.suanpan.backoffice.settle;
+
+import io.suanpan.backoffice.day.DayPostings;
+import io.suanpan.backoffice.export.WholeFile;
+import io.suanpan.backoffice.parts.Workers;
+import io.suanpan.backoffice.settle.bank.BankFile;
+import io.suanpan.backoffice.settle.bank.Outbox;
+import io.suanpan.backoffice.settle.bank.PayoutReview;
+import io.suanpan.backoffice.settle.bank.Problems;
+import io.suanpan.backoffice.settle.bank.SettleProgress;
+import io.suanpan.backoffice.settle.calculation.Totals;
+import io.suanpan.backoffice.settle.plan.AccountKinds;
+import io.suanpan.backoffice.settle.plan.Merchant;
+import io.suanpan.backoffice.settle.plan.MerchantList;
+import io.suanpan.backoffice.settle.plan.Party;
+import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.NoteAccount;
+import io.suanpan.backoffice.settle.stored.Run;
+import io.suanpan.backoffice.settle.stored.Runs;
+import io.suanpan.client.Account;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * One pass of a settlement run over all merchants. Workers settle them in chunks, while the main thread writes the files in the order of
+ * the list. For one use.
+ */
+final class SettlementPass {
+    private static final int WORKERS = Math.max(3, Workers.COUNT);
+
+    final Totals totals = new Totals();
+    Problems problems;
+    /** Payouts to another bank account than the merchant's last. */
+    Problems changes;
+    /** Fingerprint of the bank file; 0 = there is none. */
+    long bankFile;
+    /** Number of merchants whose control totals have failed. */
+    long unexplained;
+
+    private final Books books;
+    private final DayPostings days;
+    private final Plan plan;
+    private final Schedule schedule;
+    private final AccountKinds kinds;
+    private final Runs runs;
+    private final Run run;
+    private final MerchantChunk.Mode mode;
+    /** Holds of the run after a pass that books. They are read while the bank file is written. */
+    private CompletableFuture<Runs.Answers> held;
+
+    SettlementPass(final Books books, final DayPostings days, final Plan plan, final Runs runs, final LocalDate date,
+        final MerchantChunk.Mode mode,
+        final ReconciliationGate gate) throws IOException {
+        this.books = books;
+        this.days = days;
+        this.plan = plan;
+
+        this.schedule = new Schedule(plan, runs, date, gate,
+            mode == MerchantChunk.Mode.REWRITE ? Map.of() : PayoutReview.unclear(books, plan, runs, mode != MerchantChunk.Mode.DRY));
+        final List<Account> own = books.accounts(plan.bankAccount(), plan.controlAccount());
+        this.kinds = own.contains(null) ? plan.kinds() : plan.kinds().inBooks(own.get(0).code(), own.get(1).code());
+        this.runs = runs;
+        this.run = runs.of(date);
+        this.mode = mode;
+    }
+
+    /**
+     * Makes the pass.
+     *
+     * @param directory receives the files; null = none are written
+     */
+    void run(final MerchantList merchants, final Path directory, final SettleProgress progress) throws IOException {
+        final boolean isReported = directory != null && mode != MerchantChunk.Mode.REWRITE;
+        try (Problems found = new Problems(isReported ? directory.resolve(Outbox.PROBLEMS + schedule.date + ".csv") : null);
+            Problems changed = new Problems(isReported ? directory.resolve(Plan.CHANGED + schedule.date + ".csv") : null);
+            StatementFiles statements = directory == null ? null : new StatementFiles(books, plan, run, directory);
+            BankFile payouts = directory == null ? null
+                : new BankFile(plan, run, mode != MerchantChunk.Mode.REWRITE || runs.hasShortIds(run))) {
+            problems = found;
+            changes = changed;
+            if (isReported) {
+                NoteAccount.open(books, plan); // without it, the payouts only lack their breakdowns
+            }
+            settle(merchants, statements, payouts, progress);
+            if (isReported) {
+                held = CompletableFuture.supplyAsync(() -> runs.answers(run), task -> new Thread(task, "suanpan-settle").start());
+            }
+            found.finish();
+            changed.finish();
+            if (directory != null) {
+                statements.finish();
+                write(payouts, directory.resolve(Outbox.PAYOUTS + schedule.date + plan.bank().extension()));
+            }
+        }
+    }
+
+    /** Whether the files of a pass that books have all payouts that the ledger holds. */
+    boolean isWhole() throws IOException {
+        final Runs.Answers holds = Workers.result(held);
+        return holds.open() == totals.payouts() && holds.openAmount() == totals.total();
+    }
+
+    private void settle(final MerchantList merchants, final StatementFiles statements, final BankFile payouts,
+        final SettleProgress progress)
+        throws IOException {
+        final Books local = run == null ? books : books.since(run.sequence());
+        final ExecutorService workers = Executors.newFixedThreadPool(WORKERS, task -> new Thread(task, "suanpan-settle"));
+        final Queue<CompletableFuture<List<MerchantSettlement>>> open = new ArrayDeque<>();
+        final MerchantRows recent = new MerchantRows(schedule, merchants.count(), days.directory());
+        try {
+            recent.load(local, days, merchants);
+            merchants.rewind();
+            long started = 0;
+            for (long done = 0; done < merchants.count();) {
+                while (started < merchants.count() && open.size() <= WORKERS) {
+                    final List<Merchant> next = merchants.next(MerchantChunk.MERCHANTS);
+                    open.add(Workers.start(number -> {
+                        final List<MerchantSettlement> settlements = new MerchantChunk(books, local, schedule, kinds, mode).settle(next,
+                            recent, number);
+                        if (statements != null) {
+                            statements.writeOwn(settlements.stream().filter(MerchantSettlement::isListed).toList(), recent, number);
+                        }
+                        return settlements;
+                    }, (int) (started / MerchantChunk.MERCHANTS), workers));
+                    started += next.size();
+                }
+                for (final MerchantSettlement settlement : Workers.result(open.remove())) {
+                    onSettlement(settlement, statements, payouts);
+                    done++;
+                }
+                progress.onProgress(done, merchants.count());
+            }
+        } finally {
+            workers.shutdown();
+            open.forEach(chunk -> chunk.exceptionally(failure -> null).join());
+            recent.close();
+        }
+    }
+
+    private void onSettlement(final MerchantSettlement settlement, final StatementFiles statements, final BankFile payouts)
+        throws IOException {
+        if (settlement.failure() != null) {
+            unexplained += settlement.failure().isUnexplained() ? 1 : 0;
+            problems.add(settlement.merchant().account() == 0 ? "a row" : "account " + settlement.merchant().account(),
+                settlement.failure().text());
+        } else {
+            settlement.claims().unclearPayouts().forEach(problems::ask);
+        }
+        if (settlement.isListed()) {
+            totals.onStatement(settlement.statement().lines(), settlement.statement().withheld);
+            if (statements != null) {
+                statements.add(settlement);
+            }
+        }
+        if (settlement.failure() == null && settlement.reserve().balance() > 0 && !runs.areWhole()
+            && schedule.reserveDueNs(settlement.merchant().terms()) == 0) {
+            problems.add("account " + settlement.merchant().account(),
+                "its reserve cannot be released, because the node forgets settlements"
+                    + " before they are reserve.days old. Raise history.keep-for. The rest is settled");
+        }
+        if (settlement.isBooked() && settlement.payout() > 0 && !settlement.amounts().booking().isEnded()) {
+            totals.onPayout(settlement.payout());
+            if (settlement.hasNewBankAccount()) {
+                final Party payee = settlement.merchant().party();
+                changes.add("account " + settlement.merchant().account(),
+                    plan.money(settlement.payout()) + " for " + payee.name() + " now go to "
+                        + (payee.account() + ' ' + payee.bank()).strip());
+            }
+            if (payouts != null) {
+                payouts.add(settlement.merchant(), settlement.payout());
+            }
+        }
+    }
+
+    private void write(final BankFile payouts, final Path path) throws IOException {
+        if (totals.payouts() > 0) {
+            try (WholeFile file = new WholeFile(path)) {
+                bankFile = payouts.write(file.stream(), totals);
+                file.complete();
+            }
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.suanpan.backoffice.settle.stored;
+
+import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.client.Command;
+import io.suanpan.client.Reason;
+import io.suanpan.client.Transfer;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Reason why a run has not paid a merchant. A note in the ledger stores it, with the date since which the merchant is unpaid. So each
+ * end-of-day run can list the merchant, and the next settlement tries again without waiting for a payday. Ledgers store the ordinals of the
+ * constants.
+ */
+public enum UnpaidReason {
+    BAD_ROW("its row in the list of merchants is not valid"),
+    BAD_ACCOUNT("an account of its row is missing, of another kind or plan, or its history is missing or does not add up"),
+    BANK_SHORT("the bank account has too little money"),
+    DECLINED("an account is frozen, closed or at its limit"),
+    UNCLEAR_PAYOUT("an earlier payout waits for an operator, or for money"),
+    LOST_RESERVE("its row no longer names the account that has its reserve"),
+    UNLISTED("no list of merchants has this account. Add it, with paused terms if it must not be paid");
+
+    public final String meaning;
+
+    UnpaidReason(final String meaning) {
+        this.meaning = meaning;
+    }
+
+    public static UnpaidReason of(final Transfer note) {
+        return values()[(int) note.userData64()];
+    }
+
+    public static LocalDate since(final Transfer note) {
+        return LocalDate.ofEpochDay(note.userData32());
+    }
+
+    /** Reads the notes of a run. */
+    public static List<Transfer> read(final Books books, final Run run, final Collection<Long> accounts) {
+        return books.records(accounts.stream().map(account -> Step.ARREARS.id(run.bookDate(), account)).toList());
+    }
+
+    /** Writes the notes of a run. Of two processes, the first one's count. */
+    public static void write(final Books books, final Plan plan, final Runs runs, final LocalDate date,
+        final Map<Long, UnpaidReason> causes) {
+        final Run previous = runs.before(date);
+        final List<Transfer> earlier = previous == null ? null : read(books, previous, causes.keySet());
+        final List<Command> notes = new ArrayList<>();
+        causes.forEach((account, cause) -> {
+            final Transfer last = earlier == null ? null : earlier.get(notes.size());
+            final LocalDate since = last != null && last.result() == Reason.OK ? since(last) : date;
+            notes.add(Command.transfer().id(Step.ARREARS.id(date, account)).debitAccountId(plan.controlAccount())
+                .creditAccountId(plan.bankAccount()).amount(0).ledger(plan.ledger()).code(plan.codes().payout())
+                .userData64(cause.ordinal()).userData32((int) since.toEpochDay()));
+        });
+        books.send(notes); // a declined note still makes the next run try again
+    }
+}

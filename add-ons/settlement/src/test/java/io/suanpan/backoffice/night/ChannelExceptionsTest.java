@@ -1,0 +1,160 @@
+package io.suanpan.backoffice.night;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.client.Command;
+import io.suanpan.client.Fee;
+import io.suanpan.client.OrderCommand;
+import io.suanpan.client.Payment;
+import io.suanpan.engine.acts.NightNote.Step;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nights that need a person although no row differs. The state {@code stopped} of a step rings an alert. */
+class ChannelExceptionsTest {
+    private static final String BY_REFERENCE = "channels.pay.key = user_data_128\n";
+
+    private Shop shop;
+
+    @BeforeEach
+    void open(@TempDir final Path home) throws IOException {
+        shop = new Shop(home, BY_REFERENCE);
+    }
+
+    @AfterEach
+    void close() {
+        shop.close();
+    }
+
+    @Test
+    void shouldDoubtABillWithoutTotalsUntilItIsAcceptedPackedOrIgnored() throws IOException {
+        shop.plan(Shop.SETTLES + "channels.pay.ignore = []");
+        shop.pay(1, 100);
+        shop.end("1,100");
+        shop.end();
+        shop.end();
+        final NightReport first = shop.night();
+        assertEquals(List.of(NightReport.Outcome.DONE, 100L), List.of(first.outcome(), shop.held()));
+        assertTrue(first.json().contains("has no totals"), first::json);
+        assertTrue(first.json().contains("night.conf --accept " + Shop.FIRST), first::json);
+        assertEquals("stopped stopped stopped", differences());
+        shop.night(run -> run.accepting(Shop.day(0)));
+        final Path bill = shop.bill(2);
+        final byte[] text = Files.readAllBytes(bill);
+        try (OutputStream packed = new GZIPOutputStream(Files.newOutputStream(bill))) {
+            packed.write(text);
+        }
+        assertEquals("done stopped done", differences());
+        shop.plan("channels.pay.ignore = [no-totals]");
+        assertEquals("done done done", differences());
+        shop.plan("channels.pay.ignore = [totals]");
+        assertThrows(BadInputException.class, shop::night);
+    }
+
+    @Test
+    void shouldDoubtFeesInAnotherCurrency() throws IOException {
+        shop.write("map.conf", "columns { merchant-no = no, amount = amount, fee = fee, fee-currency = in }");
+        shop.write("bill-" + Shop.day(0) + ".csv", "no,amount,fee,in\nA,1.00,0.01,USD\n");
+        pay(Command.transfer(), "A");
+        shop.cut();
+        assertEquals("stopped", differences());
+        shop.plan(BY_REFERENCE + "channels.pay.ignore = [no-totals, foreign-fees]");
+        assertEquals("done", differences());
+    }
+
+    @Test
+    void shouldDoubtAReferenceThatTwoBillsConfirmUntilOnePaymentIsGivenBack() throws IOException {
+        pay(Command.transfer(), "A");
+        shop.end("A,100");
+        final UUID second = pay(Command.transfer(), "A");
+        shop.end("A,100");
+        assertEquals("done stopped", differences());
+        shop.refund(second, 1, 99);
+        assertEquals("done stopped", differences());
+        shop.refund(second, 2, 1);
+        assertEquals("done done", differences());
+    }
+
+    @Test
+    void shouldFindRepeatsAmongHoldsLegsAndOrders() throws IOException {
+        shop.send(Command.capture(pay(Command.hold(), "hold")).id(900));
+        shop.send(Command.capture(pay(Command.hold(), "hold")).id(901));
+        shop.send(Payment.of(leg(), leg()).id(902).reference("legs"));
+        shop.send(Payment.of(leg(), leg()).id(903).reference("legs"));
+        shop.send(OrderCommand.pay("order", Shop.CHANNEL, Shop.MERCHANT, 100).code(1));
+        pay(Command.transfer(), "order");
+        shop.send(leg().reference("derived id"));
+        pay(Command.transfer(), "derived id");
+        shop.end();
+        assertEquals(List.of("hold", "legs", "order", "derived id"), repeats());
+        shop.plan(BY_REFERENCE + "channels.pay.ignore = [no-totals, repeats]");
+        assertEquals(List.of(), repeats());
+    }
+
+    @Test
+    void shouldNotDoubtWhatSharesAReferenceByRight() throws IOException {
+        shop.send(Payment.of(leg(), leg()).id(900).reference("legs"));
+        shop.send(Command.setRule("fee", Fee.to(Shop.MERCHANT, 1).fixed(5).onTop()));
+        pay(Command.pay("fee"), "fee");
+        final UUID hold = pay(Command.hold(), "captures");
+        shop.send(Command.capture(hold).id(901).amount(40).notFinal().reference("captures"));
+        shop.send(Command.capture(hold).id(902).reference("captures"));
+        shop.send(Command.release(pay(Command.hold(), "released")).id(903));
+        shop.send(Command.reverse(pay(Command.transfer(), "reversed")).id(904).reference("reversed"));
+        shop.send(Command.refund(pay(Command.transfer(), "refunded")).id(905).reference("refunded"));
+        shop.send(OrderCommand.pay("scopes", Shop.CHANNEL, Shop.MERCHANT, 100).code(1).scope("a"));
+        shop.send(OrderCommand.pay("scopes", Shop.CHANNEL, Shop.MERCHANT, 100).code(1).scope("b").authorize(0));
+        shop.send(OrderCommand.capture("scopes", "1").scope("b"));
+        shop.send(shop.posting(Command.transfer(), Shop.CHANNEL, Shop.COSTS, 100, 1).reference("accounts"));
+        shop.send(shop.posting(Command.transfer(), Shop.CHANNEL, Shop.MERCHANT, 100, 2).reference("codes"));
+        for (final String reference : List.of("released", "reversed", "refunded", "scopes", "accounts", "codes")) {
+            pay(Command.transfer(), reference);
+        }
+        for (int i = 0; i < 2; i++) {
+            shop.send(shop.posting(Command.transfer(), Shop.CHANNEL, Shop.BANK, 100, 20).reference("remittance"));
+        }
+        shop.end();
+        assertEquals(List.of(), repeats());
+    }
+
+    @Test
+    void shouldSayThatItHasNotSearchedAll() throws IOException {
+        for (int i = 0; i < 202; i++) {
+            pay(Command.transfer(), "R" + i / 2);
+        }
+        shop.end();
+        assertEquals(100, repeats().size());
+        assertTrue(shop.night().json().contains("not all references were searched"));
+    }
+
+    private UUID pay(final Command command, final String reference) {
+        return shop.send(shop.posting(command, Shop.CHANNEL, Shop.MERCHANT, 100, 1).reference(reference));
+    }
+
+    private static Command leg() {
+        return Command.transfer().debitAccountId(Shop.CHANNEL).creditAccountId(Shop.MERCHANT).amount(50).ledger(156).code(1);
+    }
+
+    private String differences() throws IOException {
+        return Shop.states(shop.night(), Step.DIFFERENCES);
+    }
+
+    private List<String> repeats() throws IOException {
+        final NightReport report = shop.night();
+        assertEquals(NightReport.Outcome.DONE, report.outcome(), report::json);
+        return Pattern.compile("the reference (.+?) was paid").matcher(report.json()).results().map(found -> found.group(1)).toList();
+    }
+}
