@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.process.Checkout;
 import io.suanpan.engine.process.Programs;
 import io.suanpan.engine.stream.Campaign;
 import java.io.IOException;
@@ -23,26 +24,28 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag(Campaign.LONG)
 class ConsoleTest {
-    private static final Path OUT = Path.of("../.build/console").toAbsolutePath().normalize();
-    private static final Path DESCRIPTION = Path.of("../gateway-adapter/http/src/main/resources/io/suanpan/http/openapi.json");
+    private static final Path OUT = Checkout.path(".build/console");
+    private static final Path DESCRIPTION = Checkout.path("gateway-adapter/http/src/main/resources/io/suanpan/http/openapi.json");
     private static final long DEADLINE_MINUTES = 15;
 
-    @TempDir
-    private Path home;
-
     @ParameterizedTest
-    @ValueSource(strings = {"standalone", "cluster", "week"})
-    void shouldServeAnOperator(final String script) throws IOException, InterruptedException {
+    @ValueSource(strings = {"standalone", "cluster"})
+    void shouldServeAnOperator(final String script, @TempDir final Path home) throws IOException, InterruptedException {
+        runScript(script, home);
+    }
+
+    /** Runs a script against the program on this JVM's class path. */
+    static void runScript(final String script, final Path home) throws IOException, InterruptedException {
         final ProcessBuilder steps = new ProcessBuilder(Programs.require("node"), "src/test/console/" + script + ".js",
             Programs.require("chromium"),
-            home.toString(), OUT.toString());
+            home.toString(), OUT.toString()).directory(Checkout.path("node").toFile());
         if (!Files.exists(OUT.resolve("package-lock.json"))) {
             run(new ProcessBuilder(Programs.require("npm"), "install", "--prefix", OUT.toString(), "--no-audit", "--no-fund",
-                "playwright-core@1.66.1", "axe-core@4.11.0"));
+                "playwright-core@1.66.1", "axe-core@4.11.0"), home);
         }
         steps.command().addAll(Program.process(List.of("-Xmx768m")).command());
         steps.environment().put("NODE_PATH", OUT.resolve("node_modules").toString());
-        run(steps);
+        run(steps, home);
         requireDescribed(ApiDescription.object(ApiDescription.json(Files.readString(home.resolve("answers.json")))));
     }
 
@@ -55,7 +58,7 @@ class ConsoleTest {
             api.fault(api.part("paths", path, "get", "responses", "200", "content", "application/json", "schema"), answer), path));
     }
 
-    private void run(final ProcessBuilder builder) throws IOException, InterruptedException {
+    private static void run(final ProcessBuilder builder, final Path home) throws IOException, InterruptedException {
         final Path log = Files.createTempFile(home, "run", ".log");
         final Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
         try {
