@@ -294,8 +294,10 @@ final class Proceeds {
 
     /** Input of the calculation. The account is as for {@link #held}. */
     Calculation.Sums sums(final Account now, final long reserve, final long reserveDue) {
-        return new Calculation.Sums(cutoff, balance() - held(now), lines[Line.PAYMENTS.ordinal()], notDue, laterDebits, reserve,
-            reserveDue);
+        final long free = balance() - held(now);
+        // Money that no row explains can be that of forgotten sales, so it keeps a reserve.
+        final long forgotten = forgottenNs == 0 ? 0 : Math.max(0, free - notDue - Arrays.stream(lines).sum());
+        return new Calculation.Sums(cutoff, free, lines[Line.PAYMENTS.ordinal()] + forgotten, notDue, laterDebits, reserve, reserveDue);
     }
 
     /**

@@ -64,10 +64,26 @@ class ForgottenPostingsTest {
             shop.plan(terms + "paused");
             pause(ledger, shop);
             shop.plan(terms + "\"T+0\"");
-            assertEquals(Map.of(1, 400L, 2, 50L), shop.night());
+            assertEquals(Map.of(1, 400L, 2, 45L), shop.night());
+            assertEquals(Map.of(2, 5L), shop.night());
             pause(ledger, shop);
             assertEquals(Map.of(), shop.night());
             assertEquals(0, Runs.read(shop.client, shop.control).last().problems());
+        }
+    }
+
+    @Test
+    void shouldKeepAReserveOfForgottenSalesBesideLaterOnes() throws IOException {
+        try (ForgetfulLedger ledger = new ForgetfulLedger(WRAP - 3)) {
+            final String terms = "terms.default.reserve { percent = 10, days = 1 }, terms.default.cycle = ";
+            final Acquirer shop = new Acquirer(ledger.client, directory, Acquirer.FIRST_DAY, terms + "paused").merchant("default", true);
+            shop.pay(1, 4_000);
+            shop.night();
+            pause(ledger, shop);
+            shop.plan(terms + "\"T+0\"");
+            shop.pay(1, 100);
+            assertEquals(Map.of(1, 3_690L), shop.night());
+            assertEquals(Map.of(1, 410L), shop.night());
         }
     }
 
