@@ -34,7 +34,7 @@ final class RowFingerprints {
     static RepeatedRows before(final NightDirectory directory, final Channel channel, final LocalDate date) throws IOException {
         final LongStream.Builder all = LongStream.builder();
         int count = 0;
-        for (int age = 1; age <= DAYS && count < RepeatedRows.MOST && !date.minusDays(age).isBefore(channel.firstDate()); age++) {
+        for (int age = 1; age <= DAYS && count < RepeatedRows.MOST; age++) {
             final ByteBuffer words = read(directory.file(date.minusDays(age), name(channel)));
             for (; words.remaining() >= Long.BYTES; count++) {
                 all.add(words.getLong());

@@ -194,6 +194,7 @@ public final class CarryOver implements Match.Listener {
         matches.removeIf(match -> match.outcome() == MatchOutcome.EQUAL && differing.stream().anyMatch(match.parts()::fits));
         findFailures(confirmed);
         matches.removeIf(match -> !match.isDifference());
+        matches.replaceAll(this::withoutAwaitedSide);
         matches.removeIf(this::endsAnItem);
         matches.removeIf(match -> match.theirs() == null && end(items.stream().filter(item -> item.isCompletedBy(match.ours())).toList()));
         matches.removeAll(List.copyOf(matches).stream().filter(this::changesItsItem).toList());
@@ -219,6 +220,19 @@ public final class CarryOver implements Match.Listener {
         }
         return new Match(match.outcome(), match.ours().withStatus(Status.UNDONE),
             match.theirs() == null ? null : match.theirs().withStatus(Status.UNDONE), match.duplicate(), match.place());
+    }
+
+    /** Two captures with other amounts are no pair if one of them ends an item. */
+    private Match withoutAwaitedSide(final Match match) {
+        if (match.outcome() != MatchOutcome.AMOUNT_DIFFERS || match.kind() != Kind.PAYMENT || !Match.has(match.ours(), Status.SUCCESS)) {
+            return match;
+        }
+        final Match own = match.onlyOurs(match.place());
+        final Match other = new Match(MatchOutcome.ONLY_THEIRS, null, match.theirs(), match.duplicate(), match.place());
+        if (endsAnItem(other)) {
+            return own;
+        }
+        return endsAnItem(own) ? other : match;
     }
 
     /** A failed row moves money back if an earlier row has moved it, whatever the books and persons have made of that row. */

@@ -12,9 +12,8 @@ import java.util.stream.Stream;
 import org.agrona.collections.LongHashSet;
 
 /**
- * Filter that keeps a repeated row from confirming a further capture. Equal pairs leave no item, so it keeps fingerprints of the orders
- * that can have several captures, and of their paid rows. A row is a repeat if it has the amount and the channel's number of an earlier
- * one. For one book date.
+ * Filter that tells the rows of an order's captures apart. Equal pairs leave no item, so it keeps fingerprints of the orders that can have
+ * several captures, and of their rows. It finds a row that repeats a paid one, and one that fails it. For one book date.
  */
 public final class RepeatedRows {
     /** Number of fingerprints beyond which a date adds no further order, and reads no older date. */
@@ -23,9 +22,9 @@ public final class RepeatedRows {
     private final long[] earlier;
     /** Keys of this date's orders in parts. Complete before the first row of the bill, so those read it without a lock. */
     private final LongHashSet orders = new LongHashSet();
-    private final LongHashSet paid = new LongHashSet();
-    /** Fingerprints of the paid rows of open items, by that of their key. */
-    private final Map<Long, List<Long>> open = new HashMap<>();
+    private final LongHashSet added = new LongHashSet();
+    /** Paid rows of open items, by key. */
+    private final Map<String, List<Row>> open = new HashMap<>();
 
     /** Begins with the {@link #fingerprints} of earlier dates, and sorts them. */
     public RepeatedRows(final long[] earlier) {
@@ -36,14 +35,14 @@ public final class RepeatedRows {
     /** Takes an item that was open before the date. Its row can have come before the first capture. */
     public void onEarlier(final OpenItem item) {
         final Row row = item.match().theirs();
-        if (row != null && isNumberedSale(row)) {
-            open.computeIfAbsent(hash(row.key()), any -> new ArrayList<>(1)).add(fingerprint(row));
+        if (Match.has(row, Status.SUCCESS) && isNumberedSale(row)) {
+            open.computeIfAbsent(row.key(), any -> new ArrayList<>(1)).add(row);
         }
     }
 
     /** Fingerprints that this date has added. */
     public synchronized long[] fingerprints() {
-        return Stream.concat(orders.stream(), paid.stream()).mapToLong(Long::longValue).sorted().toArray();
+        return Stream.concat(orders.stream(), added.stream()).mapToLong(Long::longValue).sorted().toArray();
     }
 
     /**
@@ -52,37 +51,64 @@ public final class RepeatedRows {
      * @return its row, which matches nothing if an open item is a repeat
      */
     synchronized Row onPart(final Row row) {
-        final List<Long> rows = open.getOrDefault(hash(row.key()), List.of());
+        final List<Row> rows = open.getOrDefault(row.key(), List.of());
         if (orders.size() < MOST / 2) {
             orders.add(hash(row.key()));
-            paid.addAll(rows);
+            rows.forEach(this::addPaid);
         }
-        final boolean hasRepeat = rows.size() > 1 && Set.copyOf(rows).size() < rows.size();
+        final boolean hasRepeat = rows.size() > 1 && rows.stream().map(RepeatedRows::ofRow).distinct().count() < rows.size();
         return hasRepeat && row.moved() != 0 ? row.withKey(Row.noKey(row.place()), row.number()) : row;
     }
 
-    /** Returns a row of the bill, with a key that no posting has if it is a repeat. Any thread. */
+    /**
+     * Returns a row of the bill. A repeat gets a key that no posting has, and the failure of an earlier bill's paid row moves money back.
+     * Any thread.
+     */
     Row onTheirs(final Row row) {
-        if ((earlier.length == 0 && orders.isEmpty()) || !isNumberedSale(row)) {
+        if ((earlier.length == 0 && orders.isEmpty()) || !isNumberedSale(row)
+            || !(orders.contains(hash(row.key())) || wasSeen(hash(row.key())))) {
             return row;
         }
-        final long key = hash(row.key());
-        if (!orders.contains(key) && Arrays.binarySearch(earlier, key) < 0) {
-            return row;
+        if (row.status() == Status.SUCCESS && !addPaid(row)) {
+            return row.withKey(Row.foreignKey(row.number() + ' ' + row.reference()), row.number());
         }
-        return isNew(fingerprint(row)) ? row : row.withKey(Row.foreignKey(row.number() + ' ' + row.reference()), row.number());
+        if (row.status() == Status.FAILED && add(ofCapture(row, Status.FAILED)) && wasSeen(ofCapture(row, Status.SUCCESS))) {
+            return row.withStatus(Status.UNDONE);
+        }
+        return row;
     }
 
-    private synchronized boolean isNew(final long row) {
-        return Arrays.binarySearch(earlier, row) < 0 && paid.add(row);
+    /** Adds a paid row. Returns true if it is new. */
+    private boolean addPaid(final Row row) {
+        add(ofCapture(row, Status.SUCCESS));
+        return add(ofRow(row));
+    }
+
+    /** Returns true if the fingerprint is new. */
+    private synchronized boolean add(final long fingerprint) {
+        return !wasSeen(fingerprint) && added.add(fingerprint);
+    }
+
+    private boolean wasSeen(final long fingerprint) {
+        return Arrays.binarySearch(earlier, fingerprint) >= 0;
     }
 
     private static boolean isNumberedSale(final Row row) {
-        return row.status() == Status.SUCCESS && row.kind() == Kind.PAYMENT && row.amount() > 0 && !row.reference().isEmpty();
+        return row.kind() == Kind.PAYMENT && row.amount() > 0 && !row.reference().isEmpty();
     }
 
-    private static long fingerprint(final Row row) {
-        return hash(row.key() + '\t' + row.parts().scope() + '\t' + row.reference() + '\t' + row.amount());
+    /** Some channels give all captures of an order one number, so the time counts. */
+    private static long ofRow(final Row row) {
+        return hash(capture(row) + "@" + row.time());
+    }
+
+    /** A failure has a time of its own. */
+    private static long ofCapture(final Row row, final Status status) {
+        return hash(capture(row) + "=" + status.digit());
+    }
+
+    private static String capture(final Row row) {
+        return row.key() + '\t' + row.parts().scope() + '\t' + row.reference() + '\t' + row.amount();
     }
 
     /** Part of a stored format. */

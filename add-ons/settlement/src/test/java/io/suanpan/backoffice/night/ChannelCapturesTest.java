@@ -104,7 +104,8 @@ class ChannelCapturesTest {
 
     /**
      * P is a capture that leaves the rest reserved, and A and B are those of a cart's sellers. A row has its amount and the channel's
-     * number. The run loses its directory at "lose", and "settle" comes before it.
+     * number, and can have an hour and the mark of a failure. The run loses its directory at "lose", and gets a later first date at "move".
+     * "settle" comes before it.
      */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -126,13 +127,23 @@ class ChannelCapturesTest {
         P300 300/x ; P300 300/y ; C300 300/x     | 600                   | 2
         A 500/x ; B 500/x                        | 500                   | 2
         ; B 500/x ; A 500/x                      | 500                   | 2
+        P500 500/x ; C500 500/x move             | 500                   | 2
+        P500 500/x@1 ; C500 500/x@2              | 1000                  | 0
+        P500 500/x@1 ; C500 500/x@1              | 500                   | 2
+        P500 ; C300 500/x ; 300/y                | 800                   | 0
+        500/x ; P500 300/y ; C300                | 800                   | 0
+        P500 ; C300 400/x ; 300/y                | 300                   | 3
+        P500 500/x ; C500 500/x! ; 500/y         | 500                   | 1
+        P500 C500 500/x ; 500/y 500/x!           | 500                   | 1
+        P500 500/x@1 ; C500 500/x@2! ; 500/y@3   | 500                   | 1
+        P500 500/x ; C500 500/y! ; 500/z         | 1000                  | 0
         """)
     void shouldLetEachRowOfTheChannelConfirmOneCapture(final String days, final long paid, final long open, @TempDir final Path home)
         throws IOException {
         try (Shop shop = new Shop(home, Shop.SETTLES + "channels.pay { key = user_data_128, stop-above = 50000 }")) {
             shop.account(Shop.MARKET);
             shop.merchants(Shop.MARKET + ",Market,2,default,");
-            shop.write("map.conf", Files.readString(home.resolve("map.conf")) + "\ncolumns.channel-no = id");
+            shop.write("map.conf", Files.readString(home.resolve("map.conf")) + "\ncolumns { channel-no = id, time = hour }");
             shop.night();
             shop.send((days.contains("A")
                 ? OrderCommand.pay("7", 1_000).payer(Shop.CHANNEL, 1_000).payee(Shop.MERCHANT, 500).payee(Shop.MARKET, 500)
@@ -147,7 +158,7 @@ class ChannelCapturesTest {
     }
 
     private static void liveInParts(final Shop shop, final int day, final List<String> words) throws IOException {
-        final StringBuilder bill = new StringBuilder("no,amount,id,state\n");
+        final StringBuilder bill = new StringBuilder("no,amount,id,hour,state\n");
         for (final String word : words) {
             final OrderCommand capture = OrderCommand.capture("7", word + day);
             if (word.matches("[PC][0-9]+")) {
@@ -156,13 +167,17 @@ class ChannelCapturesTest {
             } else if (word.matches("[AB]")) {
                 shop.send(capture.payee(word.equals("A") ? Shop.MERCHANT : Shop.MARKET));
             } else if (word.contains("/")) {
-                bill.append("7,").append(word.replace('/', ',')).append(",ok\n");
+                bill.append("7,").append(word.replace("!", "").replaceAll("[/@]", ",")).append(word.contains("@") ? "" : ",")
+                    .append(word.endsWith("!") ? ",no\n" : ",ok\n");
             }
         }
         shop.write("bill-" + Shop.day(day) + ".csv", bill.toString());
         shop.cut();
         if (words.contains("lose")) {
             FileTree.delete(shop.home.resolve("nights"));
+        }
+        if (words.contains("move")) {
+            shop.write("night.conf", Files.readString(shop.home.resolve("night.conf")) + "\nfirst-date = " + Shop.day(day));
         }
         if (words.contains("settle")) {
             shop.settlement().run(Shop.day(day));
