@@ -87,12 +87,11 @@ class FeedTest {
                 Command.of(Operation.REVERSE).id(Id128.of(new UUID(7, 3))).reference(Id128.of(new UUID(7, 4))).build(),
                 transfer(Operation.HOLD, 2).timeoutS(1).merchantReference("quiet").build());
             feed.await("the hold expires without a command", () -> feed.lines().stream().anyMatch(line -> line.contains("hold_expired")));
+            books.run(OrderCall.pay("U", 1, 3, 100).build(), OrderCall.refund("U", "R").amount(30).build());
+            books.send(OrderCall.refund("U", "R").amount(30).attempt(2).build());
             books.order(300);
             books.shop(60);
             books.run(OrderCall.cancel("unknown").build());
-            Stream
-                .of(OrderCall.pay("U", 1, 3, 100), OrderCall.refund("U", "R").amount(30), OrderCall.refund("U", "R").amount(30).attempt(2))
-                .forEach(call -> books.send(call.build()));
             books.close();
             books.open();
             books.fill(2);
