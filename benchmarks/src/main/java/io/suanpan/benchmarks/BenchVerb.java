@@ -51,6 +51,7 @@ import io.suanpan.node.cli.BuildInfo;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.OutputFormat;
 import io.suanpan.node.cli.Terminal;
+import io.suanpan.node.cli.Tools;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.compose.ClusterConnection;
@@ -272,6 +273,7 @@ public final class BenchVerb extends Verb {
                 .run(options.warmup(0), options.seconds);
         }
         if (parts.rows != null) {
+            Tools.requireSettlement();
             return new ReconcileRun(parts.rows, directory, task -> progress.onProgress(task, 0, "")).run();
         }
         if (parts.queried != null) {
@@ -285,6 +287,7 @@ public final class BenchVerb extends Verb {
                 .run(options.warmup(0), options.seconds);
         }
         if (parts.merchants != null) {
+            Tools.requireSettlement();
             return new SettleRun(parts.merchants, directory, progress).run();
         }
         if (!options.beside().isEmpty()) {

@@ -6,6 +6,7 @@ import io.suanpan.engine.file.FileLookup;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.node.cli.DateText;
 import io.suanpan.node.cli.JournalChoice;
+import io.suanpan.node.cli.Tools;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.compose.ProgressReport;
@@ -53,6 +54,9 @@ final class BookOptions {
         }
         if (!FileLookup.isDirectory(temporary)) {
             throw VerbException.badInput("--temp: " + temporary + " is no directory");
+        }
+        if (replays) {
+            Tools.requireSettlement();
         }
         final JournalFiles files = replays ? journal.files() : null;
         final int first = from == null ? 0 : DateText.epochDay("--from", from);

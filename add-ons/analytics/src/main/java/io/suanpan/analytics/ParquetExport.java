@@ -8,6 +8,7 @@ import io.suanpan.analytics.tables.Start;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.JournalProgress;
 import io.suanpan.node.cli.FolderExport;
+import io.suanpan.node.cli.Tools;
 import io.suanpan.node.cli.VerbException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -24,6 +25,7 @@ public final class ParquetExport implements FolderExport {
         final JournalFiles files, final Path out, final int from, final Integer upTo, final JournalProgress progress,
         final PrintWriter report)
         throws IOException {
+        Tools.requireSettlement();
         final ParquetFolder folder = new ParquetFolder(out == null ? files.directory().resolve(ParquetFolder.USUAL) : out, true);
         final FileChannel lock = folder.lock();
         try (lock; Duck duck = new Duck(folder.root().resolve("_spill"))) {

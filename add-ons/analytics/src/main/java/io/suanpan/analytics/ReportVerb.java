@@ -7,6 +7,7 @@ import io.suanpan.backoffice.export.WholeFile;
 import io.suanpan.backoffice.night.NightPlan;
 import io.suanpan.node.cli.DateText;
 import io.suanpan.node.cli.ExitCode;
+import io.suanpan.node.cli.Tools;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import java.io.IOException;
@@ -43,6 +44,7 @@ public final class ReportVerb extends Verb {
 
     @Override
     public Integer call() throws IOException {
+        Tools.requireSettlement();
         final int date = DateText.epochDay("--book-date", bookDate);
         final Path file = out == null ? Path.of("report-" + Day.text(date) + ".html") : out;
         final NightPlan nights = night == null ? null : NightPlan.read(night);

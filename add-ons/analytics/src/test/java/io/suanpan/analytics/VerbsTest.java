@@ -319,6 +319,23 @@ class VerbsTest {
         assertEquals(expected, Files.readString(out));
     }
 
+    @Test
+    void shouldNameTheMissingJarOfSettlement() throws IOException, InterruptedException {
+        final Path err = home.resolve("without.err");
+        for (final String words : List.of("sql select(1)", "report --book-date 2026-12-01", "export --format parquet")) {
+            final Path out = home.resolve("without");
+            final ProcessBuilder child = ChildJvm.of(List.of(), Main.class,
+                Stream.concat(Stream.of(words.split(" ", -1)), Stream.of("--data", data.toString(), "--out", out.toString()))
+                    .toArray(String[]::new));
+            final int place = child.command().lastIndexOf("-cp") + 1;
+            child.command().set(place, child.command().get(place).replaceAll("[^:]*(suanpan-settlement|settlement/target)[^:]*:?", ""));
+
+            assertEquals(1, child.redirectError(err.toFile()).start().waitFor(), words);
+            assertTrue(Files.readString(err).contains("the jar suanpan-settlement"), Files.readString(err));
+            assertFalse(Files.exists(out), words);
+        }
+    }
+
     private String query(final String format, final String query, final Object... options) throws IOException {
         final Path out = home.resolve("result");
         final Run run = run(Stream.concat(Stream.of("sql", "--format", format, "--out", out, query),

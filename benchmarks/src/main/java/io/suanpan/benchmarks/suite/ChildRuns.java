@@ -4,6 +4,7 @@ import io.suanpan.backoffice.reconcile.WorkDirectory;
 import io.suanpan.benchmarks.report.Repetitions;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.run.JavaCommand;
+import io.suanpan.node.cli.Tools;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -39,6 +40,7 @@ public final class ChildRuns {
      */
     public static List<Report> repeat(final Map<String, List<String>> runs, final int times, final PrintWriter log)
         throws IOException, InterruptedException {
+        Tools.requireSettlement();
         final Map<String, List<Report>> reports = new LinkedHashMap<>();
         for (int i = 0; i < times; i++) {
             for (final Map.Entry<String, List<String>> run : runs.entrySet()) {

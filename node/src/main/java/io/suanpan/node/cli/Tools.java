@@ -18,6 +18,8 @@ import java.util.ServiceLoader;
  * never on the class path. So neither a serving node nor a node that a tool starts has their libraries.
  */
 public final class Tools {
+    private static final String OF_SETTLEMENT = "io/suanpan/backoffice/settle/stored/Notes.class";
+
     private Tools() {}
 
     /** Loads the verbs, or another service. Their class loader becomes that of the calling thread, where libraries look for drivers. */
@@ -30,6 +32,13 @@ public final class Tools {
             return ServiceLoader.load(service);
         } catch (final IOException | URISyntaxException e) {
             throw new ServiceConfigurationError("cannot read the directory tools beside the jars of the program", e);
+        }
+    }
+
+    /** Ends a tool that uses the classes of settlement, if the program lacks that add-on. */
+    public static void requireSettlement() {
+        if (Tools.class.getClassLoader().getResource(OF_SETTLEMENT) == null) {
+            throw VerbException.failed("needs the jar suanpan-settlement in libs, and this program lacks it. Use the whole package", null);
         }
     }
 
