@@ -43,6 +43,11 @@ final class BillOrders {
             return Stream.of(OrderEvent.Kind.PAYMENT, OrderEvent.Kind.CAPTURE).flatMap(this::done);
         }
 
+        /** Returns true if its captures can have paid different sellers. */
+        boolean isCart() {
+            return order.payees().size() > 1 && sales().count() > 1;
+        }
+
         /** Attempts of a refund. That of a cancellation has the number of the order. */
         List<OrderEvent> refunds(final String step) {
             return Stream.concat(done(OrderEvent.Kind.REFUND, step), done(OrderEvent.Kind.CANCELLATION, step)).toList();

@@ -63,6 +63,7 @@ final class ChannelReconciliation {
     private final Merchants merchants;
     private final List<ChannelReconciliation> all;
     private final BillOrders orders;
+    private final RowCaptures captures;
     private final Corrections corrections;
     private final SuspenseNotes notes;
     /** First date that is not reconciled. */
@@ -86,6 +87,7 @@ final class ChannelReconciliation {
         this.merchants = merchants;
         this.all = all;
         orders = new BillOrders(books, channel, merchants);
+        captures = new RowCaptures(books, this);
         corrections = new Corrections(books, channel, directory);
         notes = new SuspenseNotes(books, channel, merchants.firstPlan());
         next = channel.firstDate();
@@ -198,6 +200,10 @@ final class ChannelReconciliation {
         return orders;
     }
 
+    RowCaptures captures() {
+        return captures;
+    }
+
     Corrections corrections() {
         return corrections;
     }
@@ -219,7 +225,7 @@ final class ChannelReconciliation {
 
     /** Sale of this channel to which an item belongs; null = there is none. */
     ItemSale evidentSale(final OpenItem item) {
-        return ItemSale.of(books, orders, channel.account(), item);
+        return ItemSale.of(books, orders, captures, channel.account(), item);
     }
 
     /** The only sale that a row can mean, if another channel has paid that; null = there is none. */
@@ -228,7 +234,7 @@ final class ChannelReconciliation {
             return null;
         }
         final List<ItemSale> sales = orders.otherPayers(item.saleNo()).stream()
-            .map(payer -> ItemSale.of(books, orders.paidBy(payer), payer, item)).filter(Objects::nonNull).toList();
+            .map(payer -> ItemSale.of(books, orders.paidBy(payer), captures, payer, item)).filter(Objects::nonNull).toList();
         return sales.stream().map(ItemSale::posting).distinct().count() == 1 ? sales.get(0) : null;
     }
 

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * Exposure of merchants to the items of one channel: what they lose or gain if the channel is right. One rule decides what is withheld:
  * incoming money counts when both the books and the bill have it, and outgoing money as soon as either has it. So each item in which the
  * channel owes less than the books say is withheld, whatever its kind. An item in the merchant's favour offsets nothing. The one exception
- * is a sale that no bill confirms: its refunds in the books reduce it. For one review.
+ * is a sale that no bill confirms, if it is the whole order: its refunds in the books reduce it. For one review.
  */
 final class Exposures {
     /** Each sale costs some reads. So many breaks mean a wrong bill, and a further loss stops its date. */
@@ -71,6 +71,8 @@ final class Exposures {
         final Map<Long, Held> open = new LinkedHashMap<>();
         /** Merchants whose shares were judged. */
         final Set<Long> merchants = new HashSet<>();
+        /** Merchants with money of its order, whether it concerns them or not. */
+        private final Set<Long> holders = new HashSet<>();
         /** True if a merchant has given or got money for it. */
         boolean isTouched;
         /** Date of its newest transfer. */
@@ -201,6 +203,7 @@ final class Exposures {
     List<Held> judge(final LocalDate today) throws IOException {
         suspenseTransfers.refresh();
         judged.forEach(this::judge);
+        sales.forEach(this::coverShortfall);
         Stream.concat(sales.stream(), exposures.values().stream().filter(exposure -> exposure.itemSale == null).map(List::of))
             .filter(sale -> sale.stream()
                 .allMatch(exposure -> exposure.isOver() && exposure.moved.plusDays(Corrections.WATCHED_DAYS).isBefore(today)))
@@ -263,7 +266,8 @@ final class Exposures {
             return !isOverfull && !(earlier.owed() == 0 && earlier.since().isBefore(explainedFrom) && isOfPerson(earlier.item()));
         }
         final boolean isDenied = earlier.isGain() ? earlier.owed() > 0 && exposure.rest <= 0 : exposure.rest >= 0;
-        return isDenied || exposure.merchants.contains(earlier.claim().account());
+        return isDenied || exposure.merchants.contains(earlier.claim().account())
+            || exposure.holders.contains(earlier.claim().account());
     }
 
     private boolean isOfPerson(final UUID id) {
@@ -284,8 +288,7 @@ final class Exposures {
 
     private void shrinkUnconfirmed(final List<Exposure> sale) {
         for (final Exposure loss : sale) {
-            if (loss.rest < 0 && loss.item.kind() == Kind.PAYMENT
-                && -loss.item.owed() == (loss.item.isUndoneSale() ? loss.itemSale.gross() : loss.item.ourAmount())) {
+            if (loss.rest < 0 && loss.item.kind() == Kind.PAYMENT && loss.itemSale.isWhollyLost(loss.item)) {
                 for (final Exposure gain : sale.stream().filter(each -> each.rest > 0 && each.item.isUndoingOfOurs()).toList()) {
                     offset(gain, gain.itemSale, -shrink(loss, gain.itemSale, gain.rest, gain.item.since()));
                 }
@@ -365,9 +368,7 @@ final class Exposures {
             exposure.dues.put(account, due(exposure, account, given));
         }
         exposure.dues.values().removeIf(due -> due == 0);
-        final long owed = given.stream()
-            .anyMatch(each -> SuspenseTransfers.isOfDecision(each) && accounts(List.of(each)).findAny().isPresent()) ? 0
-                : exposure.item.atRisk();
+        final long owed = owed(exposure);
         exposure.shares.keySet().forEach(account -> withhold(exposure, account, given, owed));
         // The part of the others is withheld from an account until they are charged.
         if (exposure.rest < 0 && !(exposure.isTouched && exposure.dues.isEmpty())) {
@@ -378,6 +379,41 @@ final class Exposures {
         if (exposure.rest < 0 && exposure.itemSale != null) {
             exposure.itemSale.divide(-exposure.rest).forEach((account, share) -> claimIfListed(exposure, account, share.withheld(), owed));
         }
+    }
+
+    /** Amount of an item for its claims; 0 = a decision has moved money for it. */
+    private long owed(final Exposure exposure) {
+        return exposure.given.stream()
+            .anyMatch(each -> SuspenseTransfers.isOfDecision(each) && accounts(List.of(each)).findAny().isPresent()) ? 0
+                : exposure.item.atRisk();
+    }
+
+    /**
+     * An account can owe more than it holds of an order, for example after a refund. The channel has then not covered what the others
+     * hold, so each of them waits with up to that shortfall until the account is charged.
+     */
+    private void coverShortfall(final List<Exposure> sale) {
+        final ItemSale itemSale = sale.get(0).itemSale;
+        final List<Exposure> losses = sale.stream().filter(each -> each.dues.values().stream().anyMatch(due -> due > 0)).toList();
+        if (itemSale.order() == null || (itemSale.order().order().payees().size() == 1 && itemSale.order().sales().count() <= 1)) {
+            return;
+        }
+        final Map<Long, Long> holdings = itemSale.holdings(books, reconciliation::hasRead);
+        holdings.keySet().removeIf(account -> !reconciliation.merchants().has(account));
+        sale.forEach(each -> each.holders.addAll(holdings.keySet()));
+        holdings
+            .replaceAll((account, amount) -> amount - sale.stream().mapToLong(each -> SuspenseTransfers.taken(each.given, account)).sum());
+        final Map<Long, Long> owing = new HashMap<>();
+        losses.forEach(each -> each.dues.forEach((account, due) -> owing.merge(account, Math.max(0, due), Long::sum)));
+        final long shortfall = owing.entrySet().stream()
+            .mapToLong(due -> Math.max(0, due.getValue() - Math.max(0, holdings.getOrDefault(due.getKey(), 0L)))).sum();
+        holdings.forEach((account, amount) -> {
+            final long free = amount - sale.stream().map(each -> each.open.get(account)).filter(Objects::nonNull)
+                .mapToLong(open -> open.claim().amount()).sum();
+            if (shortfall > 0 && free > 0) {
+                open(losses.get(0), account, Math.min(shortfall, free), since(losses.get(0)), owed(losses.get(0)), true);
+            }
+        });
     }
 
     /** A settlement reads the lists anew, and can pay an account that they have gained since this review. */

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -54,23 +55,23 @@ record ItemSale(String sale, UUID posting, LocalDate date, Map<Long, Long> share
     }
 
     /** Finds the sale by our own posting, or else by the bill's number. Null = there is none, or several can be meant. */
-    static ItemSale of(final Books books, final BillOrders orders, final long channel, final OpenItem item) {
+    static ItemSale of(final Books books, final BillOrders orders, final RowCaptures captures, final long channel, final OpenItem item) {
         if (!item.kind().isOfOrder() && (item.kind() != Kind.OTHER || item.parts().order().isEmpty())) {
             return null;
         }
         if (item.posting() != null) {
-            return ofOurs(books, orders, channel, item, Corrections.uuid(item.posting()));
+            return ofOurs(books, orders, captures, channel, item, Corrections.uuid(item.posting()));
         }
         final BillOrders.Found found = orders.only(item.parts(), item.saleNo());
         if (found != null) {
-            return ofOrder(books, found, null).ofRow(books, item);
+            return ofOrder(books, found, null).ofRow(books, captures, item);
         }
         final List<Transfer> payments = orders.payments(item.parts(), item.saleNo());
         if (payments.isEmpty() && (item.isUndoneSale() || item.failedRefund() > 0)) {
             final List<Transfer> keyed = orders.keyed().find(item.key()).stream()
                 .filter(each -> (each.debitAccountId() == channel) == item.isUndoneSale()).toList();
             return keyed.stream().map(each -> other(each, channel)).distinct().count() == 1
-                ? ofOurs(books, orders, channel, item, keyed.get(0).id()) : null;
+                ? ofOurs(books, orders, captures, channel, item, keyed.get(0).id()) : null;
         }
         return payments.stream().map(Transfer::creditAccountId).distinct().count() == 1 ? ofPosting(payments.get(0), channel) : null;
     }
@@ -79,6 +80,25 @@ record ItemSale(String sale, UUID posting, LocalDate date, Map<Long, Long> share
     ItemSale of(final Books books, final OrderEvent step) {
         final boolean isRefund = step.kind() == OrderEvent.Kind.REFUND || step.kind() == OrderEvent.Kind.CANCELLATION;
         return ofLegs(books.legs(step.id()), order.order().payers().keySet(), isRefund);
+    }
+
+    /** Returns true if a loss is the whole sale. Of an order with several captures, a refund can be of money that a bill confirms. */
+    boolean isWhollyLost(final OpenItem loss) {
+        if (loss.isUndoneSale()) {
+            return -loss.owed() == gross;
+        }
+        return -loss.owed() == loss.ourAmount() && (order == null || order.sales().count() <= 1);
+    }
+
+    /** Amounts that the steps of the order have left each account. Money in counts only if its date is compared. */
+    Map<Long, Long> holdings(final Books books, final Predicate<LocalDate> isCompared) {
+        final Map<Long, Long> held = new LinkedHashMap<>();
+        for (final OrderEvent step : Stream.concat(order.sales(), returns()).toList()) {
+            final boolean isKnown = isCompared.test(date(step.bookDate()));
+            Weights.ofAll(books.legs(step.id()), order.order().payers().keySet(), Set.of())
+                .forEach((account, moved) -> held.merge(account, isKnown ? moved : Math.min(0, moved), Long::sum));
+        }
+        return held;
     }
 
     /** Divides an amount among all who hold money of the sale, the payees first. */
@@ -96,7 +116,8 @@ record ItemSale(String sale, UUID posting, LocalDate date, Map<Long, Long> share
         return all;
     }
 
-    private static ItemSale ofOurs(final Books books, final BillOrders orders, final long channel, final OpenItem item, final UUID id) {
+    private static ItemSale ofOurs(final Books books, final BillOrders orders, final RowCaptures captures, final long channel,
+        final OpenItem item, final UUID id) {
         final Transfer own = named(books, id);
         Transfer sale = own;
         for (int i = 0; i < LONGEST_CHAIN && sale.result() == Reason.OK && List.of("refund", "reverse").contains(sale.kind()); i++) {
@@ -114,7 +135,8 @@ record ItemSale(String sale, UUID posting, LocalDate date, Map<Long, Long> share
             : ofPosting(sale, channel);
         final boolean isOneLeg = isPayee && own.amount() == item.ourAmount();
         if (own.id().equals(sale.id()) && item.kind() == Kind.PAYMENT) {
-            return isOneLeg ? whole.among(Map.of(other(own, channel), own.amount())) : whole;
+            final ItemSale part = isOrder && found.isCart() ? whole.ofCapture(captures, own.id()) : whole;
+            return isOneLeg ? part.among(Map.of(other(own, channel), own.amount())) : part;
         }
         final UUID call = !isOrder ? id
             : found.order().timeline().stream().filter(step -> step.kind() == own.step() && OrderSteps.hasMade(step, own))
@@ -155,13 +177,41 @@ record ItemSale(String sale, UUID posting, LocalDate date, Map<Long, Long> share
             date(posting.bookDate()), shares, shares, passedOn, Map.of(), gross, null);
     }
 
+    /** The part of a cart that the capture with a posting has paid. */
+    private ItemSale ofCapture(final RowCaptures captures, final UUID leg) {
+        final List<RowCaptures.Capture> all = fees == null ? captures.all(order) : List.of();
+        return ofCaptures(all.stream().filter(each -> each.legs().stream().anyMatch(own -> own.id().equals(leg))).toList(), all);
+    }
+
+    /** If a row can be that of captures with different sellers, each of them can lose all. */
+    private ItemSale ofSaleRow(final List<RowCaptures.Capture> likely, final List<RowCaptures.Capture> all, final long amount) {
+        final ItemSale part = ofCaptures(likely, all);
+        final boolean isCertain = likely.size() == 1 && likely.get(0).paid() == amount;
+        return isCertain || part.shares.size() == 1 ? part : with(part.shares, part.parts, part.shares);
+    }
+
+    /** The part of a cart that some captures have paid, with their own fees. If a later one has shared a fee, all pay in proportion. */
+    private ItemSale ofCaptures(final List<RowCaptures.Capture> some, final List<RowCaptures.Capture> all) {
+        final Map<Long, Long> own = RowCaptures.shares(some);
+        if (Weights.sum(own) <= 0) {
+            return with(shares, parts, shares);
+        }
+        final int rounding = order.order().timeline().size(); // a unit for each step
+        if (all.stream().flatMap(each -> each.legs().stream()).anyMatch(leg -> leg.kind().equals("refund") && leg.amount() > rounding)) {
+            return among(own);
+        }
+        return new ItemSale(sale, posting, date, own, Weights.ofAll(some.stream().flatMap(each -> each.legs().stream()).toList(),
+            order.order().payers().keySet(), own.keySet()), fees, left, gross, order);
+    }
+
     /**
      * A row that only the bill has follows the step with its number. Otherwise it takes what the payees have left, as its booking would.
      * Only a refund returns fees.
      */
-    private ItemSale ofRow(final Books books, final OpenItem item) {
+    private ItemSale ofRow(final Books books, final RowCaptures captures, final OpenItem item) {
+        final List<RowCaptures.Capture> all = order.isCart() && fees == null ? captures.all(order) : List.of();
         if (item.kind() == Kind.PAYMENT) {
-            return this;
+            return order.isCart() ? ofSaleRow(captures.likely(all, item), all, -item.atRisk()) : this;
         }
         final Optional<OrderEvent> step = (item.kind() == Kind.REFUND ? order.refunds(item.orderNo()).stream()
             : order.done(OrderEvent.Kind.DISPUTE).filter(each -> item.kind() == Kind.CHARGEBACK_REVERSAL
@@ -170,13 +220,15 @@ record ItemSale(String sale, UUID posting, LocalDate date, Map<Long, Long> share
         if (step.isPresent()) {
             return of(books, step.get());
         }
-        final Map<Long, Long> held = shares.size() == 1 ? shares : left(books, item.changed());
-        final Map<Long, Long> gone = new LinkedHashMap<>(shares);
+        final Map<Long, Long> sold = all.isEmpty() ? shares : RowCaptures.shares(captures.likely(all, item));
+        final Map<Long, Long> held = shares.size() == 1 ? shares : left(books, sold, item.changed());
+        final Map<Long, Long> gone = new LinkedHashMap<>(sold);
         gone.replaceAll((account, share) -> Math.max(0, share - held.get(account)));
         final Map<Long, Long> weights = new LinkedHashMap<>(held);
         Weights.divide(Math.max(0, Math.abs(item.atRisk()) - Weights.sum(held)), gone)
             .forEach((account, part) -> weights.merge(account, part, Long::sum));
-        return with(weights, item.kind() == Kind.REFUND ? refundable(books).among(weights).parts : weights, held);
+        return with(weights, item.kind() == Kind.REFUND ? refundable(books).among(weights).parts : weights,
+            all.isEmpty() ? held : left(books, RowCaptures.shares(RowCaptures.upTo(all, item)), item.changed()));
     }
 
     /** The sale without the fees that its rule keeps. If the rule is not known, it keeps all. */
@@ -197,16 +249,21 @@ record ItemSale(String sale, UUID posting, LocalDate date, Map<Long, Long> share
             fees, left, gross, order);
     }
 
-    /** Amounts that the payees had left at the end of a date, before fees. */
-    private Map<Long, Long> left(final Books books, final LocalDate last) {
-        final Map<Long, Long> held = new LinkedHashMap<>(shares);
-        final List<Transfer> legs = Stream.of(OrderEvent.Kind.REFUND, OrderEvent.Kind.CANCELLATION, OrderEvent.Kind.REFUND_FAILED,
-            OrderEvent.Kind.DISPUTE, OrderEvent.Kind.DISPUTE_WON, OrderEvent.Kind.DISPUTE_LOST).flatMap(order::done)
-            .filter(step -> !date(step.bookDate()).isAfter(last) && !step.id().equals(new UUID(0, 0)))
+    /** Amounts that the payees had left of some sales at the end of a date, before fees. */
+    private Map<Long, Long> left(final Books books, final Map<Long, Long> sold, final LocalDate last) {
+        final Map<Long, Long> held = new LinkedHashMap<>(sold);
+        final List<Transfer> legs = returns().filter(step -> !date(step.bookDate()).isAfter(last))
             .flatMap(step -> books.legs(step.id()).stream()).toList();
         final Map<Long, Long> moved = Weights.ofPayees(legs, order.order().payers().keySet(), shares.keySet());
         held.replaceAll((account, share) -> Math.max(0, share + moved.getOrDefault(account, 0L)));
         return held;
+    }
+
+    /** Steps that have moved money of the sale back, or have undone that. */
+    private Stream<OrderEvent> returns() {
+        return Stream.of(OrderEvent.Kind.REFUND, OrderEvent.Kind.CANCELLATION, OrderEvent.Kind.REFUND_FAILED, OrderEvent.Kind.DISPUTE,
+            OrderEvent.Kind.DISPUTE_WON, OrderEvent.Kind.DISPUTE_LOST).flatMap(order::done)
+            .filter(step -> !step.id().equals(new UUID(0, 0)));
     }
 
     /**

@@ -90,6 +90,7 @@ final class OpenBreaks {
      * @param cutoffs last book dates that are due in the coming settlements
      */
     OpenBreaks review(final Set<LocalDate> cutoffs) throws IOException {
+        reconciliation.captures().clear();
         unsearched = exceptions.firstUnsearched(report.dates().stream().filter(reconciliation.next()::isAfter).toList());
         writeLists();
         for (final LocalDate cutoff : cutoffs) {

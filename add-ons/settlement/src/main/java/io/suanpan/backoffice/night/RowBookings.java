@@ -224,13 +224,13 @@ final class RowBookings {
     }
 
     /** Null = an operator must decide: the row can be one of our refunds under another number, or have a part of a fee on top. */
-    private static OrderCommand refund(final OpenItem item, final BillOrders.Found found) {
+    private OrderCommand refund(final OpenItem item, final BillOrders.Found found) {
         final OrderRecord order = found.order();
         final List<OrderEvent> made = found.done(OrderEvent.Kind.REFUND).toList();
         final boolean isInDoubt = made.stream().anyMatch(step -> step.amount() == -item.owed() || item.orderNo().equals(step.number()))
             || order.refunded() > made.stream().mapToLong(OrderEvent::amount).sum() || order.net() + order.fee() != order.captured();
         return isInDoubt || !ReferenceFrames.isValid(item.orderNo()) ? null
-            : OrderCommand.refund(found.number(), item.orderNo()).amount(-item.owed()).byChannel();
+            : fromItsSellers(OrderCommand.refund(found.number(), item.orderNo()).amount(-item.owed()).byChannel(), item, found);
     }
 
     /** Null = an operator must decide: the row is not the whole sale, or some of it has gone back. */
@@ -241,7 +241,7 @@ final class RowBookings {
     }
 
     /** Null = an operator must decide: a dispute with that amount can be the same one under another number. */
-    private static OrderCommand dispute(final OpenItem item, final BillOrders.Found found) {
+    private OrderCommand dispute(final OpenItem item, final BillOrders.Found found) {
         final long amount = Math.abs(item.owed());
         final Map<String, Long> taken = found.done(OrderEvent.Kind.DISPUTE)
             .collect(Collectors.toMap(OrderEvent::number, step -> step.amount() - won(outcome(found, step.number()))));
@@ -259,7 +259,19 @@ final class RowBookings {
         }
         final OrderRecord order = found.order();
         final OrderCommand call = OrderCommand.dispute(found.number(), number).amount(amount);
-        return amount > order.captured() - order.refunded() - order.disputed() - order.chargedBack() ? call.despiteRefunds() : call;
+        final boolean isBeyond = amount > order.captured() - order.refunded() - order.disputed() - order.chargedBack();
+        return fromItsSellers(isBeyond ? call.despiteRefunds() : call, item, found);
+    }
+
+    /** A call takes from all captures of a cart, or from one seller. Null = the row concerns some sellers, so it needs transfers. */
+    private OrderCommand fromItsSellers(final OrderCommand call, final OpenItem item, final BillOrders.Found found) {
+        final List<RowCaptures.Capture> all = found.isCart() ? reconciliation.captures().all(found) : List.of();
+        final List<RowCaptures.Capture> likely = reconciliation.captures().likely(all, item);
+        if (likely.size() == all.size()) {
+            return call;
+        }
+        final Set<Long> sellers = RowCaptures.shares(likely).keySet();
+        return sellers.size() == 1 ? call.payee(sellers.iterator().next()) : null;
     }
 
     /** Outcome that wins an amount more than the last one. */
