@@ -24,12 +24,6 @@
             <groupId>io.suanpan</groupId>
             <artifactId>suanpan-client</artifactId>
         </dependency>
-        <!-- For suanpan.embedded.directory, which needs Java 17. -->
-        <dependency>
-            <groupId>io.suanpan</groupId>
-            <artifactId>suanpan-standalone</artifactId>
-            <scope>provided</scope>
-        </dependency>
         <dependency>
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-api</artifactId>
@@ -140,6 +134,11 @@
                     <groupId>io.suanpan</groupId>
                     <artifactId>suanpan-testkit</artifactId>
                     <version>${project.version}</version>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.suanpan</groupId>
+                    <artifactId>suanpan-standalone</artifactId>
                     <scope>test</scope>
                 </dependency>
                 <dependency>

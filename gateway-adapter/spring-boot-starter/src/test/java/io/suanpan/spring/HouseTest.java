@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 /** Architecture rules of this module. */
 class HouseTest extends HouseRules {
     HouseTest() {
-        super("spring", "io.suanpan.client..", "io.suanpan.standalone");
+        super("spring", "io.suanpan.client..");
     }
 
     @Test
