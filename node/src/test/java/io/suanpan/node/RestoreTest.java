@@ -167,7 +167,7 @@ class RestoreTest {
             Await.until("the node says that it is closed", () -> node.err().contains("THE LEDGER IS READ-ONLY after recovery"));
             assertSays(node.get("/v1/accounts/2").body(), "\"available\":800000");
             assertSays(node.get("/health/ready").body(), "\"closed\":true");
-            assertSays(node.post(withdrawal(4)).body(), "read_only", "restored");
+            assertSays(node.post(withdrawal(4)).body(), "read_only", "after recovery");
             assertSays(node.post("{'op':'day_cut','book_date':'2020-01-01'}").body(), "read_only");
             assertSays(post(node, "", lost, withdrawal(4)).body(), "books_gone_back");
             assertSays(node.send(node.request("/v1/accounts/2").header(BOOKS, lost)).body(), "books_gone_back");
