@@ -5,6 +5,7 @@ import io.suanpan.backoffice.reconcile.bill.Status;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,7 +36,7 @@ public final class RepeatedRows {
     /** Takes an item that was open before the date. Its row can have come before the first capture. */
     public void onEarlier(final OpenItem item) {
         final Row row = item.match().theirs();
-        if (Match.has(row, Status.SUCCESS) && isNumberedSale(row)) {
+        if (Match.has(row, Status.SUCCESS) && isSale(row)) {
             open.computeIfAbsent(row.key(), any -> new ArrayList<>(1)).add(row);
         }
     }
@@ -56,7 +57,9 @@ public final class RepeatedRows {
             orders.add(hash(row.key()));
             rows.forEach(this::addPaid);
         }
-        final boolean hasRepeat = rows.size() > 1 && rows.stream().map(RepeatedRows::ofRow).distinct().count() < rows.size();
+        final Set<Long> distinct = new HashSet<>();
+        final boolean hasRepeat = rows.size() > 1
+            && rows.stream().filter(each -> !each.reference().isEmpty()).map(RepeatedRows::ofRow).anyMatch(each -> !distinct.add(each));
         return hasRepeat && row.moved() != 0 ? row.withKey(Row.noKey(row.place()), row.number()) : row;
     }
 
@@ -65,17 +68,39 @@ public final class RepeatedRows {
      * Any thread.
      */
     Row onTheirs(final Row row) {
-        if ((earlier.length == 0 && orders.isEmpty()) || !isNumberedSale(row)
+        if ((earlier.length == 0 && orders.isEmpty()) || !isSale(row)
             || !(orders.contains(hash(row.key())) || wasSeen(hash(row.key())))) {
             return row;
         }
+        if (row.reference().isEmpty()) {
+            return isAfterUnclearFailure(row) ? unmatched(row) : row;
+        }
         if (row.status() == Status.SUCCESS && !addPaid(row)) {
-            return row.withKey(Row.foreignKey(row.number() + ' ' + row.reference()), row.number());
+            return unmatched(row);
         }
         if (row.status() == Status.FAILED && add(ofCapture(row, Status.FAILED)) && wasSeen(ofCapture(row, Status.SUCCESS))) {
             return row.withStatus(Status.UNDONE);
         }
         return row;
+    }
+
+    /**
+     * Takes a row without the channel's number. A failure can then be that of an earlier bill's capture with the same amount, so no paid
+     * row may replace it.
+     */
+    private synchronized boolean isAfterUnclearFailure(final Row row) {
+        final long failure = ofCapture(row, Status.FAILED);
+        if (row.status() == Status.FAILED && wasSeen(ofCapture(row, Status.SUCCESS))) {
+            add(failure);
+        } else if (row.status() == Status.SUCCESS) {
+            add(ofCapture(row, Status.SUCCESS));
+            return wasSeen(failure) || added.contains(failure);
+        }
+        return false;
+    }
+
+    private static Row unmatched(final Row row) {
+        return row.withKey(Row.foreignKey(row.number() + ' ' + row.reference()), row.number());
     }
 
     /** Adds a paid row. Returns true if it is new. */
@@ -93,8 +118,8 @@ public final class RepeatedRows {
         return Arrays.binarySearch(earlier, fingerprint) >= 0;
     }
 
-    private static boolean isNumberedSale(final Row row) {
-        return row.kind() == Kind.PAYMENT && row.amount() > 0 && !row.reference().isEmpty();
+    private static boolean isSale(final Row row) {
+        return row.kind() == Kind.PAYMENT && row.amount() > 0;
     }
 
     /** Some channels give all captures of an order one number, so the time counts. */

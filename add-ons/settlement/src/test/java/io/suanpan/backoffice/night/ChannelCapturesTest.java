@@ -137,6 +137,10 @@ class ChannelCapturesTest {
         P500 C500 500/x ; 500/y 500/x!           | 500                   | 1
         P500 500/x@1 ; C500 500/x@2! ; 500/y@3   | 500                   | 1
         P500 500/x ; C500 500/y! ; 500/z         | 1000                  | 0
+        P500 500/ ; C500 500/!                   | 500                   | 1
+        P500 500/ ; C500 500/! ; 500/            | 500                   | 2
+        P500 C500 500/ ; 500/! 500/              | 500                   | 2
+        P600 600/ ; C400 400/! ; 400/            | 1000                  | 0
         """)
     void shouldLetEachRowOfTheChannelConfirmOneCapture(final String days, final long paid, final long open, @TempDir final Path home)
         throws IOException {
