@@ -97,7 +97,7 @@ class ClusterOrderTest {
     void shouldPayAndRefundOnceWhatIsOnItsWayWhenTheLeaderGoes() {
         run(rig -> {
             new OldOrders(commands -> submit(commands).join()).pay();
-            final long before = fees().creditsPosted();
+            final Balances before = fees();
             final List<CompletableFuture<List<Result>>> answers = new ArrayList<>();
             for (int order = 0; order < 400; order++) {
                 if (order == 200) {
@@ -111,8 +111,8 @@ class ClusterOrderTest {
 
             answers.forEach(answer -> assertEquals(List.of(99L, 33L),
                 answer.join().subList(0, 2).stream().map(result -> result.details().legs().get(1).amount()).toList()));
-            assertEquals(400 * 99, fees().creditsPosted() - before);
-            assertEquals(2 * 12 + 400 * 33, fees().debitsPosted());
+            assertEquals(400 * 99, fees().creditsPosted() - before.creditsPosted());
+            assertEquals(400 * 33, fees().debitsPosted() - before.debitsPosted());
         });
     }
 
