@@ -26,6 +26,8 @@ final class PartFiles {
     static final double LEAST_FREE = 0.2;
 
     private static final String SUFFIX = ".postings";
+    /** First byte of each checksum. Raise it when rows change their meaning, so that the parts of earlier releases are read again. */
+    private static final int VERSION = 7;
 
     private final Path directory;
     private final double leastFree;
@@ -38,7 +40,7 @@ final class PartFiles {
     /** Empty = the cache lacks the part. */
     List<byte[]> read(final long part) {
         try (FileChannel file = FileChannel.open(path(part))) {
-            final CheckedInputStream checked = new CheckedInputStream(Channels.newInputStream(file), new CRC32C());
+            final CheckedInputStream checked = new CheckedInputStream(Channels.newInputStream(file), checksum());
             final DataInputStream in = new DataInputStream(checked);
             final List<byte[]> pages = new ArrayList<>();
             for (int length = in.readInt(); length > 0 && length < file.size(); length = in.readInt()) {
@@ -58,7 +60,7 @@ final class PartFiles {
             if (disk.getUsableSpace() < leastFree * disk.getTotalSpace()) {
                 return false;
             }
-            try (CheckedOutputStream checked = new CheckedOutputStream(Files.newOutputStream(path(part)), new CRC32C())) {
+            try (CheckedOutputStream checked = new CheckedOutputStream(Files.newOutputStream(path(part)), checksum())) {
                 final DataOutputStream out = new DataOutputStream(checked);
                 for (final byte[] page : pages) {
                     out.writeInt(page.length);
@@ -83,6 +85,12 @@ final class PartFiles {
                 Files.deleteIfExists(file);
             }
         }
+    }
+
+    private static CRC32C checksum() {
+        final CRC32C checksum = new CRC32C();
+        checksum.update(VERSION);
+        return checksum;
     }
 
     private Path path(final long part) {

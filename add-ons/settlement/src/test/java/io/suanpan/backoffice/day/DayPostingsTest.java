@@ -31,6 +31,7 @@ import io.suanpan.engine.stream.OrderStream;
 import io.suanpan.engine.stream.Seeds;
 import io.suanpan.tcp.TcpContext;
 import io.suanpan.tcp.TcpDoor;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -48,6 +49,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -118,6 +121,19 @@ class DayPostingsTest {
         assertEquals(rows(new DayPostings.Range(2, 150, 0, 0), 6), singly);
     }
 
+    private void writeAsRelease06(final List<byte[]> pages) throws IOException {
+        try (CheckedOutputStream checked = new CheckedOutputStream(Files.newOutputStream(cache.resolve("0000000000000000.postings")),
+            new CRC32C())) {
+            final DataOutputStream out = new DataOutputStream(checked);
+            for (final byte[] page : pages) {
+                out.writeInt(page.length);
+                out.write(page);
+            }
+            out.writeInt(0);
+            out.writeLong(checked.getChecksum().getValue());
+        }
+    }
+
     @Test
     void shouldKeepAPartWhileItIsThatOfTheLedger() throws IOException {
         IntStream.range(0, DayPostings.PART / 100 + 10).forEach(batch -> engine.execute(
@@ -136,6 +152,8 @@ class DayPostingsTest {
             file.write(ByteBuffer.allocate(100), 5_000);
         }
         assertEquals(right, rows(day, 7), "damaged");
+        writeAsRelease06(pages);
+        assertEquals(List.of(), files.read(0), "its rows have other roles");
         files.write(0, pages.subList(0, 2));
         assertEquals(right, rows(day, 7), "of other books");
         files.write(0, pages.subList(1, pages.size()));
