@@ -2,16 +2,22 @@ package io.suanpan.backoffice.settle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
 import io.suanpan.backoffice.settle.bank.StatementLines;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.PastBalances;
+import io.suanpan.backoffice.settle.stored.PayoutNumber;
+import io.suanpan.backoffice.settle.stored.PayoutView;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.backoffice.settle.stored.Withholding;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
+import io.suanpan.client.Transfer;
+import io.suanpan.text.JsonBytes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -84,6 +90,45 @@ class ForgottenPostingsTest {
             shop.pay(1, 100);
             assertEquals(Map.of(1, 3_690L), shop.night());
             assertEquals(Map.of(1, 410L), shop.night());
+        }
+    }
+
+    @Test
+    void shouldNotShowAForgottenReserveAsCarriedForward() throws IOException {
+        try (ForgetfulLedger ledger = new ForgetfulLedger(1_000)) {
+            final Acquirer shop = new Acquirer(ledger.client, directory, Acquirer.FIRST_DAY,
+                "terms.default { reserve { percent = 10, days = 5 }, cycle = \"T+0\" }").merchant("default", true);
+            shop.pay(1, 4_000);
+            shop.night();
+            final PayoutNumber number = new PayoutNumber(Acquirer.FIRST_DAY, shop.account(1), false);
+            final JsonBytes json = new JsonBytes(1_024).startObject();
+
+            new PayoutView(new OnlyHold(new Books(ledger.client), number.holdId()), json).write(number);
+
+            assertTrue(json.toString().contains("\"lines\":{\"due\":4000,\"other\":-400}"), json::toString);
+        }
+    }
+
+    /** Books that have forgotten all but one hold. */
+    private record OnlyHold(Books books, UUID hold) implements PayoutView.Source {
+        @Override
+        public List<Transfer> records(final List<UUID> ids) {
+            return books.records(ids.stream().map(id -> id.equals(hold) ? id : new UUID(7, 7)).toList());
+        }
+
+        @Override
+        public List<Transfer> credits(final long account, final long toNs, final int most) {
+            return List.of();
+        }
+
+        @Override
+        public List<Integer> ledgers() {
+            return List.of(156);
+        }
+
+        @Override
+        public OrderName order(final UUID id) {
+            return null;
         }
     }
 

@@ -98,12 +98,12 @@ const payouts = (node, { payouts: rows, next, reserve }) => panel(t('Payouts'),
     [t('Payout'), payoutLink],
     [t('Payday'), paydayOf],
     [t('State'), payoutState],
-    reserve && [t('Kept in the reserve'), payout => amount(-BigInt(payout.lines.reserve_kept), payout.ledger), 'number'],
-    reserve && [t('From the reserve'), payout => amount(payout.lines.reserve_released, payout.ledger), 'number'],
+    reserve && [t('Kept in the reserve'), payout => amount(-BigInt(payout.lines.reserve_kept ?? 0), payout.ledger), 'number'],
+    reserve && [t('From the reserve'), payout => amount(payout.lines.reserve_released ?? 0, payout.ledger), 'number'],
     withheldColumn(rows),
     [t('Amount'), payout => h('b', money(payout.amount, payout.ledger)), 'number']]),
   pager('next', next));
 
 /** @type {(rows: Row[]) => any} */
 export const withheldColumn = rows => rows.some(payout => payout.lines.withheld)
-  && [t('Withheld'), (/** @type {Row} */ payout) => amount(-BigInt(payout.lines.withheld), payout.ledger), 'number'];
+  && [t('Withheld'), (/** @type {Row} */ payout) => amount(-BigInt(payout.lines.withheld ?? 0), payout.ledger), 'number'];

@@ -170,6 +170,14 @@ public final class PayoutView {
         final long due = data.due();
         final long withheld = parts == null ? 0 : parts.withheld();
         json.name("lines").startObject();
+        if (parts == null && reserve[0] == 0 && reserve[1] == 0 && record.amount() != due
+            && books.credits(number.account(), record.timestampNs(), 1).isEmpty()) {
+            // The node has forgotten that time, so the difference can be a reserve.
+            amount("due", due);
+            amount(Line.OTHER.column(), record.amount() - due);
+            json.endObject().name("withheld_for").startArray().endArray();
+            return;
+        }
         if (parts == null) {
             amount("due", due);
         } else {
