@@ -4,6 +4,7 @@ import io.suanpan.backoffice.settle.plan.AccountKinds;
 import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.PastBalances;
+import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Step;
 import io.suanpan.backoffice.settle.stored.UnpaidReason;
 import io.suanpan.client.Account;
@@ -27,6 +28,7 @@ final class ReserveReader {
     Worklist read(final Worklist merchants) {
         return merchants.together(settlement -> settlement.merchant().reserveAccount() != 0 && !settlement.isBooked(), this::readAccounts)
             .together(settlement -> settlement.reserve().balance() > 0 && dueNs(settlement) > 0, this::readMatured)
+            .together(settlement -> settlement.reserve().balance() > 0 && dueNs(settlement) == 0, this::readFormerPlans)
             .together(settlement -> !settlement.isBooked() && settlement.proceeds().formerReserve() != 0
                 && settlement.proceeds().formerReserve() != settlement.merchant().reserveAccount(), this::checkFormerAccounts);
     }
@@ -89,6 +91,29 @@ final class ReserveReader {
             rows = books.read(credits(merchant, rows.get(rows.size() - 1).timestampNs() - 1).limit(Proceeds.FIRST_ROWS)).rows();
         }
         return matured;
+    }
+
+    /** This plan has no run that is old enough, but a former plan can have kept money that is due. */
+    private List<MerchantSettlement> readFormerPlans(final List<MerchantSettlement> of) {
+        final long beforeNs = schedule.runs.all().stream().mapToLong(Run::begunNs).min().orElse(schedule.untilNs) - 1;
+        return Worklist.zip(of, books.pages(of.stream().map(settlement -> credits(settlement.merchant(), beforeNs).limit(1)).toList()),
+            (settlement, newest) -> settlement
+                .with(new MerchantSettlement.Reserve(settlement.reserve().account(), keptLongAgo(settlement.merchant(), newest.rows()))));
+    }
+
+    /** Credits of the reserve up to the newest one whose id shows that it is due. */
+    private long keptLongAgo(final Merchant merchant, final List<StatementRow> newest) {
+        List<StatementRow> rows = newest;
+        while (!rows.isEmpty()) {
+            for (final StatementRow row : rows) {
+                if (Step.of(row.id(), merchant.account()) == Step.KEEP
+                    && Step.date(row.id()).isBefore(schedule.firstKept(merchant.terms()))) {
+                    return row.creditsPosted();
+                }
+            }
+            rows = books.read(credits(merchant, rows.get(rows.size() - 1).timestampNs() - 1).limit(Proceeds.FIRST_ROWS)).rows();
+        }
+        return 0;
     }
 
     private List<MerchantSettlement> checkFormerAccounts(final List<MerchantSettlement> of) {

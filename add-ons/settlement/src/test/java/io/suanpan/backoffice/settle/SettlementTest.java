@@ -380,6 +380,24 @@ class SettlementTest extends OnLedger {
         }
     }
 
+    /** Money that a person has put into the reserve has no date, so it waits for the new plan's own runs. */
+    @Test
+    void shouldReleaseAReserveOnTimeInAPlanWithoutEarlierRuns() throws IOException {
+        final String terms = "terms.default { cycle = \"T+0\", reserve { percent = 10, days = 3 } }";
+        final Acquirer books = acquirer(terms).merchant("default", true);
+        for (final long amount : List.of(100L, 200L, 400L)) {
+            books.pay(1, amount);
+            books.night();
+        }
+        books.send(Acquirer.identified(Command.transfer()).debitAccountId(books.bank).creditAccountId(books.reserve(1)).amount(5)
+            .ledger(156).code(70));
+        books.move(terms);
+        for (final long left : List.of(65L, 45L, 5L, 0L)) {
+            books.settlement().run(books.cut());
+            assertEquals(left, books.free(books.reserve(1)));
+        }
+    }
+
     @Test
     void shouldTryAFailedPaydayAgainEachNight() throws IOException {
         final Acquirer books = acquirer("terms.default.cycle = \"weekly tuesday\"").merchants(1);
