@@ -62,6 +62,8 @@ async function followAPayout(page) {
   const lines = (await panel('How it adds up').locator('dd').allTextContents()).map(text => Number(text.replace('−', '-').replace(/[^\d-]/g, '')));
   assert.equal(lines.pop(), lines.reduce((sum, line) => sum + line));
   await photograph('payout', BOTH);
+  await page.goto(`${node.url}/console#payout?number=20250504-20010001`);
+  await see(/BANQUET.*−420\.002\.52−417\.48/, panel('Postings')); // a refund, and the fee that it has returned
   await click('Payouts', 'link');
   await see(/20250504-20010006.*Travel Agency.*Paid out/, panel('Newest first'));
   await photograph('payouts', BOTH);

@@ -81,13 +81,14 @@ const postings = (calls, ledger) => table(t('Postings'), calls, [
 const hasPrefix = (id, prefix) => Boolean(id) && BigInt(idOf(id)).toString(16).padStart(32, '0').startsWith(prefix);
 
 /**
- * Adds up the postings of one command, oldest first. A fee goes the other way than the first, or has another code or receiver.
+ * Adds up the postings of one command, oldest first. A fee goes the other way than the main one, or has another code or receiver.
+ * The main one is the first, but a refund returns its fees before it takes the money.
  * @type {(rows: Row[], account: string) => Promise<Row>}
  */
 async function addUp(rows, account) {
-  const [first] = rows;
   /** @type {(row: Row) => boolean} */
   const isCredit = row => String(row.credit_account_id) === String(account);
+  const first = (['refund', 'reverse'].includes(rows[0].kind) && rows.find(row => !isCredit(row))) || rows[0];
   /** @type {(row: Row) => boolean} */
   const isFee = row => isCredit(row) !== isCredit(first) || row.code !== first.code
     || (row.kind === 'transfer' && !isCredit(row) && row.credit_account_id !== first.credit_account_id);
