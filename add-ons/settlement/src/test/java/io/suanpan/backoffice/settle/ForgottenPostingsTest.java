@@ -4,20 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
 import io.suanpan.backoffice.settle.bank.StatementLines;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
-import io.suanpan.backoffice.settle.stored.PayoutView;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.backoffice.settle.stored.Withholding;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
-import io.suanpan.client.Transfer;
-import io.suanpan.text.JsonBytes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -101,34 +97,10 @@ class ForgottenPostingsTest {
             shop.pay(1, 4_000);
             shop.night();
             final PayoutNumber number = new PayoutNumber(Acquirer.FIRST_DAY, shop.account(1), false);
-            final JsonBytes json = new JsonBytes(1_024).startObject();
 
-            new PayoutView(new OnlyHold(new Books(ledger.client), number.holdId()), json).write(number);
+            final String json = new PayoutBooks(new Books(ledger.client), number.holdId()).show(number);
 
-            assertTrue(json.toString().contains("\"lines\":{\"due\":4000,\"other\":-400}"), json::toString);
-        }
-    }
-
-    /** Books that have forgotten all but one hold. */
-    private record OnlyHold(Books books, UUID hold) implements PayoutView.Source {
-        @Override
-        public List<Transfer> records(final List<UUID> ids) {
-            return books.records(ids.stream().map(id -> id.equals(hold) ? id : new UUID(7, 7)).toList());
-        }
-
-        @Override
-        public List<Transfer> credits(final long account, final long toNs, final int most) {
-            return List.of();
-        }
-
-        @Override
-        public List<Integer> ledgers() {
-            return List.of(156);
-        }
-
-        @Override
-        public OrderName order(final UUID id) {
-            return null;
+            assertTrue(json.contains("\"lines\":{\"due\":4000,\"other\":-400}"), json);
         }
     }
 

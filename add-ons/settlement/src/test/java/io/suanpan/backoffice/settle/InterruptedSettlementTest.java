@@ -11,6 +11,7 @@ import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.plan.MerchantList;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.SettleException;
@@ -165,6 +166,21 @@ class InterruptedSettlementTest extends OnLedger {
         books.list(books.rows());
         books.settlement().takingChangedPlan().run(date);
         assertPaidOnce(PAYOUTS);
+    }
+
+    @Test
+    void shouldNotCallAPayoutWrittenBeforeItsRunHasEnded() throws IOException {
+        prepare();
+        final PayoutBooks route = new PayoutBooks(new Books(books.client), null);
+        final PayoutNumber payout = new PayoutNumber(date, books.account(2), false);
+        assertThrows(CancellationException.class, () -> new Settlement(books.client, books.plan(), (done, all) -> {
+            throw new CancellationException();
+        }).run(date));
+        assertTrue(route.show(payout).contains("\"state\":\"reserved\""), route.show(payout));
+        assertTrue(route.show(new PayoutNumber(date.minusDays(1), books.account(2), false)).contains("\"state\":\"written\""));
+
+        books.settlement().run(date);
+        assertTrue(route.show(payout).contains("\"state\":\"written\""), route.show(payout));
     }
 
     /** A plain merchant, one that keeps and releases a reserve, and an idle one whose reserve is due. */

@@ -14,6 +14,7 @@ import { NONE, amount, currency, money, t } from './text.js';
 export const PAYOUTS_A_PAGE = 31;
 /** @type {Record<string, string[]>} */
 const STATES = {
+  reserved: ['warn', t('Waits for its bank file')],
   written: ['warn', t('Waits for the bank')], accepted: ['warn', t('Accepted by the bank')],
   paid: ['ok', t('Paid out')], debited: ['ok', t('Paid out')],
   rejected: ['bad', t('Rejected, not yet confirmed')], given_back: ['bad', t('Rejected, back on the account')],

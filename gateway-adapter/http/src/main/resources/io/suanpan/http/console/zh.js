@@ -504,6 +504,7 @@ export default {
   'None so far. The next page searches on.': '暂未找到，下一页将继续查找。',
   'This scope has no such order.': '该作用域中没有此订单。',
   'Timeline': '时间线',
+  'Waits for its bank file': '等待生成银行文件',
   'Waits for the bank': '等待银行处理',
   'When does the merchant get it?': '商户何时收到款项？',
   'Withheld': '暂扣',

@@ -11,9 +11,12 @@ import java.math.BigInteger;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -24,6 +27,8 @@ import java.util.stream.Stream;
 public final class PayoutView {
     /** Newest marks of a plan that a request reads. */
     static final int MARKS = 1_000;
+    /** Marks among which the beginning of a run that has not ended stands. */
+    private static final int NEWEST_MARKS = 64;
     private static final int DATES_A_PAGE = 400;
     private static final int NOTES_A_PAGE = 2_000;
     /** A plan needs a number of ISO 4217. */
@@ -33,6 +38,8 @@ public final class PayoutView {
     private final JsonBytes json;
     private final PayoutReader reader;
     private final PublishedPlans notices;
+    /** Book dates of the runs that have not ended, by control account. */
+    private final Map<Long, Optional<LocalDate>> begun = new HashMap<>();
 
     /** Books of a node. */
     public interface Source extends Records {
@@ -150,7 +157,8 @@ public final class PayoutView {
         } else {
             final Payout payout = reader.complete(List.of(new Payout(number, record))).get(0);
             final LocalDate payday = notices.workingDay(data.controlAccount(), record.bookDate());
-            json.name("state").text(word(payout.state())).name("payday")
+            final boolean isReserved = payout.state() == PayoutState.WRITTEN && isBegun(data.controlAccount(), number.bookDate());
+            json.name("state").text(isReserved ? "reserved" : word(payout.state())).name("payday")
                 .text(Objects.requireNonNullElse(payday, record.bookDate()).toString());
             if (payout.state().freesMoney()) {
                 Stream.of(Step.GIVE_BACK, Step.RETURN).flatMap(step -> reader.done(payout, step).stream()).mapToLong(Transfer::timestampNs)
@@ -158,6 +166,15 @@ public final class PayoutView {
             }
         }
         writeLines(number, record, data);
+    }
+
+    /** Returns true if the newest run of a plan is that of a date, and has not ended. It then has no bank file. */
+    private boolean isBegun(final long control, final LocalDate date) {
+        return begun.computeIfAbsent(control, any -> books.credits(control, 0, NEWEST_MARKS).stream()
+            .filter(mark -> Step.of(mark.id()) == Step.BEGIN || Step.of(mark.id()) == Step.TURN).findFirst()
+            .filter(mark -> Step.of(mark.id()) == Step.BEGIN || mark.userData32() == 0)
+            .map(mark -> Step.of(mark.id()) == Step.BEGIN ? LocalDate.ofEpochDay(mark.userData32()) : Step.date(mark.id())))
+            .filter(date::equals).isPresent();
     }
 
     private void writeLines(final PayoutNumber number, final Transfer record, final PayoutRecord data) {
