@@ -75,7 +75,7 @@ final class ReserveReader {
         return settlement.with(new MerchantSettlement.Reserve(reserve, then.creditsPosted()));
     }
 
-    /** A new plan settles earlier dates late, so its runs do not show the age of what another plan has kept. The ids do. */
+    /** A late run does not show the age of the credits before it. The id of a kept amount does, and the book date of any other credit. */
     private long matured(final Merchant merchant, final StatementRow newest) {
         long matured = newest.creditsPosted();
         List<StatementRow> rows = List.of(newest);
@@ -85,6 +85,9 @@ final class ReserveReader {
                     if (Step.date(row.id()).isBefore(schedule.firstKept(merchant.terms()))) {
                         return matured;
                     }
+                    matured = row.creditsPosted() - row.amount();
+                } else if (PastBalances.isPosting(row) && row.bookDate() != null
+                    && row.bookDate().isAfter(schedule.firstKept(merchant.terms()))) {
                     matured = row.creditsPosted() - row.amount();
                 }
             }

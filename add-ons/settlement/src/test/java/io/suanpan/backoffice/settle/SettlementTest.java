@@ -399,6 +399,21 @@ class SettlementTest extends OnLedger {
     }
 
     @Test
+    void shouldNotAgeAPersonsCreditOfAReserveByALateRun() throws IOException {
+        final Acquirer books = acquirer("terms.default { cycle = \"T+0\", reserve { percent = 10, days = 3 } }").merchant("default", true);
+        final List<LocalDate> late = List.of(books.cut(), books.cut(), books.cut());
+        books.send(Acquirer.identified(Command.transfer()).debitAccountId(books.bank).creditAccountId(books.reserve(1)).amount(5)
+            .ledger(156).code(70));
+        for (final LocalDate date : late) {
+            books.settlement().run(date);
+        }
+        for (final long left : List.of(5L, 5L, 0L)) {
+            books.settlement().run(books.cut());
+            assertEquals(left, books.free(books.reserve(1)));
+        }
+    }
+
+    @Test
     void shouldTryAFailedPaydayAgainEachNight() throws IOException {
         final Acquirer books = acquirer("terms.default.cycle = \"weekly tuesday\"").merchants(1);
         books.pay(1, 100);
