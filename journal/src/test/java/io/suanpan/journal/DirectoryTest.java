@@ -1,6 +1,8 @@
 package io.suanpan.journal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
@@ -8,13 +10,18 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.journal.file.DirectoryLock;
+import io.suanpan.journal.file.OperatingSystem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Access to a data directory: its lock, and its ledger parameters. */
 class DirectoryTest {
@@ -58,6 +65,44 @@ class DirectoryTest {
             rig.write(3);
         }
         DirectoryLock.requireFree(directory);
+    }
+
+    /** A checksum or a copy in the same process opens and closes the file. An interrupt closes the lock's own channel. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepTheDirectoryWhenItsProcessClosesTheLockFile(final boolean byInterrupt) throws Exception {
+        assumeLinux();
+        try (DirectoryLock lock = DirectoryLock.take(directory)) {
+            if (byInterrupt) {
+                Thread.currentThread().interrupt();
+                assertThrows(RuntimeException.class, () -> lock.cleanlyClosed("boot"));
+                assertTrue(Thread.interrupted());
+            } else {
+                Files.readAllBytes(directory.resolve(DirectoryLock.FILE));
+            }
+            try (WriterProcess writer = new WriterProcess(directory, Durability.PROCESS, 1)) {
+                assertThrows(IOException.class, () -> writer.awaitAcknowledged(1), "another process could take the directory");
+            }
+        }
+    }
+
+    /** Released builds lock the file through the JDK. */
+    @Test
+    void shouldExcludeALockOfTheJdkAndBeExcludedByIt() throws IOException {
+        assumeLinux();
+        final Path file = Files.createFile(directory.resolve(DirectoryLock.FILE));
+        try (FileChannel other = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            final DirectoryLock lock = DirectoryLock.take(directory);
+            try (lock) {
+                assertNull(other.tryLock());
+            }
+            assertNotNull(other.tryLock());
+            assertThrows(DirectoryInUseException.class, () -> DirectoryLock.take(directory));
+        }
+    }
+
+    private static void assumeLinux() {
+        assumeFalse(OperatingSystem.current().pageCache() == null, "the plain JDK has only the locks of a process");
     }
 
     @Test

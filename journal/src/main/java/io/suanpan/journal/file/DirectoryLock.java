@@ -2,6 +2,7 @@ package io.suanpan.journal.file;
 
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -29,21 +30,23 @@ public final class DirectoryLock implements AutoCloseable {
     private static final String RING = "ring";
     private static final int MOST_BYTES = 1024;
     /**
-     * Directories that this process has locked. The operating system's locks belong to the process: closing a second
-     * handle of a lock file would release the first one's lock too.
+     * Directories that this process has locked. Without a {@link DescriptorLock}, closing a second handle of a lock file
+     * would release the first one's lock too.
      */
     private static final Set<Path> TAKEN = new HashSet<>();
 
     private final Path taken;
     private final FileChannel channel;
+    private final Closeable held;
     private boolean isClosed;
     private final String lastBoot;
     private final String lastState;
     private long forcedSequence;
     private String durability;
 
-    private DirectoryLock(final Path taken, final FileChannel channel) throws IOException {
+    private DirectoryLock(final Path taken, final FileChannel channel, final Closeable held) throws IOException {
         this.taken = taken;
+        this.held = held;
         this.channel = channel;
         final String[] lines = read(channel).split("\n", -1);
         lastBoot = lines.length > 1 ? lines[1] : "";
@@ -67,15 +70,20 @@ public final class DirectoryLock implements AutoCloseable {
     public static DirectoryLock take(final Path directory) {
         synchronized (TAKEN) {
             FileChannel channel = null;
+            Closeable held = null;
             try {
                 DurableFiles.createDirectories(directory);
-                channel = openLocked(
-                    directory, false, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-                final DirectoryLock lock = new DirectoryLock(directory.toRealPath(), channel);
+                channel = open(directory, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+                held = OperatingSystem.current().tryLock(directory.resolve(FILE), channel);
+                if (held == null) {
+                    throw inUse(directory, channel);
+                }
+                final DirectoryLock lock = new DirectoryLock(directory.toRealPath(), channel, held);
                 TAKEN.add(lock.taken);
                 return lock;
             } catch (final IOException e) {
                 closeQuietly(channel);
+                closeQuietly(held);
                 throw new UncheckedIOException("cannot lock " + directory, e);
             }
         }
@@ -106,25 +114,28 @@ public final class DirectoryLock implements AutoCloseable {
         }
         synchronized (TAKEN) {
             try {
-                return openLocked(directory, true, StandardOpenOption.READ);
+                final FileChannel channel = open(directory, StandardOpenOption.READ);
+                if (channel.tryLock(0, Long.MAX_VALUE, true) == null) {
+                    throw inUse(directory, channel);
+                }
+                return channel;
             } catch (final IOException e) {
                 throw new UncheckedIOException("cannot read the lock of " + directory, e);
             }
         }
     }
 
-    private static FileChannel openLocked(final Path directory, final boolean shared, final StandardOpenOption... options)
-        throws IOException {
+    private static FileChannel open(final Path directory, final StandardOpenOption... options) throws IOException {
         if (TAKEN.contains(directory.toRealPath())) {
             throw new DirectoryInUseException(directory, Long.toString(ProcessHandle.current().pid()));
         }
-        final FileChannel channel = FileChannel.open(directory.resolve(FILE), options);
-        if (channel.tryLock(0, Long.MAX_VALUE, shared) == null) {
-            final String owner = read(channel).split("\n", 2)[0];
-            channel.close();
-            throw new DirectoryInUseException(directory, owner);
+        return FileChannel.open(directory.resolve(FILE), options);
+    }
+
+    private static DirectoryInUseException inUse(final Path directory, final FileChannel channel) throws IOException {
+        try (channel) {
+            return new DirectoryInUseException(directory, read(channel).split("\n", 2)[0]);
         }
-        return channel;
     }
 
     private static String read(final FileChannel channel) throws IOException {
@@ -133,7 +144,7 @@ public final class DirectoryLock implements AutoCloseable {
         return new String(bytes.array(), 0, bytes.position(), StandardCharsets.UTF_8);
     }
 
-    private static void closeQuietly(final FileChannel channel) {
+    private static void closeQuietly(final Closeable channel) {
         if (channel != null) {
             try {
                 channel.close();
@@ -228,6 +239,7 @@ public final class DirectoryLock implements AutoCloseable {
             if (!isClosed) { // the channel may be closed already, by an interrupt
                 isClosed = true;
                 closeQuietly(channel);
+                closeQuietly(held);
                 TAKEN.remove(taken);
             }
         }

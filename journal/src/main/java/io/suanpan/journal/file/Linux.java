@@ -1,6 +1,7 @@
 package io.suanpan.journal.file;
 
 import com.sun.nio.file.ExtendedOpenOption;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -79,6 +80,16 @@ final class Linux implements OperatingSystem {
             } finally {
                 posix.close(descriptor);
             }
+        }
+    }
+
+    @Override
+    public Closeable tryLock(final Path file, final FileChannel channel) throws IOException {
+        try {
+            return DescriptorLock.tryLock(file);
+        } catch (final UnsupportedOperationException | LinkageError e) {
+            LOG.warn("No code in this process may open {}, because that would unlock the directory: {}", file, e.toString());
+            return OperatingSystem.super.tryLock(file, channel);
         }
     }
 

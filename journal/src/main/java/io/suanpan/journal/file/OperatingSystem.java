@@ -1,5 +1,6 @@
 package io.suanpan.journal.file;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -38,4 +39,14 @@ public interface OperatingSystem {
 
     /** Gives a file {@linkplain DiskBlocks disk blocks}, and creates it if it is absent. Returns false if it got none. */
     boolean allocate(Path file, long offset, long bytes) throws IOException;
+
+    /**
+     * Locks a whole file for writing.
+     *
+     * @param channel the file, opened for writing
+     * @return what frees the lock; null = another one has it
+     */
+    default Closeable tryLock(final Path file, final FileChannel channel) throws IOException {
+        return channel.tryLock() == null ? null : channel;
+    }
 }
