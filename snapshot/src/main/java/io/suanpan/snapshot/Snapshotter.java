@@ -215,10 +215,9 @@ public final class Snapshotter implements AutoCloseable {
      * @param atRest the ledger
      */
     public void onDrained(final Ledger atRest) {
-        close();
+        stop();
         if (schedule != null && context.atShutdown()) {
-            ledger = LedgerThread.owner(atRest);
-            ended(new SnapshotRun(context, catalog, parameters, this::onPhase, ledger, SnapshotTrigger.SHUTDOWN,
+            ended(new SnapshotRun(context, catalog, parameters, this::onPhase, LedgerThread.owner(atRest), SnapshotTrigger.SHUTDOWN,
                 this::memory, forceLog)
                 .take(schedule.lastSequence(), 0, () -> false));
         }
@@ -227,6 +226,11 @@ public final class Snapshotter implements AutoCloseable {
     /** Gives up a running snapshot, and takes no more. */
     @Override
     public void close() {
+        stop();
+        memory = null;
+    }
+
+    private void stop() {
         closing = true;
         ThreadEnd.await(thread);
     }

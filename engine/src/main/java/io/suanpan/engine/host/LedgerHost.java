@@ -51,6 +51,7 @@ public final class LedgerHost implements Submitter, AutoCloseable {
     private final LedgerTasks tasks;
     private final HistoryReader reader;
     private final LocalReads reads;
+    /** Null = the host has not started, or is closed. */
     private Ledger ledger;
     private volatile boolean hasStarted;
     private volatile RecordHistory history;
@@ -326,10 +327,10 @@ public final class LedgerHost implements Submitter, AutoCloseable {
         boolean isLast = false;
         while (!isLast) {
             isLast = users.isEmptyForEver();
-            if (ledger == null) {
+            if (!hasStarted) {
                 fail(HistoryReader.closed());
             }
-            if (fault.get() == null) {
+            if (fault.get() == null && ledger != null) {
                 pollOrFail();
             } else {
                 reads.giveUp(HistoryReader.closed());
@@ -353,6 +354,10 @@ public final class LedgerHost implements Submitter, AutoCloseable {
     @Override
     public void close() {
         drain();
+        if (ledger != null) {
+            progress.detach(ledger);
+            ledger = null;
+        }
         final RecordHistory open = history;
         history = null;
         if (open != null) {

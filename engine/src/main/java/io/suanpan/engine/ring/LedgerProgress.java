@@ -197,6 +197,12 @@ public final class LedgerProgress {
         publish(ledger, values[LOG_POSITION]);
     }
 
+    /** Keeps the last progress without a reference to the ledger's tables. Call it when the ledger's thread has ended. */
+    @Internal
+    public void detach(final Ledger ledger) {
+        timeSamples = ledger.timeSamples().detached();
+    }
+
     /**
      * Copies values that were published together. Any thread; allocates nothing.
      *

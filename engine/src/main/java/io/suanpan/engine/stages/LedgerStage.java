@@ -13,7 +13,7 @@ import io.suanpan.engine.ring.LedgerProgress;
 final class LedgerStage extends Stage {
     private final RingMemory memory;
     private final Runnable onDone;
-    private final Ledger ledger;
+    private Ledger ledger;
     private final LedgerProgress progress;
     private final LedgerHost host;
     private final FrameWindow commands = new FrameWindow(CommandFrame.BYTES);
@@ -28,6 +28,11 @@ final class LedgerStage extends Stage {
         this.ledger = ledger;
         this.progress = host.progress();
         this.host = host;
+    }
+
+    @Override
+    void release() {
+        ledger = null;
     }
 
     @Override

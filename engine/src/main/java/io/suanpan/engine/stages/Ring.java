@@ -30,7 +30,6 @@ import org.agrona.concurrent.SleepingIdleStrategy;
 public final class Ring implements CommandSource, AutoCloseable {
     private static final int OPEN_READS = 4_096;
 
-    private final Ledger ledger;
     private final CommandLog log;
     private final RingSettings settings;
     private final LedgerHost host;
@@ -41,7 +40,8 @@ public final class Ring implements CommandSource, AutoCloseable {
     private final List<StageThread> threads = new CopyOnWriteArrayList<>();
     private final Gate gate = new Gate(this::wake);
     private final Sequence answered = new Sequence();
-    private boolean isLogClosed;
+    /** Null = the ring is closed. A program may keep the engine, and need the heap to open another. */
+    private Ledger ledger;
     private volatile boolean isAbandoned;
 
     /**
@@ -245,13 +245,15 @@ public final class Ring implements CommandSource, AutoCloseable {
             throw new IllegalStateException("the node cannot close, because one of its threads hangs; its directory stays locked."
                 + " Close it again later, or restart the process", host.fault());
         }
-        if (!isLogClosed) {
-            isLogClosed = true;
+        final Ledger atRest = ledger;
+        if (atRest != null) {
+            ledger = null;
+            threads.forEach(StageThread::release);
             try (log) {
                 try {
                     host.drain();
                     if (host.fault() == null) {
-                        settings.onDrained().accept(ledger);
+                        settings.onDrained().accept(atRest);
                     }
                 } finally {
                     host.close(); // may throw the same fault of the history, which cannot suppress itself

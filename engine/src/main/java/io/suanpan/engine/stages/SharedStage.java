@@ -19,7 +19,7 @@ final class SharedStage extends Stage {
     private final RingMemory memory;
     private final EntryIntake intake;
     private final CommandLog log;
-    private final Ledger ledger;
+    private Ledger ledger;
     private final LedgerProgress progress;
     private final LedgerHost host;
     private final Egress egress;
@@ -42,6 +42,11 @@ final class SharedStage extends Stage {
         this.egress = egress;
         this.history = host.history();
         this.admitsCallers = log.durability() != Durability.DISK;
+    }
+
+    @Override
+    void release() {
+        ledger = null;
     }
 
     @Override

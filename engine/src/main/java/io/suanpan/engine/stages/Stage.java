@@ -36,6 +36,9 @@ abstract class Stage {
         }
     }
 
+    /** Drops the reference to the ledger. Call it when the stage has ended. */
+    void release() {}
+
     /** As {@link #doWork()}, for the ring sequences that this stage may read; {@code available < first} = there are none. */
     abstract int doWork(long first, long available);
 }

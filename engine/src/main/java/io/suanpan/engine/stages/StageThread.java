@@ -61,6 +61,10 @@ class StageThread {
         ThreadEnd.await(awaited);
     }
 
+    void release() {
+        stage.release();
+    }
+
     void abandon() {
         awaited.countDown();
     }

@@ -92,6 +92,14 @@ public final class TimeSamples {
         version = before + 2;
     }
 
+    /** Copy that does not keep the ledger's tables alive. Call it when the ledger's thread has ended. */
+    public TimeSamples detached() {
+        final TimeSamples copy = new TimeSamples((unused, at, count) -> {});
+        System.arraycopy(samples, 0, copy.samples, 0, words);
+        copy.restore(count());
+        return copy;
+    }
+
     public StateTable table() {
         return table;
     }

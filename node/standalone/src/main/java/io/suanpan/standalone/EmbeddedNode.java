@@ -124,7 +124,7 @@ public final class EmbeddedNode implements AutoCloseable {
                 + (settings.durability() == Durability.MEMORY ? "node.durability" : "cluster.members") + " from its settings");
         }
         if (FileLookup.isRegularFile(data.resolve(CLUSTER_TERMS))) {
-            throw new IllegalStateException(data + " belongs to a cluster. Use a ClusterClient, or name another directory");
+            throw new IllegalStateException(data + " belongs to a cluster. Use SuanpanClient.connect, or name another directory");
         }
         final NodePorts ports = NodePorts.find(settings);
         final EngineOpening opening = new EngineOpening(settings).keptIn(data, settings.durability()).takingSnapshots().usingAllCores()
@@ -159,10 +159,10 @@ public final class EmbeddedNode implements AutoCloseable {
     /**
      * Takes a snapshot now. The node also takes them automatically.
      *
-     * @return completes with the result; never exceptionally
+     * @return completes with the result, on no thread of the node; never exceptionally
      */
     public CompletableFuture<SnapshotOutcome> snapshot() {
-        return node.engine().snapshotter().request();
+        return node.engine().snapshotter().request().thenApplyAsync(outcome -> outcome); // a callback may wait for the node
     }
 
     /**
