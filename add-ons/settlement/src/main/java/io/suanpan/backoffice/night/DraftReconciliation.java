@@ -15,6 +15,7 @@ import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.HashSet;
@@ -138,6 +139,15 @@ public final class DraftReconciliation implements Reconciler {
         }
         final Path output = of.output().toRealPath();
         return new String(Files.readAllBytes(output.resolve(NOTE)), StandardCharsets.UTF_8).lines()
-            .map(line -> output.resolve(line.replace('\0', '?')).normalize()).toList();
+            .map(line -> named(output, line)).toList();
+    }
+
+    /** A name that this system cannot have counts as a plan that is missing, so the settlement waits. */
+    private static Path named(final Path output, final String name) {
+        try {
+            return output.resolve(name).normalize();
+        } catch (final InvalidPathException e) {
+            return output.resolve("?");
+        }
     }
 }
