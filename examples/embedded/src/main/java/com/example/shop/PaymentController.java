@@ -26,11 +26,17 @@ class PaymentController {
 
     PaymentController(final SuanpanClient client) {
         this.client = client;
-        for (final long account : new long[] {CHANNEL, MERCHANT, BANK, CONTROL}) { // a repeat at the next start changes nothing
-            final Outcome opened = client.execute(Command.openAccount(account).ledger(CNY).code((int) (account / 10_000)));
-            if (opened.status() != Outcome.Status.SUCCEEDED) {
-                throw new IllegalStateException("cannot open account " + account + ": " + opened);
+        for (final long account : new long[] {CHANNEL, MERCHANT, BANK, CONTROL}) {
+            if (client.execute(Account.read(account)) == null) { // so the shop also starts while the ledger is read-only
+                open(account);
             }
+        }
+    }
+
+    private void open(final long account) {
+        final Outcome opened = client.execute(Command.openAccount(account).ledger(CNY).code((int) (account / 10_000)));
+        if (opened.status() != Outcome.Status.SUCCEEDED) {
+            throw new IllegalStateException("cannot open account " + account + ": " + opened);
         }
     }
 
