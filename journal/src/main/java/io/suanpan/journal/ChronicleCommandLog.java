@@ -14,6 +14,7 @@ import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.journal.entry.EntryOrder;
 import io.suanpan.journal.entry.JournalPoint;
 import io.suanpan.journal.file.DirectoryLock;
+import io.suanpan.journal.file.MemberMark;
 import io.suanpan.journal.recovery.RecoveryReport;
 
 /**
@@ -53,7 +54,7 @@ public final class ChronicleCommandLog implements CommandLog, RecoveryGuide {
      * @throws ParametersMismatchException                      if the journal was written with other ledger parameters
      * @throws io.suanpan.journal.entry.DamagedJournalException if the journal's parameters are unreadable, or it must be migrated
      * @throws IllegalStateException                            if the JVM was started without flags that Chronicle
-     *         needs
+     *         needs, or if the directory belongs to a cluster
      */
     public static ChronicleCommandLog open(final JournalContext settings) {
         JvmFlags.require();
@@ -61,6 +62,10 @@ public final class ChronicleCommandLog implements CommandLog, RecoveryGuide {
         FormatOneJournal.admit(context);
         final DirectoryLock lock = DirectoryLock.take(context.directory());
         try {
+            final String refusal = context.followsLog() || context.isMigrating() ? null : MemberMark.refusal(context.directory());
+            if (refusal != null) {
+                throw new IllegalStateException(refusal + "Send the commands to the cluster");
+            }
             final boolean lacksHistory = ParametersCheck.check(context);
             WritingCheck.check(context);
             return new ChronicleCommandLog(context, lock, lacksHistory);

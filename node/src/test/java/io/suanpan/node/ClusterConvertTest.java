@@ -2,8 +2,11 @@ package io.suanpan.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.journal.ChronicleCommandLog;
+import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.file.RestoreMark;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,5 +57,7 @@ class ClusterConvertTest {
         assertTrue(convert(ALONE).complaint().contains("has the log of a cluster already"));
         assertTrue(Program.ask("exec", "--data", data.toString(), Files.writeString(home.resolve("script"), "").toString()).complaint()
             .contains("it would be a second ledger"));
+        assertTrue(assertThrows(IllegalStateException.class, () -> ChronicleCommandLog.open(new JournalContext().directory(data)))
+            .getMessage().contains("it would be a second ledger"));
     }
 }

@@ -2,8 +2,7 @@ package io.suanpan.node.roster;
 
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
-import io.suanpan.replication.member.ClusterFiles;
-import io.suanpan.replication.member.MemberParts;
+import io.suanpan.journal.file.MemberMark;
 import io.suanpan.settings.SettingsException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,7 +20,7 @@ public final class RosterFile {
     /** Names the file of a data directory. */
     public RosterFile(final Path data) {
         this.data = data;
-        file = data.resolve(MemberParts.CLUSTER).resolve("roster");
+        file = data.resolve(MemberMark.ROSTER);
     }
 
     /** Marks the directory as that of a member which has a log and has never voted. */
@@ -39,15 +38,14 @@ public final class RosterFile {
     }
 
     /**
-     * Refuses to take payments outside the cluster, because that would make a second ledger from the same books. A directory that only
-     * released builds have used has no roster.
+     * Refuses to take payments outside the cluster, because that would make a second ledger from the same books.
      *
      * @param cure what the operator does instead
      */
     public void refuseStandalone(final String cure) {
-        if (FileLookup.exists(file) && new ClusterFiles(data).exist()) {
-            throw new SettingsException(data + ": belongs to a member of a cluster. As a standalone node it would be a second ledger with"
-                + " the same money. " + cure, null);
+        final String refusal = MemberMark.refusal(data);
+        if (refusal != null) {
+            throw new SettingsException(refusal + cure, null);
         }
     }
 

@@ -9,6 +9,7 @@ import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.host.ThreadEnd;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.stages.Ring;
+import io.suanpan.journal.file.MemberMark;
 import io.suanpan.settings.SettingsException;
 import io.suanpan.snapshot.SnapshotOutcome;
 import io.suanpan.standalone.compose.EngineOpening;
@@ -53,8 +54,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class EmbeddedNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedNode.class);
-    /** File that only members and standbys have. */
-    private static final String CLUSTER_TERMS = "cluster/recording.log";
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final StandaloneNode node;
@@ -123,7 +122,7 @@ public final class EmbeddedNode implements AutoCloseable {
             throw new IllegalArgumentException("an embedded node is standalone and has a journal; remove "
                 + (settings.durability() == Durability.MEMORY ? "node.durability" : "cluster.members") + " from its settings");
         }
-        if (FileLookup.isRegularFile(data.resolve(CLUSTER_TERMS))) {
+        if (FileLookup.isRegularFile(data.resolve(MemberMark.TERMS))) {
             throw new IllegalStateException(data + " belongs to a cluster. Use SuanpanClient.connect, or name another directory");
         }
         final NodePorts ports = NodePorts.find(settings);
