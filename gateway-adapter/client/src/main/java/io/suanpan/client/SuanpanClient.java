@@ -164,7 +164,10 @@ public final class SuanpanClient implements AutoCloseable {
         return room == null ? 0 : room.rules;
     }
 
-    /** Identity of the ledger and the newest answer, as a short text. Store it, and pass it to {@link #expect} after your next start. */
+    /**
+     * Identity of the ledger and the newest answer, as a short text. Store it, and pass it to {@link #expect} after your next start. Until
+     * a node has confirmed an expected state, it is that state, so that a stopped client does not replace what you have stored.
+     */
     public String seen() {
         return link.seen().toString();
     }

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.LongAdder;
 import javax.net.ssl.SSLContext;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -102,6 +103,17 @@ public class SuanpanAutoConfiguration {
     @ConditionalOnClass(name = "org.springframework.jdbc.core.JdbcTemplate")
     @Conditional(ClustersConfiguration.One.class)
     static class Database {
+        @Bean
+        static EarlyBooksCheck suanpanEarlyBooksCheck(final ConfigurableListableBeanFactory beans) {
+            return new EarlyBooksCheck(beans);
+        }
+
+        @Bean
+        @DependsOnDatabaseInitialization
+        EarlyBooksCheck.Initialized suanpanDatabaseInitialized() {
+            return new EarlyBooksCheck.Initialized();
+        }
+
         /** A condition would miss a DataSource that a later auto-configuration defines. So this bean is null without one. */
         @Bean
         @Lazy(false)

@@ -2,6 +2,7 @@ package io.suanpan.client.link;
 
 import io.suanpan.client.wire.Answer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -24,6 +25,12 @@ final class BooksGuard {
     /** All that was seen and confirmed. */
     Seen seen() {
         return new Seen(identity, sequence, timestamp);
+    }
+
+    /** State for the caller to store. An expected one comes first, because what was seen before may be of books that lack it. */
+    Seen toStore() {
+        return expected.stream().filter(state -> state.sequence > 0).max(Comparator.comparingLong(state -> state.sequence))
+            .orElseGet(this::seen);
     }
 
     void expect(final Seen state) {

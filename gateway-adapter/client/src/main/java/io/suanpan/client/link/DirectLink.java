@@ -36,6 +36,8 @@ public final class DirectLink implements Link {
     private Thread thread;
     private volatile boolean isClosed;
     private volatile String stopReason;
+    /** Expected state that the books lack; null = there is none. */
+    private volatile Seen missing;
 
     /** Node that takes the requests of the binary protocol. */
     public interface Port {
@@ -155,7 +157,7 @@ public final class DirectLink implements Link {
 
     @Override
     public Seen seen() {
-        return seen.get().with(new Seen(Seen.identityIn(ask(Seen.NOTHING).text()), 0, 0));
+        return missing != null ? missing : seen.get().with(new Seen(Seen.identityIn(ask(Seen.NOTHING).text()), 0, 0));
     }
 
     @Override
@@ -164,6 +166,7 @@ public final class DirectLink implements Link {
         if (answer.status() == Answer.SAME_BOOKS) {
             seen.updateAndGet(known -> known.with(state));
         } else {
+            missing = state;
             stopReason = "the embedded node: " + answer.text();
         }
     }

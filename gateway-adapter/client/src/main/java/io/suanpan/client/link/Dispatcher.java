@@ -144,7 +144,7 @@ public final class Dispatcher implements Link, Runnable {
     @Override
     public Seen seen() {
         synchronized (open) {
-            return books.seen();
+            return books.toStore();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.suanpan.spring.tables;
 
 import io.suanpan.client.SuanpanClient;
+import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
@@ -23,7 +24,7 @@ public final class BooksTable {
     private final JdbcTemplate jdbc;
     private final TransactionTemplate transaction;
 
-    /** Last state that was stored; null = there is no table. */
+    /** Last state that was stored or read; null = there is no table. */
     private String stored;
 
     public BooksTable(final SuanpanClient client, final JdbcTemplate jdbc, final TransactionTemplate transaction, final String suffix) {
@@ -41,6 +42,14 @@ public final class BooksTable {
     /** Whether any instance has had a command judged by the ledger. */
     public static boolean hasSeenAny(final JdbcTemplate jdbc) {
         return Tables.exists(jdbc, "suanpan_books") && !jdbc.queryForList(SELECT + " AND last_sequence > 0").isEmpty();
+    }
+
+    /** Tells a client the stored state, if there is one. Changes nothing in the database. */
+    public static void tell(final SuanpanClient client, final DataSource dataSource) {
+        final String state = read(new JdbcTemplate(dataSource), SELECT);
+        if (state != null) {
+            client.expect(state);
+        }
     }
 
     /** Creates the table if it is missing, and tells the client what it has. A database user may lack the right to create it. */
@@ -70,18 +79,30 @@ public final class BooksTable {
     }
 
     private String read() {
+        return read(jdbc, named(SELECT));
+    }
+
+    private static String read(final JdbcTemplate jdbc, final String select) {
         try {
-            return jdbc.queryForList(named(SELECT), String.class).stream().findFirst().orElse(null);
+            return jdbc.queryForList(select, String.class).stream().findFirst().orElse(null);
         } catch (final BadSqlGrammarException e) {
             return null;
         }
     }
 
-    /** Stores what the client has seen, unless the table has a newer state. */
+    /** Tells the client what other instances have stored. Then stores what it has seen, unless the table has a newer state. */
     public void store() {
-        final String seen = client.seen();
+        if (stored == null) {
+            return;
+        }
+        final String current = read();
+        if (current != null && !current.equals(stored)) {
+            client.expect(current);
+            stored = current;
+        }
+        final String seen = client.seen(); // the expected state, until a node has confirmed it
         final long sequence = Long.parseLong(seen.split("-", -1)[1]);
-        if (stored != null && sequence > 0 && !seen.equals(stored)) {
+        if (sequence > 0 && !seen.equals(stored)) {
             transaction.executeWithoutResult(status -> jdbc.update(
                 "UPDATE " + name + " SET last_sequence = ?, seen = ? WHERE id = 1 AND last_sequence <= ?", sequence, seen, sequence));
             stored = seen;
