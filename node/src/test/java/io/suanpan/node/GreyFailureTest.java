@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag(Campaign.LONG)
 class GreyFailureTest extends OrdersThroughFailures {
-    private static final String SETTINGS = "node.standstill-timeout = 0 s, journal.roll-bytes = 64 MiB, cluster.mtu-bytes = 1408\n";
+    private static final String SETTINGS = "node.standstill-timeout = 0 s, journal.roll-bytes = 64 MiB\n";
     private static final Set<Illness> HANGS = Set.of(Illness.HUNG_DISK, Illness.HUNG_JOURNAL);
     /** Large batches of about 350 KB. A follower that misses so many is beyond Aeron's buffers, and must catch up from the archive. */
     private static final int BEYOND_BUFFERS = 32;
@@ -88,6 +88,7 @@ class GreyFailureTest extends OrdersThroughFailures {
         await("a member finds the other schedule of day-cuts", () -> System.getProperty("suanpan.release") != null
             || nodes.get(1).get("/metrics").contains("\nsuanpan_cluster_day_cuts_differ 1"));
         pay("healthy", BEYOND_WINDOW, () -> true);
+        assertEquals(List.of(), members().flatMap(node -> node.output().lines()).filter(line -> line.contains("cannot probe")).toList());
     }
 
     private void play(final Fault fault) throws IOException {

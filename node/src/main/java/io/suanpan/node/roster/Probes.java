@@ -12,6 +12,7 @@ import java.nio.channels.DatagramChannel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
@@ -71,8 +72,11 @@ final class Probes implements Agent, AutoCloseable {
         packet = ByteBuffer.allocateDirect(Math.min(mtuBytes, LARGEST_BYTES));
         channel = DatagramChannel.open().bind(new InetSocketAddress(own, 0));
         channel.configureBlocking(false);
-        runner = new AgentRunner(new SleepingIdleStrategy(Math.max(SHORTEST_ROUND_NS, heartbeatTimeoutNs) / Pulse.PROBES),
-            error -> LOG.debug("A probe has failed: {}", error.toString()), null, this);
+        final long roundNs = Math.max(SHORTEST_ROUND_NS, heartbeatTimeoutNs);
+        runner = new AgentRunner(new SleepingIdleStrategy(roundNs / Pulse.PROBES), error -> {
+            LOG.error("This member cannot probe the others, so it may miss a degraded leader. Restart it", error);
+            LockSupport.parkNanos(roundNs); // the runner does not sleep after an error
+        }, null, this);
         beginRound();
         AgentRunner.startOnThread(runner);
     }

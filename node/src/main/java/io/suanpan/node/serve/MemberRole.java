@@ -140,7 +140,7 @@ public final class MemberRole extends NodeRole {
         node = MemberNode.open(roster.settings(), run.data(), run.http().keys(), this::onFault, FaultHandler.HALT, roster::mayConnect);
         opened.accept(node);
         roster.watch(node.member(), () -> awayMs = 0);
-        roster.probe(node.context().timeouts().heartbeatTimeoutNs(), node.context().network().mtuBytes());
+        roster.probe(node.context().timeouts().heartbeatTimeoutNs(), node.context().network().mtuBytes(node.context().members()));
         final TableRows rows = node.ledger().sizes().rows();
         run.report().data(run.data());
         run.report().member(node.context());

@@ -58,7 +58,11 @@ public final class LeaderWatch implements Agent, AutoCloseable {
 
     /** Begins to watch. The member must run, and must be closed after this. */
     public void start(final ErrorHandler errorHandler) {
-        runner = new AgentRunner(new SleepingIdleStrategy(timeoutNs / Vitals.LOOKS), errorHandler, null, this);
+        final SleepingIdleStrategy sleep = new SleepingIdleStrategy(timeoutNs / Vitals.LOOKS);
+        runner = new AgentRunner(sleep, error -> {
+            errorHandler.onError(error);
+            sleep.idle(); // the runner does not sleep after an error
+        }, null, this);
         AgentRunner.startOnThread(runner);
     }
 

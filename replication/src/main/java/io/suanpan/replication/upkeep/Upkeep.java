@@ -57,7 +57,11 @@ public final class Upkeep implements Agent, AutoCloseable {
         this.member = member;
         this.purge = new LogPurge(member, context.keep());
         this.reach = new Reach(member.id(), member.others());
-        this.runner = new AgentRunner(new SleepingMillisIdleStrategy(LOOK_MS), errorHandler, null, this);
+        final SleepingMillisIdleStrategy sleep = new SleepingMillisIdleStrategy(LOOK_MS);
+        this.runner = new AgentRunner(sleep, error -> {
+            errorHandler.onError(error);
+            sleep.idle(); // the runner does not sleep after an error
+        }, null, this);
         this.nextPeriodNs = System.nanoTime();
         AgentRunner.startOnThread(runner);
     }
