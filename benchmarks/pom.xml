@@ -17,9 +17,9 @@
         <test.campaign-jit>${test.quick-jit}</test.campaign-jit>
         <test.default-forks>2</test.default-forks>
         <!-- The folders of perf-reports from which suanpan plan calculates. The jar has their figures. -->
-        <plan.orders>2027-01-02-orders</plan.orders>
-        <plan.crossing>2026-12-31-crossing</plan.crossing>
-        <plan.night>2027-01-02-night</plan.night>
+        <plan.orders>2027-01-05-orders</plan.orders>
+        <plan.crossing>2027-01-05-crossing</plan.crossing>
+        <plan.night>2027-01-05-night</plan.night>
     </properties>
 
     <dependencies>
