@@ -102,6 +102,22 @@ class LostBooksTest {
     }
 
     @Test
+    void shouldNotBringBackADeletedRowFromAnInstanceThatStillRuns() {
+        try (SuanpanClient old = SuanpanClient.at(other.address()).connect(); Outbox stopped = outbox(old)) {
+            assertEquals(Outcome.Status.UNKNOWN, open(old));
+            jdbc.execute("DELETE FROM suanpan_books");
+            try (SuanpanClient client = SuanpanClient.at(other.address()).connect(); Outbox restarted = outbox(client)) {
+                for (int rounds = 0; rounds < 3; rounds++) {
+                    stopped.sweep();
+                    restarted.sweep();
+                    assertEquals(Outcome.Status.SUCCEEDED, open(client));
+                }
+            }
+            assertNotNull(old.stopReason());
+        }
+    }
+
+    @Test
     void shouldStoreTheNewestStateOfAllInstances() {
         try (SuanpanClient first = SuanpanClient.at(lost.address()).connect(); Outbox one = outbox(first);
             SuanpanClient second = SuanpanClient.at(lost.address()).connect(); Outbox two = outbox(second)) {

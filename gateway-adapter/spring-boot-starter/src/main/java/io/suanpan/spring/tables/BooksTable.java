@@ -26,6 +26,8 @@ public final class BooksTable {
 
     /** Last state that was stored or read; null = there is no table. */
     private String stored;
+    /** Last state of the client that the table has had or was offered. A stopped client must not bring it back after a delete. */
+    private String offered;
 
     public BooksTable(final SuanpanClient client, final JdbcTemplate jdbc, final TransactionTemplate transaction, final String suffix) {
         this.name = "suanpan_books" + suffix;
@@ -66,6 +68,7 @@ public final class BooksTable {
             }
         }
         stored = read();
+        offered = stored;
         if (stored == null) {
             LOG.warn("The table suanpan_books cannot be used, so after a restart this application does not notice a ledger that is foreign"
                 + " or has gone back. Run: {}", named(CREATE), failure);
@@ -102,10 +105,11 @@ public final class BooksTable {
         }
         final String seen = client.seen(); // the expected state, until a node has confirmed it
         final long sequence = Long.parseLong(seen.split("-", -1)[1]);
-        if (sequence > 0 && !seen.equals(stored)) {
+        if (sequence > 0 && !seen.equals(stored) && !seen.equals(offered)) {
             transaction.executeWithoutResult(status -> jdbc.update(
                 "UPDATE " + name + " SET last_sequence = ?, seen = ? WHERE id = 1 AND last_sequence <= ?", sequence, seen, sequence));
             stored = seen;
         }
+        offered = seen;
     }
 }
