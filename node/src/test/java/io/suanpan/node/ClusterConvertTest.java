@@ -35,7 +35,7 @@ class ClusterConvertTest {
     }
 
     @Test
-    void shouldConvertOnlyTheOpenBooksOfAStoppedNodeAndNeverGoBack() throws IOException {
+    void shouldConvertOnlyTheOpenBooksOfAStoppedNodeAndNeverGoBack() throws Exception {
         data = home.resolve("data");
         requireRefusal(ALONE, "journal");
         NightShift.writeBooks(data, Machines.SETTINGS, 0, Duration.ZERO);
@@ -59,5 +59,16 @@ class ClusterConvertTest {
             .contains("it would be a second ledger"));
         assertTrue(assertThrows(IllegalStateException.class, () -> ChronicleCommandLog.open(new JournalContext().directory(data)))
             .getMessage().contains("it would be a second ledger"));
+        requireSnapshotWithoutCommands();
+    }
+
+    /** Larger tables would be a command that the cluster does not have. */
+    private void requireSnapshotWithoutCommands() throws Exception {
+        final String journal = new Program(home).run("journal", "dump", "--data", data.toString()).out();
+        assertFalse(journal.isEmpty());
+        final Program.Ended snapshot = Program.ask("snapshot", "--data", data.toString(), "--config",
+            Files.writeString(home.resolve("larger.conf"), Machines.SETTINGS + "\nledger.accounts = 200000").toString());
+        assertEquals(0, snapshot.exitCode(), snapshot::toString);
+        assertEquals(journal, new Program(home).run("journal", "dump", "--data", data.toString()).out());
     }
 }

@@ -28,6 +28,7 @@ import io.suanpan.journal.archive.ArchiveIdentity;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.journal.file.LineageNote;
+import io.suanpan.journal.file.MemberMark;
 import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.journal.queue.JournalFullException;
 import io.suanpan.snapshot.SnapshotChoice;
@@ -142,7 +143,10 @@ public final class EngineOpening {
         return this;
     }
 
-    /** For a task that takes no payments: a backup, a standby or a seed keeps its mark, so that its next start closes the books. */
+    /**
+     * For a task that takes no payments: a backup, a standby or a seed keeps its mark, so that its next start closes the books. A member's
+     * directory opens too, and the caller must then send no command.
+     */
     public EngineOpening keepingRestoreMark() {
         keepsRestoreMark = true;
         return this;
@@ -232,16 +236,19 @@ public final class EngineOpening {
             choice.load(loaded);
             choice.requireOf(LineageNote.ofData(data).identity(), loaded);
         });
+        final boolean isOfMember = keepsRestoreMark && MemberMark.refusal(data) != null;
         while (true) {
-            final ChronicleCommandLog log = ChronicleCommandLog.open(journal(ledger));
+            final ChronicleCommandLog log = ChronicleCommandLog.open(isOfMember ? journal(ledger).followingLog() : journal(ledger));
             try {
                 final DiskHistory history = history(ledger, journaled, log);
                 opened.set(history);
                 final NodeEngine engine = new NodeEngine(Suanpan.open(context.commandLog(log).history(history)),
                     history == null ? ledger : ledger.conclude().remembersAll(true), log, history, choice, snapshotter, trim, data);
                 requireSameBooks(engine, choice);
-                closeIfRestored(engine);
-                grow(engine, settings.sizes(journaled));
+                if (!isOfMember) { // these can journal a command
+                    closeIfRestored(engine);
+                    grow(engine, settings.sizes(journaled));
+                }
                 if (history != null && history.lost() > 0) {
                     damage.report("records 1 to " + history.lost() + " are missing");
                 } else if (history != null && history.lacksReferences()) {
