@@ -20,6 +20,8 @@
         </encoder>
     </appender>
     <logger name="io.suanpan" level="info"/>
+    <!-- Chronicle logs under the name of our subclass of its queue. -->
+    <logger name="io.suanpan.journal.queue.ChronicleFiles" level="warn"/>
     <root level="warn">
         <appender-ref ref="${SUANPAN_LOG_FORMAT:-text}"/>
     </root>
