@@ -62,13 +62,16 @@ class ClusterConvertTest {
         requireSnapshotWithoutCommands();
     }
 
-    /** Larger tables would be a command that the cluster does not have. */
+    /** Larger tables would be a command that the cluster does not have. Only the member may archive and delete its journal's files. */
     private void requireSnapshotWithoutCommands() throws Exception {
         final String journal = new Program(home).run("journal", "dump", "--data", data.toString()).out();
         assertFalse(journal.isEmpty());
-        final Program.Ended snapshot = Program.ask("snapshot", "--data", data.toString(), "--config",
-            Files.writeString(home.resolve("larger.conf"), Machines.SETTINGS + "\nledger.accounts = 200000").toString());
+        final Path archive = home.resolve("archive");
+        final Path config = Files.writeString(home.resolve("larger.conf"),
+            Machines.SETTINGS + "ledger.accounts = 200000\njournal.archive-to = \"" + archive + '"');
+        final Program.Ended snapshot = Program.ask("snapshot", "--data", data.toString(), "--config", config.toString());
         assertEquals(0, snapshot.exitCode(), snapshot::toString);
         assertEquals(journal, new Program(home).run("journal", "dump", "--data", data.toString()).out());
+        assertFalse(Files.exists(archive), "the archive is left to the member");
     }
 }

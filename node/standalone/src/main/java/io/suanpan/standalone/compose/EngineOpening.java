@@ -69,6 +69,7 @@ public final class EngineOpening {
     private boolean fromGenesis;
     private boolean takesSnapshots;
     private boolean keepsRestoreMark;
+    private boolean sendsNoCommand;
     private Consumer<SnapshotPhase> snapshotPhases = phase -> {};
     private final HistoryDamage damage = new HistoryDamage();
 
@@ -143,12 +144,15 @@ public final class EngineOpening {
         return this;
     }
 
-    /**
-     * For a task that takes no payments: a backup, a standby or a seed keeps its mark, so that its next start closes the books. A member's
-     * directory opens too, and the caller must then send no command.
-     */
+    /** For a task that takes no payments: a backup, a standby or a seed keeps its mark, so that its next start closes the books. */
     public EngineOpening keepingRestoreMark() {
         keepsRestoreMark = true;
+        return this;
+    }
+
+    /** For a task that sends no command. It may open a member's directory, whose journal then stays as it is. */
+    public EngineOpening sendingNoCommand() {
+        sendsNoCommand = true;
         return this;
     }
 
@@ -226,7 +230,8 @@ public final class EngineOpening {
         if (fromGenesis && (ledger.remembersAll() || FileLookup.isDirectory(data.resolve("history")))) {
             requireReadableUpTo(catalog.list().stream().mapToLong(CatalogEntry::sequence).max().orElse(0));
         }
-        final JournalTrim trim = takesSnapshots
+        final boolean isOfMember = sendsNoCommand && MemberMark.refusal(data) != null;
+        final JournalTrim trim = takesSnapshots && !isOfMember
             ? new JournalTrim(data, settings, ArchiveIdentity.STANDALONE, () -> catalog.oldestComplete(catalog.list())) : null;
         final Snapshotter snapshotter = takesSnapshots ? snapshotter(ledger, catalog, trim) : null;
         if (snapshotter != null) {
@@ -236,7 +241,6 @@ public final class EngineOpening {
             choice.load(loaded);
             choice.requireOf(LineageNote.ofData(data).identity(), loaded);
         });
-        final boolean isOfMember = keepsRestoreMark && MemberMark.refusal(data) != null;
         while (true) {
             final ChronicleCommandLog log = ChronicleCommandLog.open(isOfMember ? journal(ledger).followingLog() : journal(ledger));
             try {
@@ -358,8 +362,10 @@ public final class EngineOpening {
 
     /** Creates the snapshots. They may use only a quarter of the heap that the ledger leaves free. */
     private Snapshotter snapshotter(final LedgerContext ledger, final SnapshotCatalog catalog, final JournalTrim trim) {
-        final SnapshotContext snapshot = settings.snapshot().phaseListener(snapshotPhases).whenTaken(trim::begin);
-        snapshot.completeAfter(sequence -> trim.wantsSnapshotAfter(sequence, snapshot.keep()));
+        final SnapshotContext snapshot = settings.snapshot().phaseListener(snapshotPhases);
+        if (trim != null) {
+            snapshot.whenTaken(trim::begin).completeAfter(sequence -> trim.wantsSnapshotAfter(sequence, snapshot.keep()));
+        }
         final long spare = (Runtime.getRuntime().maxMemory() - HeapNeed.bytes(ledger)) / 4;
         snapshot.copiedBytes(Math.max(SnapshotContext.LEAST_COPIED_BYTES, Math.min(snapshot.copiedBytes(), spare)));
         return new Snapshotter(snapshot, catalog, ledger.parameters());

@@ -28,7 +28,7 @@ import java.util.List;
  * @param history     records on disk; null = the engine has no history
  * @param choice      choice of the snapshot at the start; null = there is no journal
  * @param snapshotter null = the engine takes no snapshots
- * @param trim        archiving and deletion of old journal files; null = the engine takes no snapshots
+ * @param trim        archiving and deletion of old journal files; null = the engine takes no snapshots, or the journal is a member's
  * @param data        directory of the engine; null = it keeps nothing on disk
  */
 public record NodeEngine(Suanpan engine, LedgerContext ledger, ChronicleCommandLog log, DiskHistory history, SnapshotChoice choice,
@@ -78,7 +78,9 @@ public record NodeEngine(Suanpan engine, LedgerContext ledger, ChronicleCommandL
         } finally {
             if (snapshotter != null && !ring().hangs()) { // their threads may wait for the same disk
                 snapshotter.close();
-                trim.close();
+                if (trim != null) {
+                    trim.close();
+                }
             }
         }
     }
