@@ -12,6 +12,7 @@ import io.suanpan.standalone.watch.WatchedNode;
 import io.suanpan.tcp.TcpDoor;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
@@ -23,13 +24,14 @@ final class OpenPorts implements AutoCloseable {
     private final TcpPort tcp;
     private final EventLog events;
     private final ActJournal acts;
+    /** Apart from this object, because the TCP port reads it, and outlives the node. */
+    private final AtomicInteger port;
 
     private EventWatch watch;
     /** Null = the node has no TCP port. */
     private TcpDoor binary;
     private HttpDoor door;
     private StopNotice notice;
-    private volatile int port;
 
     /**
      * Adds the resources to the settings of the HTTP server, which already have those of the role.
@@ -42,7 +44,7 @@ final class OpenPorts implements AutoCloseable {
         this.tcp = tcp;
         this.events = new EventLog(node.data());
         this.acts = node instanceof StandbyNode ? null : new ActJournal(node);
-        this.port = http.port();
+        this.port = new AtomicInteger(http.port());
         NightsResource.offer(node, tcp::number, http);
         http.resource(BooksResource.PATH, new BooksResource(node, archive)).resource(EventLog.PATH, events);
     }
@@ -56,20 +58,20 @@ final class OpenPorts implements AutoCloseable {
     void open(final Supplier<Throwable> fault, final LongSupplier awayMs) throws IOException {
         notice = new StopNotice(http, fault, awayMs);
         watch = new EventWatch(events, node.host(), http.keys(), http.version());
-        binary = tcp.open(node, http, this::port);
+        binary = tcp.open(node, http, port::get);
         door = new HttpDoor(http, node);
         new ListeningAddress(http).open(door);
-        port = door.port();
+        port.set(door.port());
     }
 
     /** Number of the HTTP port. Any thread. */
     int port() {
-        return port;
+        return port.get();
     }
 
     /** Address of the HTTP port for clients. */
     String url() {
-        return new ListeningAddress(http).url(port);
+        return new ListeningAddress(http).url(port());
     }
 
     EventLog events() {
