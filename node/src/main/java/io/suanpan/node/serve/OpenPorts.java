@@ -24,7 +24,7 @@ final class OpenPorts implements AutoCloseable {
     private final TcpPort tcp;
     private final EventLog events;
     private final ActJournal acts;
-    /** Apart from this object, because the TCP port reads it, and outlives the node. */
+    /** The TCP port reads this and outlives the node, so it must not refer to the node. */
     private final AtomicInteger port;
 
     private EventWatch watch;
