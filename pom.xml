@@ -5,7 +5,7 @@
 
     <groupId>io.suanpan</groupId>
     <artifactId>suanpan-parent</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
     <packaging>pom</packaging>
 
     <name>Suanpan</name>

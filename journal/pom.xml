@@ -6,7 +6,7 @@
     <parent>
         <groupId>io.suanpan</groupId>
         <artifactId>suanpan-parent</artifactId>
-        <version>0.7.0</version>
+        <version>0.8.0</version>
     </parent>
 
     <artifactId>suanpan-journal</artifactId>

@@ -36,7 +36,7 @@ if TYPE_CHECKING:
     from typing_extensions import Unpack  # only type checkers need it, and they have it
 
 __all__ = ["Account", "Client", "Outcome", "Row", "Status"]
-__version__ = "0.7.0"
+__version__ = "0.8.0"
 
 Id = Union[int, str, UUID]
 

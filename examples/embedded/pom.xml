@@ -23,13 +23,13 @@
         <dependency>
             <groupId>io.suanpan</groupId>
             <artifactId>suanpan-spring-boot-starter</artifactId>
-            <version>0.7.0</version>
+            <version>0.8.0</version>
         </dependency>
         <!-- The node with its ports. Without ports, suanpan-standalone is enough. -->
         <dependency>
             <groupId>io.suanpan</groupId>
             <artifactId>suanpan-ports</artifactId>
-            <version>0.7.0</version>
+            <version>0.8.0</version>
         </dependency>
     </dependencies>
 
@@ -71,7 +71,7 @@
                 <dependency>
                     <groupId>io.suanpan</groupId>
                     <artifactId>suanpan-ports</artifactId>
-                    <version>0.7.0</version>
+                    <version>0.8.0</version>
                     <exclusions>
                         <exclusion>
                             <groupId>org.rocksdb</groupId>

@@ -35,7 +35,7 @@
         <dependency>
             <groupId>io.suanpan</groupId>
             <artifactId>suanpan-spring-boot-starter</artifactId>
-            <version>0.7.0</version>
+            <version>0.8.0</version>
         </dependency>
     </dependencies>
 

@@ -6,7 +6,7 @@ spec:
     spec:
       containers:
         - name: feed
-          image: registry.example/suanpan:0.7.0
+          image: registry.example/suanpan:0.8.0
           args: [--to, "kafka://kafka.example:9093/payments", --kafka-config, /etc/suanpan-feed/kafka.properties]
           # A pod is not ready while one of its containers is down, and then gets no payments. So the shell restarts the feed.
           command:

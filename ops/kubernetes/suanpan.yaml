@@ -105,7 +105,7 @@ spec:
                 matchLabels: {app: suanpan}
       containers:
         - name: suanpan
-          image: registry.example/suanpan:0.7.0
+          image: registry.example/suanpan:0.8.0
           args: [serve, --config, /etc/suanpan/suanpan.conf]
           # Kubernetes restarts after every exit code. 2 and 70 need a person, who finds the cause in "kubectl describe pod".
           terminationMessagePolicy: FallbackToLogsOnError

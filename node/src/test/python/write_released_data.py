@@ -298,6 +298,17 @@ class Traffic:
         self.calls += [call for call, answer in zip(calls, self.send(calls)) if answer["result"] == "ok"]
         self.orders.append({"op": "lookup_order", **name})
 
+    def channel_sale(self) -> None:
+        """Sends a sale that the channel has made, and its refund with the channel's amount."""
+        name = {"number": f"单-{self.new_id()}", **self.random.choice([{}, {"scope": "shop-a"}])}
+        step = {**name, "op": "refund_order", "order_number": name["number"], "number": "1"}
+        calls: list[Json] = [
+            {"op": "pay_order", **name, "amount": 500, "rule": "shop", "payer": 1, "payee": 5, "by_channel": True},
+            {**step, "amount": self.random.choice([70, 505]), "by_channel": True, "includes_fees": True},
+        ]
+        self.calls += [call for call, answer in zip(calls, self.send(calls)) if answer["result"] == "ok"]
+        self.orders.append({"op": "lookup_order", **name})
+
     def old_payment(self, index: int) -> Json:
         """Returns a new payment between accounts that no random command names. Some numbers rise, and some do not."""
         payer, payee = OLD_PARTIES
@@ -365,6 +376,8 @@ class Traffic:
                 self.facts_on_order()
             if self.rules >= 6 and self.random.randrange(3) == 0:
                 self.later_facts_on_order()
+            if self.rules >= 7 and self.random.randrange(3) == 0:
+                self.channel_sale()
 
     def day(self, number: int) -> None:
         self.run(25)

@@ -34,6 +34,7 @@ class AgainstTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
+        "24474777 | ledger-orders ledger-single-orders ledger-pay ledger-transfers",
         "e46d3ddf | ledger-orders ledger-single-orders ledger-pay ledger-transfers",
         "4f2ba305 | ledger-orders ledger-single-orders ledger-pay ledger-transfers",
         "781be79a | ledger-orders ledger-single-orders ledger-pay ledger-transfers",

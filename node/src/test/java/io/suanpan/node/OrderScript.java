@@ -21,6 +21,7 @@ final class OrderScript {
     private final boolean hasCalls;
     private final boolean hasFacts;
     private final boolean hasAllFacts;
+    private final boolean hasChannelAmounts;
     private final List<String> sent = new ArrayList<>();
     private final List<String> made = new ArrayList<>(List.of("1"));
     /** Number of the newest order that only calls name. */
@@ -31,6 +32,7 @@ final class OrderScript {
         hasCalls = rules.has(RuleChange.ORDER_CALLS);
         hasFacts = rules.has(RuleChange.CHANNEL_FACTS);
         hasAllFacts = rules.has(RuleChange.ALL_FACTS);
+        hasChannelAmounts = rules.has(RuleChange.REFUND_HAS_CHANNELS_AMOUNT);
     }
 
     /** Operations that succeed now and then. */
@@ -97,6 +99,10 @@ final class OrderScript {
     /** Draws a call with the operations and members of {@link RuleChange#CHANNEL_FACTS}. */
     private String laterStep(final int sale) {
         final String step = name("order_number", sale) + ",'number':'" + random.nextInt(2) + "'" + any("", "", ",'metadata':{'by':'渠道'}");
+        if (hasChannelAmounts && random.nextInt(8) == 0) {
+            return "'op':'" + any("refund_order", "capture_order") + "'," + step + ",'by_channel':true,'amount':" + any("333", "4000")
+                + any("", ",'includes_fees':true");
+        }
         if (hasAllFacts && random.nextInt(4) == 0) {
             return latestStep(sale, step);
         }

@@ -24,8 +24,10 @@ public enum RulesVersion {
     V5(5),
     /** Rules of the release e46d3ddf. */
     V6(6),
+    /** Rules of the release 24474777. */
+    V7(7),
     /** Rules that no release has yet. */
-    V7(7);
+    V8(8);
 
     /** Oldest version that this build supports. */
     public static final RulesVersion OLDEST = values()[0];
