@@ -7,8 +7,6 @@ import io.suanpan.engine.check.FrameFault;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
-import io.suanpan.engine.command.Entry;
-import io.suanpan.engine.command.EntryResult;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.PaymentResult;
@@ -97,7 +95,7 @@ public final class Suanpan implements AutoCloseable {
             JvmFlags.requireWithoutJournal();
             StackRoom.requireToSubmit(); // a class that first loads on a full stack would never load
             final SuanpanContext concluded = context.conclude();
-            recovery = new LedgerRecovery(concluded.ledger(), log, concluded.state(), concluded.replayProgress, concluded.history());
+            recovery = new LedgerRecovery(concluded.ledger(), log, concluded.state(), concluded.history());
             return open(concluded, log, recovery);
         } catch (final RuntimeException | Error e) {
             close(recovery == null ? context.history() : recovery.history(), e);
@@ -236,16 +234,6 @@ public final class Suanpan implements AutoCloseable {
      */
     public PaymentResult execute(final Payment payment) {
         return PaymentResult.of(execute(payment.commands()));
-    }
-
-    /**
-     * Executes one payment with legs, and waits for its answer.
-     *
-     * @deprecated use {@link #execute(Payment)}
-     */
-    @Deprecated
-    public EntryResult execute(final Entry entry) {
-        return EntryResult.of(execute(entry.commands()));
     }
 
     /**

@@ -13,7 +13,6 @@ import io.suanpan.engine.settings.Context;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.IdleStrategy;
@@ -23,7 +22,6 @@ import org.agrona.concurrent.IdleStrategy;
  * have no effect.
  */
 public final class SuanpanContext extends Context<SuanpanContext> {
-    LongConsumer replayProgress = sequence -> {};
     Consumer<String> warnings = text -> System.getLogger(Suanpan.class.getName()).log(System.Logger.Level.WARNING, text);
     private LedgerContext ledger = new LedgerContext();
     private CommandLog commandLog;
@@ -279,23 +277,6 @@ public final class SuanpanContext extends Context<SuanpanContext> {
     public SuanpanContext warnings(final Consumer<String> value) {
         warnings = value;
         return this;
-    }
-
-    /**
-     * Sets the receiver of the last applied sequence after each replayed journal entry.
-     *
-     * @deprecated use {@code JournalContext.progress}
-     */
-    @Deprecated
-    public SuanpanContext replayProgress(final LongConsumer value) {
-        replayProgress = value;
-        return this;
-    }
-
-    /** @deprecated see {@link #replayProgress(LongConsumer)} */
-    @Deprecated
-    public LongConsumer replayProgress() {
-        return replayProgress;
     }
 
     @Override

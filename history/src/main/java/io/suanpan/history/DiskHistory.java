@@ -241,16 +241,6 @@ public final class DiskHistory implements RecordHistory {
         }
     }
 
-    /**
-     * Reads the memory that a search for an id needs first. Returns a meaningless number.
-     *
-     * @deprecated a search does not need it
-     */
-    @Deprecated
-    public long touch(final long idLo, final long idHi) {
-        return mayHave(idLo, idHi, Long.MAX_VALUE) ? 1 : 0;
-    }
-
     @Override
     public boolean mayHave(final long idLo, final long idHi, final long upTo) {
         return mayHave(idLo, idHi, 0, upTo);

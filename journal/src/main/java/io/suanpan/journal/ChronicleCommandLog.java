@@ -208,13 +208,6 @@ public final class ChronicleCommandLog implements CommandLog, RecoveryGuide {
         store.files().force();
     }
 
-    /** @deprecated use {@link #doDeferredWork} */
-    @Deprecated
-    @Override
-    public int settle() {
-        return doDeferredWork();
-    }
-
     @Override
     public int doDeferredWork() {
         requireWritable();

@@ -14,6 +14,7 @@ import io.suanpan.engine.stream.Campaign;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.node.golden.ReleasedData;
 import io.suanpan.snapshot.SnapshotOutcome;
+import io.suanpan.standalone.EmbeddedNode;
 import io.suanpan.standalone.compose.NodePorts;
 import java.io.IOException;
 import java.net.InetAddress;

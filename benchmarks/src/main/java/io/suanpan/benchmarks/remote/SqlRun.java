@@ -18,7 +18,7 @@ import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.JournalProgress;
-import io.suanpan.node.EmbeddedNode;
+import io.suanpan.standalone.EmbeddedNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

@@ -16,6 +16,6 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.CLASS)
 @Target({ElementType.PACKAGE, ElementType.CONSTRUCTOR, ElementType.METHOD, ElementType.FIELD})
 public @interface Internal {
-    /** Simple names of the package's types that are API. They are text, because a deprecated class would make the compiler warn. */
+    /** Simple names of the package's types that are API. */
     String[] except() default {};
 }

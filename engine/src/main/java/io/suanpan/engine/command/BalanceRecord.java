@@ -13,25 +13,4 @@ package io.suanpan.engine.command;
  */
 public record BalanceRecord(
     Id128 transferId, long debitsPending, long debitsPosted, long creditsPending, long creditsPosted, long timestamp, long sequence) {
-
-    /**
-     * Creates a record with the four amounts of {@code balances}.
-     *
-     * @deprecated pass the amounts
-     */
-    @Deprecated
-    public BalanceRecord(final Id128 transferId, final Balances balances, final long timestamp, final long sequence) {
-        this(transferId, balances.debitsPending(), balances.debitsPosted(), balances.creditsPending(), balances.creditsPosted(),
-            timestamp, sequence);
-    }
-
-    /**
-     * The four amounts. A row has neither the id nor the version of its account, so both are 0.
-     *
-     * @deprecated read the amounts from this record
-     */
-    @Deprecated
-    public Balances balances() {
-        return new Balances(0, 0, debitsPending, debitsPosted, creditsPending, creditsPosted);
-    }
 }

@@ -76,53 +76,6 @@ public record Command(
         fees = List.copyOf(fees);
     }
 
-    /** Creates a command that is no call on an order. */
-    public Command(
-        final Operation operation, final Id128 id, final int flags, final long debitAccountId, final long creditAccountId,
-        final long amount, final Id128 reference, final Id128 userData128, final long userData64, final int userData32, final int timeoutS,
-        final int ledger, final int code, final long creditLimit, final int overcaptureBps, final long maxDebitAmount,
-        final int maxDebitCount, final long fromTimestamp, final long toTimestamp, final int rowLimit, final int bookDate,
-        final TableRows sizes, final String merchantReference, final Id128 previousId, final String rule, final int ruleVersion,
-        final List<Fee> fees, final Names names) {
-        this(operation, id, flags, debitAccountId, creditAccountId, amount, reference, userData128, userData64, userData32, timeoutS,
-            ledger, code, creditLimit, overcaptureBps, maxDebitAmount, maxDebitCount, fromTimestamp, toTimestamp, rowLimit, bookDate,
-            sizes, merchantReference, previousId, rule, ruleVersion, fees, names, null);
-    }
-
-    /**
-     * Creates a command without a fee rule.
-     *
-     * @deprecated use {@link #of}
-     */
-    @Deprecated
-    public Command(
-        final Operation operation, final Id128 id, final int flags, final long debitAccountId, final long creditAccountId,
-        final long amount, final Id128 reference, final Id128 userData128, final long userData64, final int userData32,
-        final int timeoutS, final int ledger, final int code, final long creditLimit, final int overcaptureBps,
-        final long maxDebitAmount, final int maxDebitCount, final long fromTimestamp, final long toTimestamp, final int rowLimit,
-        final int bookDate, final TableRows sizes, final String merchantReference) {
-        this(operation, id, flags, debitAccountId, creditAccountId, amount, reference, userData128, userData64, userData32, timeoutS,
-            ledger, code, creditLimit, overcaptureBps, maxDebitAmount, maxDebitCount, fromTimestamp, toTimestamp, rowLimit, bookDate,
-            sizes, merchantReference, Id128.ZERO, "", 0, List.of(), null);
-    }
-
-    /**
-     * Creates a command without sizes and without an order number.
-     *
-     * @deprecated use {@link #of}
-     */
-    @Deprecated
-    public Command(
-        final Operation operation, final Id128 id, final int flags, final long debitAccountId, final long creditAccountId,
-        final long amount, final Id128 reference, final Id128 userData128, final long userData64, final int userData32,
-        final int timeoutS, final int ledger, final int code, final long creditLimit, final int overcaptureBps,
-        final long maxDebitAmount, final int maxDebitCount, final long fromTimestamp, final long toTimestamp, final int rowLimit,
-        final int bookDate) {
-        this(operation, id, flags, debitAccountId, creditAccountId, amount, reference, userData128, userData64, userData32, timeoutS,
-            ledger, code, creditLimit, overcaptureBps, maxDebitAmount, maxDebitCount, fromTimestamp, toTimestamp, rowLimit, bookDate,
-            TableRows.NONE, "");
-    }
-
     /**
      * Creates a builder for a command.
      *
@@ -161,7 +114,7 @@ public record Command(
             (int) lo.applyAsLong(Field.MAX_DEBIT_COUNT), lo.applyAsLong(Field.FROM), lo.applyAsLong(Field.TO),
             (int) lo.applyAsLong(Field.LIMIT), (int) lo.applyAsLong(Field.BOOK_DATE),
             operation == Operation.GROW ? TableRows.decode(buffer, offset) : TableRows.NONE, "",
-            Id128.ZERO, RuleNames.read(buffer, offset), (int) lo.applyAsLong(Field.VERSION), List.of(), null);
+            Id128.ZERO, RuleNames.read(buffer, offset), (int) lo.applyAsLong(Field.VERSION), List.of(), null, null);
     }
 
     private static Id128 id(final Field field, final UnsafeBuffer buffer, final int offset) {

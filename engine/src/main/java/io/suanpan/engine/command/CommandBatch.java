@@ -213,16 +213,6 @@ public final class CommandBatch {
     }
 
     /**
-     * Combines commands into one payment with legs.
-     *
-     * @deprecated use {@link #payment}
-     */
-    @Deprecated
-    public CommandBatch entry(final int first, final long idHi, final long idLo) {
-        return payment(first, idHi, idLo);
-    }
-
-    /**
      * Combines the commands from an index to the end of the batch into one payment with legs: an atomic chain that
      * shares one id, see {@link LegIds}. Sets the ids and links of the legs.
      *

@@ -20,16 +20,4 @@ public record Page(
     long truncatedAt,
     int bookDate,
     Command next) {
-
-    /**
-     * Creates a last page.
-     *
-     * @deprecated pass all components
-     */
-    @Deprecated
-    public Page(
-        final List<TransferRecord> transfers, final List<BalanceRecord> balances, final List<TrialBalanceRecord> trialBalance,
-        final long truncatedAt, final int bookDate) {
-        this(transfers, balances, trialBalance, truncatedAt, bookDate, null);
-    }
 }

@@ -58,20 +58,6 @@ public record Result(
             reason, debitAvailable, creditAvailable, figures, null, ResultDetails.NONE);
     }
 
-    /**
-     * Creates a result without a reason, available amounts or figures.
-     *
-     * @deprecated pass all components
-     */
-    @Deprecated
-    public Result(
-        final Operation operation, final ResultCode code, final long sequence, final long timestamp, final boolean replayed,
-        final Id128 id, final long amount, final Balances debit, final Balances credit, final AccountRecord account,
-        final TransferRecord transfer, final Reversed reversed, final ClosingBalances closing, final Page page) {
-        this(operation, code, sequence, timestamp, replayed, id, amount, debit, credit, account, transfer, reversed, closing, page,
-            null, null, null, null);
-    }
-
     /** The same result with other details. */
     @Internal
     public Result with(final ResultDetails value) {

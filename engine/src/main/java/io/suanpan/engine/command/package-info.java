@@ -5,8 +5,8 @@
  * Flyweights are not thread-safe and belong to one thread at a time; enums and records are immutable.
  */
 @Internal(except = {
-    "AccountFlags", "AccountRecord", "BalanceRecord", "Balances", "ClosingBalances", "Command", "CommandBatch", "CommandBuilder", "Entry",
-    "EntryIds", "EntryResult", "Fee", "FeeBand", "Figures",
+    "AccountFlags", "AccountRecord", "BalanceRecord", "Balances", "ClosingBalances", "Command", "CommandBatch", "CommandBuilder",
+    "Fee", "FeeBand", "Figures",
     "FrameWindow", "HoldStatus", "Id128", "LedgerTable", "LegIds", "Names", "Operation",
     "OrderCall", "OrderEvent", "OrderRecord", "OrderState", "OrderTerms", "Page", "PageFlags", "Party",
     "Payment", "PaymentResult", "ReferenceIds", "Result", "ResultBatch", "ResultCode", "ResultDetails",

@@ -35,7 +35,6 @@ public final class LedgerContext extends Context<LedgerContext> {
     private int groups = 1_024;
     private int closings;
     private int velocities = 100_000;
-    private int history = 1_000_000;
     private int pageRows = 1 << 15;
     private long retentionS;
     private long keepForS;
@@ -178,33 +177,6 @@ public final class LedgerContext extends Context<LedgerContext> {
 
     public IdTime idTime() {
         return idTime;
-    }
-
-    /**
-     * Sets the information that the ledger reads from a transfer id.
-     *
-     * @deprecated use {@link #idTime(IdTime)}
-     */
-    @Deprecated
-    public LedgerContext idTime(final io.suanpan.engine.ledger.IdTime value) {
-        return idTime(IdTime.valueOf(value.name()));
-    }
-
-    /**
-     * Has no effect.
-     *
-     * @deprecated statements show the balances of every account, and need no table for that
-     */
-    @Deprecated
-    public LedgerContext history(final int value) {
-        history = checked("history", value);
-        return this;
-    }
-
-    /** @deprecated see {@link #history(int)} */
-    @Deprecated
-    public int history() {
-        return history;
     }
 
     /**

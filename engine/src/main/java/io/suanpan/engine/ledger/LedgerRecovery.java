@@ -4,14 +4,12 @@ import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.log.CommandLog;
 import io.suanpan.engine.log.RecordHistory;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 
 /** Steps that make the ledger of an engine from a state and a log. On the opening thread. */
 public final class LedgerRecovery {
     private final LedgerContext settings;
     private final CommandLog log;
     private final Consumer<Ledger> state;
-    private final LongConsumer progress;
     private RecordHistory history;
 
     /**
@@ -19,16 +17,12 @@ public final class LedgerRecovery {
      *
      * @param settings concluded settings; a guide may change them
      * @param state    loads a state into the new ledger
-     * @param progress receives the sequence after each entry
      * @param history  null = the caller has none
      */
-    public LedgerRecovery(
-        final LedgerContext settings, final CommandLog log, final Consumer<Ledger> state, final LongConsumer progress,
-        final RecordHistory history) {
+    public LedgerRecovery(final LedgerContext settings, final CommandLog log, final Consumer<Ledger> state, final RecordHistory history) {
         this.settings = settings;
         this.log = log;
         this.state = state;
-        this.progress = progress;
         this.history = history;
     }
 
@@ -69,7 +63,6 @@ public final class LedgerRecovery {
         log.replay(ledger.sequence(), (frames, digestSequence, digest, bookDate) -> {
             replay.onEntry(frames, digestSequence, digest, bookDate);
             afterEntry.run();
-            progress.accept(ledger.sequence());
         });
         return ledger;
     }

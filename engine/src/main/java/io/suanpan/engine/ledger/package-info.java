@@ -5,7 +5,7 @@
  * commands under the same {@link io.suanpan.engine.ledger.LedgerContext} give the same results and the same digest on
  * every JDK and machine. Nothing here allocates after construction.
  */
-@Internal(except = {"IdTime", "LedgerContext", "LedgerMemory", "ReplayException"})
+@Internal(except = {"LedgerContext", "LedgerMemory", "ReplayException"})
 package io.suanpan.engine.ledger;
 
 import io.suanpan.engine.api.Internal;

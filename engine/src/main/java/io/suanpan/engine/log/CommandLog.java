@@ -44,16 +44,6 @@ public interface CommandLog extends AutoCloseable {
      * @return units of work done; 0 = none
      */
     default int doDeferredWork() {
-        return settle();
-    }
-
-    /**
-     * Does work that no answer waits for.
-     *
-     * @deprecated call and implement {@link #doDeferredWork}
-     */
-    @Deprecated
-    default int settle() {
         return 0;
     }
 

@@ -217,7 +217,6 @@ final class TableValues {
     static void configure(final LedgerContext context, final String name, final String value) {
         final Method setting = Arrays.stream(LedgerContext.class.getMethods())
             .filter(method -> method.getName().equals(name) && method.getParameterCount() == 1)
-            .filter(method -> !method.isAnnotationPresent(Deprecated.class))
             .findFirst().orElseThrow(() -> new IllegalArgumentException("no such setting: " + name));
         final Class<?> type = setting.getParameterTypes()[0];
         final Object parsed = type == int.class ? Integer.valueOf(value)

@@ -10,16 +10,6 @@ package io.suanpan.journal.entry;
  */
 public record JournalPoint(long nextSequence, long lastTimestamp, long chain) {
     /**
-     * Point before the first entry of a journal with the given encoded parameters.
-     *
-     * @deprecated a new journal needs no point
-     */
-    @Deprecated
-    public static JournalPoint origin(final byte[] parameters) {
-        return new JournalPoint(1, 0, EntryChain.first(parameters));
-    }
-
-    /**
      * Checks whether a file that begins at another point can follow this one.
      *
      * @param begin beginning of the file

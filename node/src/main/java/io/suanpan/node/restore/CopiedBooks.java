@@ -137,7 +137,7 @@ abstract class CopiedBooks implements RestoredBooks, AutoCloseable {
             final SnapshotChoice snapshot = new SnapshotChoice(new SnapshotCatalog(data), context.parameters(), facts -> true);
             log = ChronicleCommandLog.open(
                 settings.journal().directory(data).durability(Durability.PROCESS).parameters(context.parameters()).progress(progress));
-            recovery = new LedgerRecovery(context, log, snapshot::load, sequence -> {},
+            recovery = new LedgerRecovery(context, log, snapshot::load,
                 !FileLookup.isDirectory(data.resolve(MemberParts.HISTORY))
                     ? null : OwnParts.own(new DiskHistory(EngineOpening.history(settings, context, data)), data));
             applier = new CommandApplier(recovery.run(), log::append, new LedgerProgress());

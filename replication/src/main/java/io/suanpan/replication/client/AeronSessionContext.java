@@ -1,23 +1,16 @@
 package io.suanpan.replication.client;
 
-import io.aeron.cluster.client.AeronCluster;
 import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.settings.Context;
 import io.suanpan.replication.driver.DriverClock;
 import io.suanpan.replication.wire.EgressMessage;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.agrona.concurrent.EpochClock;
 
 /**
  * Settings of a client's Aeron sessions. Set them, then pass the context to {@link AeronSessions}; later changes have
  * no effect.
  */
 public final class AeronSessionContext extends Context<AeronSessionContext> {
-    int ingressStreamId = AeronCluster.Configuration.INGRESS_STREAM_ID_DEFAULT;
-    long connectTimeoutNs = TimeUnit.SECONDS.toNanos(3);
-    Long newLeaderTimeoutNs;
     BooleanSupplier isLeaderLocal = () -> false;
 
     private String ingressEndpoints;
@@ -152,104 +145,5 @@ public final class AeronSessionContext extends Context<AeronSessionContext> {
 
     public String key() {
         return key;
-    }
-
-    /**
-     * Sets the key of the client, as ASCII.
-     *
-     * @deprecated use {@link #key(String)}
-     */
-    @Deprecated
-    public AeronSessionContext credentials(final byte[] value) {
-        return key(new String(value, StandardCharsets.US_ASCII));
-    }
-
-    /** @deprecated see {@link #credentials(byte[])} */
-    @Deprecated
-    public byte[] credentials() {
-        return key.getBytes(StandardCharsets.US_ASCII);
-    }
-
-    /**
-     * Sets the wall clock of the media driver in {@link #aeronDirectory()}.
-     *
-     * @deprecated use {@link #driverClock(DriverClock)}
-     */
-    @Deprecated
-    public AeronSessionContext epochClock(final EpochClock value) {
-        return driverClock(new DriverClock(driverClock.nanoClock(), value, driverClock.silenceNs()));
-    }
-
-    /** @deprecated see {@link #epochClock(EpochClock)} */
-    @Deprecated
-    public EpochClock epochClock() {
-        return driverClock.epochClock();
-    }
-
-    /**
-     * Sets the stream of the answers.
-     *
-     * @deprecated use {@link #egressStream(int)}
-     */
-    @Deprecated
-    public AeronSessionContext egressStreamId(final int value) {
-        return egressStream(value);
-    }
-
-    /** @deprecated see {@link #egressStreamId(int)} */
-    @Deprecated
-    public int egressStreamId() {
-        return egressStream;
-    }
-
-    /**
-     * Sets the stream to the members.
-     *
-     * @deprecated keep the default, on which all members listen
-     */
-    @Deprecated
-    public AeronSessionContext ingressStreamId(final int value) {
-        ingressStreamId = value;
-        return this;
-    }
-
-    /** @deprecated see {@link #ingressStreamId(int)} */
-    @Deprecated
-    public int ingressStreamId() {
-        return ingressStreamId;
-    }
-
-    /**
-     * Sets how long one attempt to open a session may take.
-     *
-     * @deprecated keep the default, 3 s
-     */
-    @Deprecated
-    public AeronSessionContext connectTimeoutNs(final long value) {
-        connectTimeoutNs = value;
-        return this;
-    }
-
-    /** @deprecated see {@link #connectTimeoutNs(long)} */
-    @Deprecated
-    public long connectTimeoutNs() {
-        return connectTimeoutNs;
-    }
-
-    /**
-     * Sets how long a session waits for a new leader; null = Aeron's default.
-     *
-     * @deprecated keep the default
-     */
-    @Deprecated
-    public AeronSessionContext newLeaderTimeoutNs(final Long value) {
-        newLeaderTimeoutNs = value;
-        return this;
-    }
-
-    /** @deprecated see {@link #newLeaderTimeoutNs(Long)} */
-    @Deprecated
-    public Long newLeaderTimeoutNs() {
-        return newLeaderTimeoutNs;
     }
 }

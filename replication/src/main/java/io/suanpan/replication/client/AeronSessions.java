@@ -23,6 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class AeronSessions implements ClusterSession.Opener, AutoCloseable {
     private static final int ATTEMPTS_AT_ALL = 2;
+    private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
     /** Aeron's default is ten seconds; until then a session does not notice that its leader is gone. */
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(2);
     private static final ErrorHandler ERRORS = new AeronErrors("client of the cluster");
@@ -67,16 +68,12 @@ public final class AeronSessions implements ClusterSession.Opener, AutoCloseable
             .ownsAeronClient(false)
             .ingressChannel(context.ingressChannel())
             .ingressEndpoints(nextEndpoints())
-            .ingressStreamId(context.ingressStreamId)
             .egressChannel(context.egressChannel())
             .egressStreamId(context.egressStream())
             .isIngressExclusive(true)
-            .messageTimeoutNs(context.connectTimeoutNs)
+            .messageTimeoutNs(CONNECT_TIMEOUT_NS)
             .errorHandler(ERRORS)
             .credentialsSupplier(new SessionKey(context.key(), notice -> events.onMessage(new UnsafeBuffer(notice), 0, notice.length)));
-        if (context.newLeaderTimeoutNs != null) {
-            cluster.newLeaderTimeoutNs(context.newLeaderTimeoutNs);
-        }
         final boolean isLocal = context.isLeaderLocal.getAsBoolean();
         if (isLocal) {
             cluster.ingressEndpoints(null).ingressChannel(CommonContext.IPC_CHANNEL).egressChannel(CommonContext.IPC_CHANNEL);

@@ -48,11 +48,10 @@ final class AnswerDelivery {
     }
 
     /** Handles a message of the cluster. Returns false if an earlier answer, or a part of this one, is missing. */
-    boolean onMessage(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
+    boolean onMessage(final DirectBuffer buffer, final int offset, final int length) {
         message.wrap(buffer, offset, length);
         final long correlationId = message.isWellFormed() ? message.correlationId() : 0;
         if (correlationId < inFlight.oldest() || correlationId >= inFlight.next()) {
-            ClusterClientStatus.add(status.unexpectedAnswers, 1);
             return true;
         }
         if (message.kind() == EgressMessage.ROWS || message.kind() == EgressMessage.LEGS) {
@@ -62,16 +61,15 @@ final class AnswerDelivery {
         if (correlationId > inFlight.oldest()) {
             return false;
         }
-        return message.kind() == EgressMessage.REFUSED ? onRefused(correlationId) : onResults(buffer, correlationId, nowNs);
+        return message.kind() == EgressMessage.REFUSED ? onRefused(correlationId) : onResults(buffer, correlationId);
     }
 
     private boolean onRefused(final long correlationId) {
-        ClusterClientStatus.add(status.refused, 1);
         giveUp(new RefusedException(message.refusal(), inFlight.is(correlationId, InFlight.RESENT)));
         return true;
     }
 
-    private boolean onResults(final DirectBuffer buffer, final long correlationId, final long nowNs) {
+    private boolean onResults(final DirectBuffer buffer, final long correlationId) {
         final int count = inFlight.count(correlationId);
         final int answered = message.count();
         if (answered != count && answered != withoutReferences(inFlight.first(correlationId), count)) {
@@ -93,7 +91,7 @@ final class AnswerDelivery {
             return true;
         }
         seen.onResults(message.identity(), frames, answered);
-        status.onAnswered(message.firstSequence() + count - 1, count, nowNs - inFlight.madeNs(correlationId));
+        status.onAnswered(message.firstSequence() + count - 1, count);
         handOver(buffer, message.framesOffset(), inFlight.first(correlationId), count, answered == count);
         return true;
     }

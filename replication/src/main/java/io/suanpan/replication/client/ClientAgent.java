@@ -20,6 +20,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class ClientAgent implements ClusterSession.Events {
     private static final int MESSAGES_A_CYCLE = 16;
+    private static final long SHORTEST_BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long LONGEST_BACKOFF_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long KEEP_ALIVE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long KEEP_ALIVE_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long UNUSED_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int ALIGNMENT = 64;
@@ -30,7 +33,6 @@ final class ClientAgent implements ClusterSession.Events {
     private final ClusterClientStatus status;
     private final NanoClock clock;
     private final long deadlineNs;
-    private final long keepAliveNs;
     private final Backoff backoff;
     private final InFlight inFlight;
     private final Packing packing;
@@ -63,8 +65,7 @@ final class ClientAgent implements ClusterSession.Events {
         this.disks = new FullDisks(clock.nanoTime());
         this.sentNs = clock.nanoTime();
         this.deadlineNs = context.deadlineNs();
-        this.keepAliveNs = context.keepAliveNs;
-        this.backoff = new Backoff(context.shortestBackoffNs, context.longestBackoffNs);
+        this.backoff = new Backoff(SHORTEST_BACKOFF_NS, LONGEST_BACKOFF_NS);
         this.inFlight = new InFlight(context.messagesInFlight());
         this.packing = new Packing(intake, inFlight, context.messageCommands(), context.pageRows());
         this.collector = new RowCollector(context.pageRows());
@@ -95,7 +96,6 @@ final class ClientAgent implements ClusterSession.Events {
             int workCount = session == null ? open() : poll();
             workCount += expire();
             workCount += send();
-            status.messagesInFlight.lazySet(inFlight.next() - inFlight.oldest());
             close();
             return workCount;
         } catch (final Throwable e) { // also an Error: nothing that happens here may leave a batch without an answer
@@ -190,7 +190,6 @@ final class ClientAgent implements ClusterSession.Events {
                     sent++;
                 }
                 case BACK_PRESSURED -> {
-                    ClusterClientStatus.add(status.backPressured, 1);
                     return sent;
                 }
                 case DISCONNECTED -> {
@@ -222,7 +221,7 @@ final class ClientAgent implements ClusterSession.Events {
             ClusterClientStatus.add(status.resent, inFlight.count(correlationId));
         }
         status.state = ClientState.CONNECTED;
-        keepAliveDueNs = nowNs + keepAliveNs;
+        keepAliveDueNs = nowNs + KEEP_ALIVE_NS;
     }
 
     private int sendKeepAlive() {
@@ -234,7 +233,7 @@ final class ClientAgent implements ClusterSession.Events {
             return 0;
         }
         status.state = ClientState.CONNECTED;
-        keepAliveDueNs = nowNs + keepAliveNs;
+        keepAliveDueNs = nowNs + KEEP_ALIVE_NS;
         return 1;
     }
 
@@ -258,7 +257,6 @@ final class ClientAgent implements ClusterSession.Events {
             }
         }
         endSession();
-        status.messagesInFlight.lazySet(0);
         status.state = ClientState.CLOSED;
         isOver = true;
     }
@@ -320,7 +318,7 @@ final class ClientAgent implements ClusterSession.Events {
             final int fullMember = DiskNotice.member(buffer, offset, length);
             if (fullMember != DiskNotice.NONE) {
                 disks.onNotice(fullMember, nowNs);
-            } else if (!seen.onMessage(buffer, offset, length) && !answers.onMessage(buffer, offset, length, nowNs)) {
+            } else if (!seen.onMessage(buffer, offset, length) && !answers.onMessage(buffer, offset, length)) {
                 sendAgain();
             }
         } catch (final Throwable e) { // also an Error: poll() throws it again, outside of the session

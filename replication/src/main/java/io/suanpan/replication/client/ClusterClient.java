@@ -61,7 +61,7 @@ public final class ClusterClient implements Submitter, AutoCloseable {
         intake = new Intake(context.ringCommands(), context.claimTimeoutNs());
         status = new ClusterClientStatus(intake);
         agent = new ClientAgent(context, opener, intake, status);
-        closeWaitNs = context.closeWaitNs();
+        closeWaitNs = context.deadlineNs();
         member = context.member;
         if (context.useInvoker()) {
             thread = null;

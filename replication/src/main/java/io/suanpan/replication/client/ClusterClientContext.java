@@ -20,16 +20,11 @@ import org.agrona.concurrent.NanoClock;
  */
 public final class ClusterClientContext extends Context<ClusterClientContext> {
     private static final int MOST_MESSAGES = 1 << 16;
-    private static final long AS_DEADLINE = -1;
 
-    long keepAliveNs = TimeUnit.SECONDS.toNanos(1);
-    long shortestBackoffNs = TimeUnit.MILLISECONDS.toNanos(20);
-    long longestBackoffNs = TimeUnit.SECONDS.toNanos(1);
     Supplier<IdleStrategy> idleStrategy = () -> new RestingIdleStrategy(
         new BackoffIdleStrategy(100, 20, TimeUnit.MICROSECONDS.toNanos(1), TimeUnit.MICROSECONDS.toNanos(50)));
     /** Null = the client belongs to no member. */
     MemberThreads member;
-    private long closeTimeoutNs = AS_DEADLINE;
     private int ringCommands = 1 << 16;
     private int messageCommands = 2_048;
     private int messagesInFlight = 128;
@@ -165,105 +160,12 @@ public final class ClusterClientContext extends Context<ClusterClientContext> {
         return clock;
     }
 
-    /**
-     * Sets how long {@link ClusterClient#close} waits for answers; by default as long as the deadline.
-     *
-     * @deprecated use {@link #deadlineNs(long)}
-     */
-    @Deprecated
-    public ClusterClientContext closeTimeoutNs(final long value) {
-        require(value >= 0, "close_timeout: must not be negative, is ", value);
-        closeTimeoutNs = value;
-        return this;
-    }
-
-    /** @deprecated see {@link #closeTimeoutNs(long)} */
-    @Deprecated
-    public long closeTimeoutNs() {
-        return closeWaitNs();
-    }
-
-    /**
-     * Sets the time between keep-alives. It must be well below the cluster's session timeout.
-     *
-     * @deprecated keep the default, 1 s
-     */
-    @Deprecated
-    public ClusterClientContext keepAliveNs(final long value) {
-        require(value > 0, "keep_alive: must be above 0, is ", value);
-        keepAliveNs = value;
-        return this;
-    }
-
-    /** @deprecated see {@link #keepAliveNs(long)} */
-    @Deprecated
-    public long keepAliveNs() {
-        return keepAliveNs;
-    }
-
-    /**
-     * Sets the first pause between attempts to open a session.
-     *
-     * @deprecated keep the default, 20 ms
-     */
-    @Deprecated
-    public ClusterClientContext shortestBackoffNs(final long value) {
-        require(value > 0, "shortest_backoff: must be above 0, is ", value);
-        shortestBackoffNs = value;
-        return this;
-    }
-
-    /** @deprecated see {@link #shortestBackoffNs(long)} */
-    @Deprecated
-    public long shortestBackoffNs() {
-        return shortestBackoffNs;
-    }
-
-    /**
-     * Sets the longest pause between attempts to open a session.
-     *
-     * @deprecated keep the default, 1 s
-     */
-    @Deprecated
-    public ClusterClientContext longestBackoffNs(final long value) {
-        require(value > 0, "longest_backoff: must be above 0, is ", value);
-        longestBackoffNs = value;
-        return this;
-    }
-
-    /** @deprecated see {@link #longestBackoffNs(long)} */
-    @Deprecated
-    public long longestBackoffNs() {
-        return longestBackoffNs;
-    }
-
-    /**
-     * Sets the idle strategy of the client's thread.
-     *
-     * @deprecated keep the default, or do the work yourself with {@link #useInvoker(boolean)}
-     */
-    @Deprecated
-    public ClusterClientContext idleStrategy(final Supplier<IdleStrategy> value) {
-        idleStrategy = value;
-        return this;
-    }
-
-    /** @deprecated see {@link #idleStrategy(Supplier)} */
-    @Deprecated
-    public Supplier<IdleStrategy> idleStrategy() {
-        return idleStrategy;
-    }
-
     /** Makes the client's thread one of a member's. */
     @Internal
     public ClusterClientContext among(final MemberThreads threads) {
         member = threads;
         idleStrategy = () -> threads.idle(Part.CLIENT);
         return this;
-    }
-
-    long closeWaitNs() {
-        return closeTimeoutNs == AS_DEADLINE ? deadlineNs : closeTimeoutNs;
     }
 
     private static void require(final boolean holds, final String rule, final long value) {

@@ -15,19 +15,12 @@ public final class ClusterClientStatus {
     final AtomicLong resent = new AtomicLong();
     final AtomicLong sessions = new AtomicLong();
     final AtomicLong elections = new AtomicLong();
-    final AtomicLong messagesInFlight = new AtomicLong();
-    final AtomicLong refused = new AtomicLong();
-    final AtomicLong backPressured = new AtomicLong();
-    final AtomicLong unexpectedAnswers = new AtomicLong();
     volatile ClientState state = ClientState.DISCONNECTED;
     volatile int leaderMemberId = -1;
     volatile long leadershipTermId = NO_TERM;
     volatile Throwable lastFailure;
     volatile Throwable fault;
     private final AtomicLong lastSequence = new AtomicLong();
-    private final AtomicLong messages = new AtomicLong();
-    private final AtomicLong latencyTotalNs = new AtomicLong();
-    private final AtomicLong latencyMaxNs = new AtomicLong();
     private final Intake intake;
 
     ClusterClientStatus(final Intake intake) {
@@ -38,10 +31,7 @@ public final class ClusterClientStatus {
         counter.lazySet(counter.getPlain() + more);
     }
 
-    void onAnswered(final long newestSequence, final int commands, final long latencyNs) {
-        add(messages, 1);
-        add(latencyTotalNs, latencyNs);
-        latencyMaxNs.lazySet(Math.max(latencyMaxNs.getPlain(), latencyNs));
+    void onAnswered(final long newestSequence, final int commands) {
         add(answered, commands);
         lastSequence.lazySet(Math.max(lastSequence.getPlain(), newestSequence));
     }
@@ -104,85 +94,5 @@ public final class ClusterClientStatus {
     /** Highest sequence of all answered commands; 0 before the first answer. */
     public long lastSequence() {
         return lastSequence.get();
-    }
-
-    /**
-     * Term of the last known leader; -1 before the first session.
-     *
-     * @deprecated use {@link #elections}
-     */
-    @Deprecated
-    public long leadershipTermId() {
-        return leadershipTermId;
-    }
-
-    /**
-     * Messages that are not answered yet.
-     *
-     * @deprecated use {@link #inFlight}
-     */
-    @Deprecated
-    public long messagesInFlight() {
-        return messagesInFlight.get();
-    }
-
-    /**
-     * Messages that were answered with results.
-     *
-     * @deprecated use {@link #answered}
-     */
-    @Deprecated
-    public long messages() {
-        return messages.get();
-    }
-
-    /**
-     * Messages that the cluster refused.
-     *
-     * @deprecated use {@link #unknown}
-     */
-    @Deprecated
-    public long refused() {
-        return refused.get();
-    }
-
-    /**
-     * Times that a message found no room on its way to the leader.
-     *
-     * @deprecated use {@link #inFlight} and {@link #overloaded}
-     */
-    @Deprecated
-    public long backPressured() {
-        return backPressured.get();
-    }
-
-    /**
-     * Answers to messages that were sent twice or given up.
-     *
-     * @deprecated use {@link #resent}
-     */
-    @Deprecated
-    public long unexpectedAnswers() {
-        return unexpectedAnswers.get();
-    }
-
-    /**
-     * Sum of the times from the creation of a message to its results.
-     *
-     * @deprecated measure in your handler
-     */
-    @Deprecated
-    public long latencyTotalNs() {
-        return latencyTotalNs.get();
-    }
-
-    /**
-     * Longest time from the creation of a message to its results.
-     *
-     * @deprecated measure in your handler
-     */
-    @Deprecated
-    public long latencyMaxNs() {
-        return latencyMaxNs.get();
     }
 }

@@ -1,9 +1,10 @@
 package io.suanpan.replication.client;
 
 /** Thrown when no reliable answer came: the batch was either applied or not, unless the message says otherwise. */
-@SuppressWarnings("deprecation") // programs may test for the superclass
-public final class DeadlineException extends UnansweredException {
+public final class DeadlineException extends RuntimeException {
     private static final long serialVersionUID = 1L;
+
+    private final boolean wasSent;
 
     /**
      * Creates the exception.
@@ -13,7 +14,8 @@ public final class DeadlineException extends UnansweredException {
      * @param cause   reason why the last session ended; null = none
      */
     public DeadlineException(final String why, final boolean wasSent, final Throwable cause) {
-        super(why, wasSent, cause);
+        super(why + (wasSent ? "; send it again with the same ids" : "; it was never sent"), cause);
+        this.wasSent = wasSent;
     }
 
     /**
@@ -21,8 +23,7 @@ public final class DeadlineException extends UnansweredException {
      *
      * @return false = the batch was not applied
      */
-    @Override
     public boolean wasSent() {
-        return super.wasSent();
+        return wasSent;
     }
 }
