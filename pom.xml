@@ -744,31 +744,6 @@
                 </plugin>
             </plugins>
         </pluginManagement>
-        <plugins>
-            <plugin>
-                <groupId>org.codehaus.mojo</groupId>
-                <artifactId>exec-maven-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <id>install-old-versions</id>
-                        <phase>install</phase>
-                        <goals>
-                            <goal>exec</goal>
-                        </goals>
-                        <configuration>
-                            <skip>${maven.install.skip}</skip>
-                            <executable>sh</executable>
-                            <arguments>
-                                <argument>${house}/config/install-old-versions</argument>
-                                <argument>${settings.localRepository}</argument>
-                                <argument>${project.artifactId}</argument>
-                                <argument>${project.build.directory}/${project.build.finalName}</argument>
-                            </arguments>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
-        </plugins>
     </build>
 
     <profiles>

@@ -73,24 +73,16 @@ final class Against {
             .allMatch(name -> IN_TURNS.contains(name) || (options.hasOrders() && OF_NODES.contains(name)));
     }
 
-    /** Runs the chosen parts that the other build can do, and returns their reports. */
+    /** Runs the chosen parts, and returns their reports. */
     List<Report> compare() throws IOException, InterruptedException {
         final Path launcher = ReportOptions.launcher("--against", report.against);
         final Map<String, List<String>> parts = parts();
         final String version = Build.version(launcher);
-        final Build other = Build.of(launcher);
         final PrintWriter log = spec.commandLine().getErr();
         final List<Report> reports = new ArrayList<>();
         for (final Map.Entry<String, List<String>> part : parts.entrySet()) {
             final String name = part.getKey();
-            if ((name.matches("ledger.*orders|http") && !other.hasOrders()) || (name.equals("ledger-pay") && !other.hasFees())) {
-                log.println("bench: " + name + ": left out, because the other build lacks its command");
-                continue;
-            }
             final List<String> arguments = part.getValue();
-            if (!name.startsWith(LEDGER) && !other.hasOrders()) {
-                arguments.addAll(0, other.hasFees() ? List.of("--call", "pay") : List.of("--fees", "legs"));
-            }
             if (name.matches("http|ledger-single-orders")) { // the user's --batch is for the other parts
                 arguments.addAll(List.of("--batch", "1"));
             }
@@ -141,7 +133,7 @@ final class Against {
             return new NodeTurns(settings, progress).compareIds(List.of(ids, own));
         }
         final Build other = Build.of(report.against);
-        final List<String> base = side(0, settings, other.hasOrders() ? other.client() : List.of()); // the load needs all of today's API
+        final List<String> base = side(0, settings, other.client());
         base.addAll(List.of("--program", report.against.toString()));
         List.of(base, own).forEach(side -> side.addAll(List.of("--call", settings.orders().isOrderCall() ? "pay_order" : "pay")));
         return new NodeTurns(settings, progress).compareBuilds(List.of(base, own));

@@ -45,10 +45,6 @@ public final class PlanVerb extends Verb {
     @Option(names = "--orders", paramLabel = "N", description = "Orders a second at the peak.")
     private double orders;
 
-    @Option(names = "--payments", hidden = true, paramLabel = "N",
-        description = "Deprecated: --orders with the defaults --measure, --legs 1, --p99 10ms, --crossing 10, and --remember as --keep.")
-    private double payments;
-
     @Option(names = "--legs", paramLabel = "N", defaultValue = "3",
         description = "Postings of each order: the sale and its fees (default ${DEFAULT-VALUE}).")
     private int legs;
@@ -119,17 +115,13 @@ public final class PlanVerb extends Verb {
             return check(read("--from", from), read("--check", check));
         }
         require(!measures || from == null, "--measure and --from", "use only one of them");
-        final boolean hasPayments = isGiven("--payments");
-        if (hasPayments) {
-            useDefaultsOfPayments();
-        }
-        final Wish wish = wish(hasPayments ? "--payments" : "--orders");
+        final Wish wish = wish();
         require(measures || !isGiven("--seconds"), "--seconds", "needs --measure");
         require(!Files.isRegularFile(report), "--report", "must be a directory");
         final List<Report> crossing = crossingFrom == null ? List.of() : crossingRuns();
         final Calibration calibration = with(calibration(wish), crossing);
         final Report plan = new Plan(wish, calibration).report();
-        final String text = hasPayments ? ReportText.of(plan) : ReportText.answer(plan);
+        final String text = ReportText.answer(plan);
         out().append(choice.format() == OutputFormat.JSON ? Json.write(plan.members()) + '\n' : text).flush();
         final ReportFolder folder = new ReportFolder(report, LocalDate.now(ZoneId.systemDefault()), "plan", ReportOptions.command(spec),
             calibration.source().environment());
@@ -141,23 +133,12 @@ public final class PlanVerb extends Verb {
         return spec.commandLine().getParseResult().hasMatchedOption(option);
     }
 
-    /** A command line of an earlier release must ask the same question as before. */
-    private void useDefaultsOfPayments() {
-        require(!isGiven("--orders"), "--orders and --payments", "use only one of them");
-        orders = payments;
-        measures = true;
-        legs = isGiven("--legs") ? legs : 1;
-        p99Seconds = isGiven("--p99") ? p99Seconds : 0.01;
-        crossingPercent = isGiven("--crossing") ? crossingPercent : 10;
-        rememberSeconds = isGiven("--remember") ? rememberSeconds : keepSeconds;
-    }
-
-    private Wish wish(final String rateOption) {
+    private Wish wish() {
         require(legs >= 1 && legs <= Traffic.MOST_LEGS, "--legs", "must be 1 to " + Traffic.MOST_LEGS);
-        require(orders >= 0.01 && orders * legs <= 1e9, rateOption, "is required, and must be 0.01 to 1000000000 / --legs");
+        require(orders >= 0.01 && orders * legs <= 1e9, "--orders", "is required, and must be 0.01 to 1000000000 / --legs");
         require(p99Seconds >= 1e-6 && p99Seconds <= 60, "--p99", "must be 1us to 60s");
         require(accounts >= 2 && accounts <= 100_000_000_000L, "--accounts", "must be 2 to 100000000000");
-        require(daily >= 0 && daily <= orders * DAY_SECONDS, "--daily", "must be 0 to " + rateOption + " × 86400");
+        require(daily >= 0 && daily <= orders * DAY_SECONDS, "--daily", "must be 0 to --orders × 86400");
         require(keepSeconds >= DAY_SECONDS, "--keep", "must be at least 1d");
         require(rememberSeconds >= DAY_SECONDS, "--remember", "must be at least 1d");
         require(members == 1 || members == 3 || members == 5, "--members", "must be 1, 3 or 5");

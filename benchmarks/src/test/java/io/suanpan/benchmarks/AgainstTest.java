@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.report.Results;
+import io.suanpan.engine.process.Release;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.node.SuanpanCommand;
 import io.suanpan.node.cli.Terminal;
@@ -24,41 +25,35 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Comparisons with real releases. The exit code depends on the speed, so these tests read the reports. */
+/** Comparisons with the last release. The exit code depends on the speed, so these tests read the reports. */
 @Tag(Campaign.LONG)
 class AgainstTest {
+    private static final String RELEASE = Release.last().commit();
+
     private final StringWriter err = new StringWriter();
 
     @TempDir
     private Path directory;
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "24474777 | ledger-orders ledger-single-orders ledger-pay ledger-transfers",
-        "e46d3ddf | ledger-orders ledger-single-orders ledger-pay ledger-transfers",
-        "4f2ba305 | ledger-orders ledger-single-orders ledger-pay ledger-transfers",
-        "781be79a | ledger-orders ledger-single-orders ledger-pay ledger-transfers",
-        "5dd34a37 | ledger-pay ledger-transfers",
-        "0a681893 | ledger-transfers",
-    })
-    void shouldCompareTheLedgerWithThatOfARelease(final String release, final String parts) throws Exception {
-        final List<Report> reports = compare(release, "--only ledger");
+    @Test
+    void shouldCompareTheLedgerWithThatOfARelease() throws Exception {
+        final List<Report> reports = compare("--only ledger");
 
-        assertEquals(List.of(parts.split(" ", -1)), reports.stream().map(Report::name).toList());
+        assertEquals(List.of("ledger-orders", "ledger-single-orders", "ledger-pay", "ledger-transfers"),
+            reports.stream().map(Report::name).toList());
         for (final Report report : reports) {
-            assertTrue(report.number("gain") > 0 && report.text("against").contains(release.substring(0, 7)), report::headline);
+            assertTrue(report.number("gain") > 0 && report.text("against").contains(RELEASE.substring(0, 7)), report::headline);
         }
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "4f2ba305 | --scenario orders --members 1 | member | pay_order",
-        "781be79a | --only http                   | http   | pay_order",
-        "5dd34a37 | --scenario orders             | node   | pay",
+        "--scenario orders --members 1 | member | pay_order",
+        "--only http                   | http   | pay_order",
+        "--scenario orders             | node   | pay_order",
     })
-    void shouldCompareNodesWithThoseOfARelease(final String release, final String options, final String part, final String call)
-        throws Exception {
-        final Report report = compare(release, options + " --data " + directory.resolve("data")).get(0);
+    void shouldCompareNodesWithThoseOfARelease(final String options, final String part, final String call) throws Exception {
+        final Report report = compare(options + " --data " + directory.resolve("data")).get(0);
 
         assertEquals(List.of(part, call), List.of(report.name(), report.text("call")));
         assertTrue(report.numbers("gains").keySet().containsAll(Set.of("rate", "ledger", "port", "client", "all")), report::headline);
@@ -69,7 +64,7 @@ class AgainstTest {
 
     @Test
     void shouldCompareTheSecondHalfOfANumberOfOrders() throws Exception {
-        final Report report = compare("4f2ba305", "--scenario orders --orders 400000 --data " + directory.resolve("data")).get(0);
+        final Report report = compare("--scenario orders --orders 400000 --data " + directory.resolve("data")).get(0);
 
         assertTrue(report.number("warmup_orders") >= 200_000 && report.number("orders") >= 400_000, report.members()::toString);
         for (final Report check : report.parts("checks")) {
@@ -80,12 +75,12 @@ class AgainstTest {
     @Test
     void shouldCompareWholeRunsOfALoadThatCannotTakeTurns() throws Exception {
         assertEquals(List.of("before", "after"),
-            compare("4f2ba305", "--scenario hold-capture --durability memory").stream().map(Report::name).toList());
+            compare("--scenario hold-capture --durability memory").stream().map(Report::name).toList());
     }
 
     /** Returns the reports in the folder, which are all valid. */
-    private List<Report> compare(final String release, final String options) throws IOException, InterruptedException {
-        final Process script = new ProcessBuilder("../.ci/released", release).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    private List<Report> compare(final String options) throws IOException, InterruptedException {
+        final Process script = new ProcessBuilder("../.ci/released", RELEASE).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         final String home = script.inputReader(StandardCharsets.UTF_8).readLine();
         assertEquals(0, script.waitFor());
         final Path reports = directory.resolve("reports");

@@ -121,11 +121,9 @@ class BenchVerbTest {
         "bench --legs 3 search --p99 10ms                  | must follow the word search",
         "bench render nowhere                              | nowhere contains no results.json",
         "plan                                              | --orders: is required",
-        "plan --payments 0                                 | --payments: is required",
-        "plan --orders 5 --payments 5                      | --orders and --payments: use only one",
         "plan --orders 5 --measure --from plans            | --measure and --from: use only one",
         "plan --orders 5 --seconds 60                      | --seconds: needs --measure",
-        "plan --payments 5 --from nowhere                  | --from: nowhere contains no results.json",
+        "plan --orders 5 --from nowhere                    | --from: nowhere contains no results.json",
         "bench fast                                        | Unmatched argument",
     })
     void shouldRefuseWhatItCannotDo(final String line, final String why) {
@@ -269,7 +267,6 @@ class BenchVerbTest {
 
         final Map<String, Object> results = Report.read("suite", out.toString()).members();
         final Map<?, ?> runs = (Map<?, ?>) results.get("runs");
-        assertEquals(List.of(), results.get("targets"));
         assertEquals(List.of("memory-10x-accounts", "hashmap"), List.copyOf(runs.keySet()));
         assertEquals(List.of(5_000L, 500L), runs.values().stream().map(run -> ((Map<?, ?>) run).get("accounts")).toList());
     }

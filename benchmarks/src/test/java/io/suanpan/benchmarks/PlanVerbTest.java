@@ -10,7 +10,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,20 +31,6 @@ class PlanVerbTest {
         final String page = Files.readString(page());
         assertTrue(page.substring(0, page.indexOf("<h2>"))
             .matches("(?s).*>Machines<.*>Head-room<.*Machines against load.*against time.*--crossing.*--legs.*--remember.*"), page);
-    }
-
-    @Test
-    void shouldKeepTheDefaultsOfPayments() {
-        assertEquals(0, run("plan --orders 256000 --report " + directory), err::toString);
-        final String common = " --format json --report " + directory + " --from "
-            + page().getParent();
-        out.getBuffer().setLength(0);
-
-        assertEquals(run("plan --payments 256000 --keep 2y" + common),
-            run("plan --orders 256000 --keep 2y --legs 1 --p99 10ms --crossing 10 --remember 2y" + common));
-
-        final List<String> plans = out.toString().lines().toList();
-        assertEquals(plans.get(0), plans.get(1));
     }
 
     private Path page() {

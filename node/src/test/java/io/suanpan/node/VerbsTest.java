@@ -176,6 +176,7 @@ class VerbsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         node.ring-comands = 5           | 2: node.ring-comands: unknown setting
+        cluster.credentials = passwords | 2: cluster.credentials: unknown setting
         node { ring-commands = 5 }      | 2: node.ring-commands: must be a power of two from 16384 to 4194304, is 5
         journal { ring-bytes = 1 MiB }  | 2: journal.ring-bytes: must hold 4 records
         """)

@@ -7,7 +7,6 @@ import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Writes a folder of perf-reports: {@code report.html} and {@code report.md} for people, {@code results.json} for
@@ -98,10 +97,10 @@ public record ReportFolder(Path root, LocalDate date, String name, String comman
         return Files.createDirectories(folder);
     }
 
-    /** Collects the reports of several runs in one JSON object. Its member {@code targets} is deprecated, and always empty. */
+    /** Collects the reports of several runs in one JSON object. */
     public static Map<String, Object> results(final List<Report> reports) {
         final Map<String, Object> runs = new LinkedHashMap<>();
         reports.forEach(report -> runs.put(report.name(), report.members()));
-        return new TreeMap<>(Map.of("runs", runs, "targets", List.of()));
+        return Map.of("runs", runs);
     }
 }

@@ -47,16 +47,6 @@ public record Build(List<Path> classPath) {
         return lines.get(0);
     }
 
-    /** Whether it has {@code pay_order}. */
-    public boolean hasOrders() throws IOException {
-        return has("io/suanpan/client/OrderCommand.class");
-    }
-
-    /** Whether it has fee rules and {@code pay}. */
-    public boolean hasFees() throws IOException {
-        return has("io/suanpan/client/Fee.class");
-    }
-
     /** Jars of its Java client. */
     public List<Path> client() {
         return classPath.stream().filter(jar -> jar.getFileName().toString().startsWith("suanpan-client-")).toList();
@@ -69,11 +59,5 @@ public record Build(List<Path> classPath) {
             urls[i] = classPath.get(i).toUri().toURL();
         }
         return new URLClassLoader(urls, ClassLoader.getPlatformClassLoader());
-    }
-
-    private boolean has(final String file) throws IOException {
-        try (URLClassLoader classes = load()) {
-            return classes.findResource(file) != null;
-        }
     }
 }

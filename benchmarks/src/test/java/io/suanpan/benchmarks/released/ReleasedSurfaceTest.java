@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,15 +20,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * This build offers everything that each released commit offered to programs in any language. Additions pass. This is the only
- * module that has all verbs.
+ * This build offers everything that the last release offered to programs in any language, and reads the files of all releases.
+ * Additions pass. This is the only module that has all verbs.
  */
 class ReleasedSurfaceTest {
     @TempDir
     private Path home;
 
     static List<Path> releases() {
-        return since(1);
+        return Release.all().stream().map(Release::commit).map(Survey.RELEASED::resolve).toList();
     }
 
     static List<Path> withOfficeInTurn() {
@@ -59,30 +60,30 @@ class ReleasedSurfaceTest {
 
     @Test
     void shouldKeepVerbsOptionsNumbersAndFrames() throws Exception {
-        assertKept(releases(), "declared", Declarations.survey(), List.of());
+        assertKept(Survey.LAST, "declared", Declarations.survey(), List.of());
     }
 
     @Test
     void shouldKeepRoutesMembersMetricsColumnsAndIds() throws Exception {
-        assertSurveyKept(releases(), "standalone");
+        assertSurveyKept("standalone");
     }
 
     @Test
     @Tag(Campaign.LONG)
     void shouldKeepThemOnMembersAndStandbys() throws Exception {
-        assertSurveyKept(releases(), "cluster");
+        assertSurveyKept("cluster");
     }
 
     @Test
     @Tag(Campaign.LONG)
     void shouldKeepTheFiguresOfBenchmarks() throws Exception {
-        assertSurveyKept(releases(), "bench");
+        assertSurveyKept("bench");
     }
 
     @Test
     @Tag(Campaign.LONG)
     void shouldKeepOrdersImportsAndThePlansOfSettlementsAndNights() throws Exception {
-        assertSurveyKept(since(3), "office");
+        assertSurveyKept("office");
     }
 
     /** Its events, tables and payouts must be those of the release, and nothing may be sent or paid a second time. */
@@ -92,15 +93,14 @@ class ReleasedSurfaceTest {
     void shouldContinueItsFeedTablesAndSettlement(final Path release) throws Exception {
         try (Survey survey = new Survey(home)) {
             survey.unpack(release);
-            assertKept(List.of(release), "next-day", survey.run("next-day"), survey.skipped());
+            assertKept(release, "next-day", survey.run("next-day"), survey.skipped());
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("releases")
-    void shouldAcceptEverySettingAndEveryChoice(final Path release) throws Exception {
-        assertNull(Build.refusal(release.resolve("settings.conf")));
-        final List<String> choices = Files.readAllLines(release.resolve("choices.conf"));
+    @Test
+    void shouldAcceptEverySettingAndEveryChoice() throws Exception {
+        assertNull(Build.refusal(Files.write(home.resolve("settings.conf"), Survey.keptSettings("settings.conf"))));
+        final List<String> choices = Survey.keptSettings("choices.conf");
         assertFalse(choices.isEmpty());
         for (final String choice : choices) {
             assertNull(Build.refusal(Files.write(home.resolve("choice.conf"), List.of(Declarations.IN_A_CLUSTER, choice))));
@@ -132,43 +132,28 @@ class ReleasedSurfaceTest {
         assertEquals(Files.readString(release.resolve("corrections.ndjson")), Files.readString(corrections));
     }
 
-    private static List<Path> since(final int format) {
-        return Release.all().stream().filter(release -> release.format() >= format).map(Release::commit).map(Survey.RELEASED::resolve)
-            .toList();
-    }
-
-    private void assertSurveyKept(final List<Path> releases, final String name) throws Exception {
+    private void assertSurveyKept(final String name) throws Exception {
         try (Survey survey = new Survey(home)) {
-            assertKept(releases, name, survey.run(name), survey.skipped());
+            assertKept(Survey.LAST, name, survey.run(name), survey.skipped());
         }
-    }
-
-    private static List<String> corrected(final Path directory, final String start) throws IOException {
-        final Path file = directory.resolve("corrected.txt");
-        return !Files.exists(file) ? List.of()
-            : Files.readAllLines(file).stream().filter(line -> line.startsWith(start)).map(line -> line.substring(start.length())).toList();
     }
 
     /** Facts that must stand in place of wrong ones. */
     private static Surface right(final Path directory, final String name) throws IOException {
         final Surface right = new Surface();
-        corrected(directory, name + " + ").forEach(fact -> right.add(fact.split(": ", 2)[0], fact.split(": ", 2)[1]));
+        Survey.listed(directory.resolve("corrected.txt"), name + " + ")
+            .forEach(fact -> right.add(fact.split(": ", 2)[0], fact.split(": ", 2)[1]));
         return right;
     }
 
-    private static void assertKept(final List<Path> releases, final String name, final Surface now, final List<String> skipped)
+    private static void assertKept(final Path release, final String name, final Surface now, final List<String> skipped)
         throws IOException {
-        final List<String> wrong = corrected(Survey.RELEASED, name + " - ");
+        final List<String> excused = new ArrayList<>(Survey.listed(Survey.RELEASED.resolve("corrected.txt"), name + " - "));
+        excused.addAll(Survey.listed(Survey.BREAKS, name + " - "));
         final List<String> broken = new ArrayList<>(right(Survey.RELEASED, name).brokenBy(now));
-        for (final Path release : releases) {
-            broken.addAll(right(release, name).brokenBy(now));
-            final Path file = release.resolve("contradicted.txt");
-            final List<String> contradicted = Files.exists(file) ? Files.readAllLines(file) : List.of();
-            Surface.read(release.resolve(name + ".tsv")).brokenBy(now).stream().filter(fact -> wrong.stream().noneMatch(fact::matches))
-                .filter(fact -> contradicted.stream().noneMatch(line -> !line.startsWith("#") && fact.matches(line)))
-                .forEach(fact -> broken.add(release.getFileName() + " " + fact));
-        }
-        broken.addAll(skipped);
-        assertEquals("", String.join("\n", broken), "Programs rely on these. Deprecate them instead: see docs/reference/api.md");
+        broken.addAll(right(release, name).brokenBy(now));
+        Stream.concat(Surface.read(release.resolve(name + ".tsv")).brokenBy(now).stream(), skipped.stream())
+            .filter(fact -> excused.stream().noneMatch(fact::matches)).forEach(broken::add);
+        assertEquals("", String.join("\n", broken), "Programs rely on these. Keep them, or give the reason in " + Survey.BREAKS);
     }
 }

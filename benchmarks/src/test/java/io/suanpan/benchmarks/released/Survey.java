@@ -36,6 +36,8 @@ import org.agrona.IoUtil;
 final class Survey implements AutoCloseable {
     /** Directory of the steps and of the lists, from the directory of this module. */
     static final Path RELEASED = Path.of("src", "test", "resources", "released");
+    static final Path LAST = RELEASED.resolve(Release.last().commit());
+    static final Path BREAKS = LAST.resolve("breaks.txt");
 
     private static final Pattern HTTP_ADDRESS = Pattern.compile("(?:ready|standby) at (http://127\\.0\\.0\\.1:\\d+)");
     private static final Pattern TCP_PORT = Pattern.compile("(?i)tcp .*127\\.0\\.0\\.1:(\\d+)");
@@ -53,7 +55,7 @@ final class Survey implements AutoCloseable {
     private final Path home;
 
     /**
-     * Creates a survey. The complete settings of the oldest release start its nodes, because they have those that are deprecated.
+     * Creates a survey. The complete settings of the last release start its nodes.
      *
      * @param home empty directory for its files
      */
@@ -61,10 +63,22 @@ final class Survey implements AutoCloseable {
         this.home = home;
         variables.putAll(Map.of("$home", home.toString(), "$survey", RELEASED.resolve("survey").toString(),
             "$member_address", "localhost:" + basePort, "$standby_address", "localhost:" + (basePort + PORTS_OF_A_MEMBER)));
-        final Path defaults = RELEASED.resolve(Release.all().get(0).commit()).resolve("settings.conf");
-        final String settings = Files.readString(defaults) + Files.readString(RELEASED.resolve("survey/small.conf"));
+        final String settings = String.join("\n", keptSettings("settings.conf")) + '\n'
+            + Files.readString(RELEASED.resolve("survey/small.conf"));
         Files.writeString(home.resolve("node.conf"), settings);
         Files.writeString(home.resolve("member.conf"), settings + "cluster.members = [\"localhost:" + basePort + "\"]\n");
+    }
+
+    /** Rests of the lines that begin with a text; none if the file does not exist. */
+    static List<String> listed(final Path file, final String start) throws IOException {
+        return !Files.exists(file) ? List.of()
+            : Files.readAllLines(file).stream().filter(line -> line.startsWith(start)).map(line -> line.substring(start.length())).toList();
+    }
+
+    /** Lines of a settings file of the last release, without the deliberate breaks. */
+    static List<String> keptSettings(final String name) throws IOException {
+        final List<String> breaks = listed(BREAKS, "settings - ");
+        return Files.readAllLines(LAST.resolve(name)).stream().filter(line -> breaks.stream().noneMatch(line::matches)).toList();
     }
 
     /** Runs the steps with this name. */

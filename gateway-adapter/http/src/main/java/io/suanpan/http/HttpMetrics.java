@@ -13,7 +13,6 @@ import io.suanpan.access.Refusal;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.SuanpanStatus;
 import io.suanpan.engine.command.LedgerTable;
-import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.host.SteadyClock;
@@ -51,7 +50,6 @@ final class HttpMetrics {
     private final LongAdder overloads = new LongAdder();
     private final Counter responses;
     private final Durations latency = new Durations();
-    private final DeprecatedMetrics deprecated = new DeprecatedMetrics();
 
     HttpMetrics(final HttpContext context, final Node node, final Admission admission) {
         final SuanpanStatus status = node.status();
@@ -73,7 +71,6 @@ final class HttpMetrics {
         register(Meter.histograms("suanpan_request_duration_seconds",
             "Time from the submission of a request's commands to their answer at the promised durability.",
             Map.of(Labels.of("port", "http"), latency, Labels.of("port", "tcp"), context.tcpDurations())));
-        deprecated.meters(status, latency).forEach(this::register);
     }
 
     static Meter ready(final BooleanSupplier isReady) {
@@ -98,10 +95,6 @@ final class HttpMetrics {
 
     Durations durations() {
         return latency;
-    }
-
-    void onResults(final ResultBatch results) {
-        deprecated.onResults(results);
     }
 
     /** Current values of the metrics with some names. */

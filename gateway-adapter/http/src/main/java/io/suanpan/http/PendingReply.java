@@ -119,7 +119,6 @@ final class PendingReply implements Entrance.Caller {
             exchange.problem(Problem.unknownOutcome(unknown));
             return;
         }
-        metrics.onResults(results);
         final int count = results.count();
         long sequence = 0;
         for (int i = 0; i < count; i++) {

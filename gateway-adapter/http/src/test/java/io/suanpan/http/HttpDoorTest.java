@@ -337,20 +337,6 @@ class HttpDoorTest {
     }
 
     @Test
-    void shouldCountForDeprecatedMetrics() {
-        client.post(OPEN_TWO);
-        client.post("[{'op':'lookup_account','id':1},{'op':'capture','id':3,'hold_id':4},{'op':'capture','id':5,'hold_id':4},"
-            + "{'op':'lookup_account','id':2}]");
-        engine.execute(Command.of(Operation.OPEN_ACCOUNT).id(9).ledger(156).code(1).build());
-        final String metrics = client.get("/metrics").body();
-        for (final String line : List.of("suanpan_commands_accepted_total 5.0", "suanpan_commands_declined_total 2.0",
-            "suanpan_http_results_total{result=\"ok\"} 4.0", "suanpan_http_results_total{result=\"hold_not_found\"} 2.0",
-            "suanpan_http_command_seconds_count 2", "suanpan_http_command_seconds_bucket{le=\"+Inf\"} 2")) {
-            assertTrue(metrics.lines().anyMatch(line::equals), () -> line + " in\n" + metrics);
-        }
-    }
-
-    @Test
     void shouldShowTheLastCheckOfTheBooks() {
         client.post(OPEN_TWO);
         assertTrue(client.get("/metrics").body().contains("\nsuanpan_books_check_age_seconds -1.0\n"));

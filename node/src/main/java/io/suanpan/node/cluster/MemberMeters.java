@@ -23,7 +23,6 @@ public final class MemberMeters {
         return List.of(
             gauge("suanpan_cluster_members", "Members in cluster.members.", node.context().members()::size),
             gauge("suanpan_cluster_member_id", "Number of this member.", node.context()::memberId),
-            Meter.flag("suanpan_cluster_leader", "Deprecated: use suanpan_role. 1 while this member is the leader.", node::leads),
             gauge("suanpan_cluster_term", "Leadership term; -1 before the first.", member::term),
             gauge("suanpan_cluster_connected", "1 while this member is connected to a leader.",
                 () -> client.state() == ClientState.CONNECTED ? 1 : 0),

@@ -57,8 +57,5 @@ final class StandbyView implements HttpResource {
         known(json, "source", status.source());
         known(json, "lag_bytes", lagBytes());
         known(json, "snapshot_position", status.snapshot());
-        if (status.lastFailure() != null) { // the cause can name addresses and files, so only the log has it
-            json.name("last_failure").text("see the node's log for the cause");
-        }
     }
 }

@@ -1,7 +1,6 @@
 package io.suanpan.backoffice.settle;
 
 import io.suanpan.backoffice.settle.plan.Plan;
-import io.suanpan.backoffice.settle.stored.AwaitedBill;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
@@ -68,10 +67,7 @@ record ReconciliationGate(Withholding withholding, List<Part> heldBack, LocalDat
     private static String reasonToWait(final Books books, final Plan plan, final Runs runs, final LocalDate date, final Part part,
         final Reconciler.Result result) throws IOException {
         final String name = part.account() == Withholding.UNNAMED ? "its channels" : "account " + part.account();
-        // The end-of-day run of release 0.6 names no plan, so later bills cannot be compared.
-        final boolean isOfOldNight = part.account() == Withholding.UNNAMED && part.next().equals(date)
-            && AwaitedBill.isStillAwaited(plan, date);
-        if (!result.lacking().contains(part.account()) && !isOfOldNight) {
+        if (!result.lacking().contains(part.account())) {
             return "no end-of-day run has reconciled " + name + " from " + part.next() + " on";
         }
         final String missing = "the bill of " + part.next() + " for " + name + " is missing, and ";

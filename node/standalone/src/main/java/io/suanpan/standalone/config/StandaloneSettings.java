@@ -70,7 +70,7 @@ public class StandaloneSettings {
     }
 
     /**
-     * Reads a file in HOCON. Settings that it does not have keep their defaults. Logs a warning for each deprecated one.
+     * Reads a file in HOCON. Settings that it does not have keep their defaults.
      *
      * @throws SettingsException if the file cannot be read, or has an unknown or invalid setting
      */
@@ -85,10 +85,9 @@ public class StandaloneSettings {
         return checked(SettingsFile.read(text, missing::add), missing);
     }
 
-    private static StandaloneSettings checked(final Config written, final List<String> missingFiles) {
+    private static StandaloneSettings checked(final Config given, final List<String> missingFiles) {
         missingFiles.forEach(LOG::warn);
         try {
-            final Config given = DeprecatedSettings.remove(written, LOG::warn);
             SettingsReader.refuseUnknown(given, REFERENCE);
             final StandaloneSettings settings = new StandaloneSettings(given, missingFiles);
             settings.validate();

@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 public final class ThreadPlan {
     /** Cores that spinning threads must leave to ports, history, compiler and collector. */
     static final int SPARE_CORES = 2;
+    private static final String IDLE_STRATEGY = "node.idle-strategy";
     /** Rounds without work, some milliseconds in all, after which a spinning thread only looks between naps. */
     private static final int SPINS = 200_000;
     private static final long NAP_NS = TimeUnit.MICROSECONDS.toNanos(200);
@@ -22,7 +23,7 @@ public final class ThreadPlan {
     private final Cores cores;
     private final int threads;
     private final boolean isLowest;
-    private final IdleStrategyName idle; // null = the deprecated park
+    private final IdleStrategyName idle;
     private final boolean restsWhenIdle;
     /** Cores that the settings name. */
     private final List<Integer> named;
@@ -37,8 +38,8 @@ public final class ThreadPlan {
         this.cores = cores;
         this.threads = threads;
         this.isLowest = isLowest;
-        this.idle = DeprecatedSettings.parks(settings) ? null : reader.choiceOrAuto(DeprecatedSettings.IDLE_STRATEGY, automaticIdle());
-        this.restsWhenIdle = idle == IdleStrategyName.BUSY_SPIN && reader.isAuto(DeprecatedSettings.IDLE_STRATEGY);
+        this.idle = reader.choiceOrAuto(IDLE_STRATEGY, automaticIdle());
+        this.restsWhenIdle = idle == IdleStrategyName.BUSY_SPIN && reader.isAuto(IDLE_STRATEGY);
         this.named = IntStream.of(reader.integers("node.cores")).limit(threads).boxed().toList();
     }
 
@@ -57,7 +58,7 @@ public final class ThreadPlan {
         if (restsWhenIdle) {
             return () -> new BackoffIdleStrategy(SPINS, 0, NAP_NS, NAP_NS);
         }
-        return idle == null ? DeprecatedSettings::parking : idle.strategy();
+        return idle.strategy();
     }
 
     /** Cores of the first threads; the others are not pinned. Claims them unless the settings name them, so ask once for each start. */
@@ -78,7 +79,7 @@ public final class ThreadPlan {
     @Override
     public String toString() {
         return String.format(Locale.ROOT, "%d for commands on %d %s, %s, %s", threads, cores.count(), cores.count() == 1 ? "core" : "cores",
-            idle == null ? "park" : idle, claims() ? "pinned to free cores" : named.isEmpty() ? "not pinned" : "pinned to " + named)
+            idle, claims() ? "pinned to free cores" : named.isEmpty() ? "not pinned" : "pinned to " + named)
             + (isLowest && !spinsBeside(0) ? "; the lowest latency needs " + (threads + SPARE_CORES) + " cores" : "");
     }
 
