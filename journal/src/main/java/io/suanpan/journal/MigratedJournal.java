@@ -5,6 +5,7 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.file.OwnerOnly;
 import io.suanpan.engine.ledger.IdMemory;
 import io.suanpan.engine.ledger.LateHistory;
 import io.suanpan.engine.ledger.Ledger;
@@ -44,7 +45,7 @@ public final class MigratedJournal implements AutoCloseable {
         this.ledger = ledger;
         end = new LateHistory(ledger);
         file = directory.resolve("forgotten-holds");
-        holds = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)));
+        holds = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(OwnerOnly.createFile(file))));
     }
 
     /** Follows the replay. Call it after each entry. */

@@ -22,7 +22,7 @@ public final class DurableFiles {
     public static void write(final Path file, final byte[] content) throws IOException {
         final Path part = file.resolveSibling(file.getFileName() + ".part");
         try {
-            publish(Files.write(part, content), file);
+            publish(Files.write(OwnerOnly.createFile(part), content), file);
         } finally {
             Files.deleteIfExists(part);
         }
@@ -48,14 +48,14 @@ public final class DurableFiles {
         }
     }
 
-    /** Creates a directory and its missing parents, and returns it. */
+    /** Creates a directory and its missing parents {@linkplain OwnerOnly for their owner}, and returns it. */
     public static Path createDirectories(final Path directory) throws IOException {
         if (!FileLookup.isDirectory(directory)) {
             Path existing = parent(directory);
             while (!FileLookup.exists(existing)) {
                 existing = existing.getParent();
             }
-            Files.createDirectories(directory);
+            OwnerOnly.createDirectories(directory);
             for (Path created = directory.toAbsolutePath(); !created.equals(existing); created = created.getParent()) {
                 force(created.getParent());
             }

@@ -32,7 +32,7 @@ public final class SparseCopy {
     /** The same, with another way to copy each file. */
     public static void directory(final Path from, final Path to, final Predicate<String> wanted, final IndexFiles.Copier copier)
         throws IOException {
-        Files.createDirectories(to);
+        OwnerOnly.createDirectories(to);
         final List<Path> files;
         try (Stream<Path> all = Files.list(from)) {
             files = all.filter(file -> FileLookup.isRegularFile(file) && wanted.test(file.getFileName().toString())).sorted().toList();

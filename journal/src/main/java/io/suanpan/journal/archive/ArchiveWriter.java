@@ -3,6 +3,7 @@ package io.suanpan.journal.archive;
 import com.github.luben.zstd.EndDirective;
 import com.github.luben.zstd.ZstdCompressCtx;
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.OwnerOnly;
 import io.suanpan.engine.file.Sha256;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.JournalPlace;
@@ -70,8 +71,7 @@ final class ArchiveWriter {
         final ByteBuffer raw = ByteBuffer.allocateDirect(CHUNK_BYTES);
         final ByteBuffer packed = ByteBuffer.allocateDirect(CHUNK_BYTES);
         try (FileChannel from = FileChannel.open(original.file(), StandardOpenOption.READ);
-            FileChannel to = FileChannel.open(part, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.WRITE);
+            FileChannel to = FileChannel.open(OwnerOnly.createFile(part), StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
             ZstdCompressCtx compressor = new ZstdCompressCtx()) {
             compressor.setLevel(LEVEL).setChecksum(true).setContentSize(true);
             compressor.setPledgedSrcSize(rawBytes);

@@ -2,6 +2,7 @@ package io.suanpan.journal.ring;
 
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
+import io.suanpan.engine.file.OwnerOnly;
 import io.suanpan.journal.file.DirectFile;
 import io.suanpan.journal.file.PageCache;
 import java.io.IOException;
@@ -63,7 +64,7 @@ public final class RingFile {
      */
     private static void make(final Path file, final long ringBytes, final long base) throws IOException {
         final Path unfinished = file.resolveSibling(file.getFileName() + UNFINISHED);
-        Files.write(unfinished, new byte[0]);
+        Files.write(OwnerOnly.createFile(unfinished), new byte[0]);
         try (FileChannel channel = DirectFile.open(unfinished)) {
             final ByteBuffer zeros = DirectFile.memory(FILL_BYTES);
             final long bytes = RingLayout.RING_START + ringBytes;

@@ -5,6 +5,7 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.PaymentFrames;
+import io.suanpan.engine.file.OwnerOnly;
 import io.suanpan.migration.outcomes.WrongOutcomes.Finding;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -30,7 +31,7 @@ final class MigrationReport implements AutoCloseable {
     private final Map<Finding, String> examples = new EnumMap<>(Finding.class);
 
     MigrationReport(final Path directory) throws IOException {
-        out = Files.newOutputStream(directory.resolve(FILE));
+        out = Files.newOutputStream(OwnerOnly.createFile(directory.resolve(FILE)));
         dump = new JournalDump(1, Long.MAX_VALUE, out);
     }
 

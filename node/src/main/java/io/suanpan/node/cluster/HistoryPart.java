@@ -4,6 +4,7 @@ import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.file.IndexFiles;
+import io.suanpan.engine.file.OwnerOnly;
 import io.suanpan.history.HistoryBackup;
 import io.suanpan.node.cluster.HistoryFiles.HistoryFile;
 import java.io.IOException;
@@ -70,13 +71,13 @@ final class HistoryPart {
 
     /** Begins with a new list. It keeps files that did not change, and links them from the complete copy. */
     void begin(final HistoryFiles list) throws IOException {
-        Files.createDirectories(part);
+        OwnerOnly.createDirectories(part);
         final Set<String> kept = new HashSet<>();
         common(begun(), list).forEach(file -> kept.add(file.name()));
         kept.add(LIST);
         if (list.files().stream().anyMatch(HistoryFile::isOfIndex)) {
             kept.add(IndexFiles.DIRECTORY);
-            deleteOthers(Files.createDirectories(part.resolve(IndexFiles.DIRECTORY)), kept);
+            deleteOthers(OwnerOnly.createDirectories(part.resolve(IndexFiles.DIRECTORY)), kept);
         }
         deleteOthers(part, kept);
         DurableFiles.write(part.resolve(LIST), list.write());

@@ -2,6 +2,7 @@ package io.suanpan.node.events;
 
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
+import io.suanpan.engine.file.OwnerOnly;
 import io.suanpan.http.HttpAnswer;
 import io.suanpan.http.HttpResource;
 import java.io.IOException;
@@ -71,7 +72,8 @@ public final class EventLog implements HttpResource {
         }
         try {
             if (oldLines < 0 || oldLines > MOST_OLD_LINES) {
-                DurableFiles.publish(Files.write(file.resolveSibling("events.part"), all().stream().map(Event::json).toList()), file);
+                final Path part = OwnerOnly.createFile(file.resolveSibling("events.part"));
+                DurableFiles.publish(Files.write(part, all().stream().map(Event::json).toList()), file);
                 oldLines = 0;
             } else {
                 Files.write(file, events.stream().map(Event::json).toList(), StandardOpenOption.APPEND);

@@ -1,6 +1,7 @@
 package io.suanpan.node.local;
 
 import com.typesafe.config.ConfigUtil;
+import io.suanpan.engine.file.OwnerOnly;
 import io.suanpan.node.config.TimeoutsName;
 import io.suanpan.replication.member.MemberAddress;
 import java.io.IOException;
@@ -55,7 +56,7 @@ public record LocalMembers(
         if (timeouts != null) {
             text.append("cluster.timeouts = ").append(timeouts).append('\n');
         }
-        Files.createDirectories(file(id).getParent());
+        OwnerOnly.createDirectories(file(id).getParent());
         Files.writeString(file(id), text);
     }
 

@@ -2,6 +2,7 @@ package io.suanpan.node.warm;
 
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.FileTree;
+import io.suanpan.engine.file.OwnerOnly;
 import io.suanpan.engine.host.ThreadEnd;
 import io.suanpan.http.HttpContext;
 import io.suanpan.node.config.NodeSettings;
@@ -138,7 +139,7 @@ public final class WarmUp implements AutoCloseable {
             return;
         }
         final Path directory = node.data() == null ? Files.createTempDirectory("suanpan-" + DIRECTORY)
-            : Files.createDirectory(node.data().resolve(DIRECTORY));
+            : OwnerOnly.createDirectory(node.data().resolve(DIRECTORY));
         try (ScratchNode scratch = new ScratchNode(directory)) {
             scratch.open(settings, node, http);
             while (!isToEnd && !scratch.look()) {

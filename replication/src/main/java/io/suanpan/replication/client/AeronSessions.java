@@ -7,6 +7,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.suanpan.engine.JvmFlags;
 import io.suanpan.replication.driver.DriverClock;
+import io.suanpan.replication.driver.PrivateDriver;
 import io.suanpan.replication.driver.RestingIdleStrategy;
 import io.suanpan.replication.driver.SessionKey;
 import io.suanpan.replication.driver.SocketWindow;
@@ -50,7 +51,7 @@ public final class AeronSessions implements ClusterSession.Opener, AutoCloseable
     }
 
     private MediaDriver launchDriver() {
-        return MediaDriver.launchEmbedded(SocketWindow.granted(context.windowBytes()).applyTo(clock.driver())
+        return PrivateDriver.launch(SocketWindow.granted(context.windowBytes()).applyTo(clock.driver())
             .aeronDirectoryName(CommonContext.generateRandomDirName())
             .threadingMode(ThreadingMode.SHARED)
             .sharedIdleStrategy(new RestingIdleStrategy(new BackoffIdleStrategy()))

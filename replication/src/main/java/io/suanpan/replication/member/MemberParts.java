@@ -11,17 +11,18 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.StaticDelayGenerator;
+import io.suanpan.engine.file.OwnerOnly;
 import io.suanpan.engine.host.SteadyClock;
 import io.suanpan.replication.driver.DriverClock;
 import io.suanpan.replication.driver.LastAddresses;
 import io.suanpan.replication.driver.MemberThreads;
 import io.suanpan.replication.driver.MemberThreads.Part;
+import io.suanpan.replication.driver.PrivateDriver;
 import io.suanpan.replication.driver.SocketWindow;
 import io.suanpan.replication.recording.SnapshotEnds;
 import io.suanpan.replication.service.LedgerService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
@@ -123,7 +124,7 @@ public final class MemberParts {
         }
         LastAddresses.OF_THIS_PROCESS
             .learn(Stream.concat(Stream.of(context.address()), members.stream()).map(MemberAddress::host).toList());
-        return MediaDriver
+        return PrivateDriver
             .launch(context.mayConnect() == null ? threads.listenTo(driver()) : threads.listenTo(driver(), context.mayConnect()));
     }
 
@@ -333,7 +334,7 @@ public final class MemberParts {
         final Path marks = part(MARKS);
         try {
             IoUtil.delete(marks.toFile(), true);
-            Files.createDirectories(marks);
+            OwnerOnly.createDirectories(marks);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot clear " + marks + ": " + e.getMessage(), e);
         }

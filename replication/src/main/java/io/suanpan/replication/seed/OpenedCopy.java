@@ -4,6 +4,7 @@ import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.driver.MediaDriver;
 import io.suanpan.journal.file.OperatingSystem;
+import io.suanpan.replication.driver.PrivateDriver;
 import io.suanpan.replication.errors.AeronErrors;
 import io.suanpan.replication.member.ArchiveStart;
 import io.suanpan.replication.member.ClusterMemberContext;
@@ -34,7 +35,7 @@ final class OpenedCopy implements AutoCloseable {
         LogDirectory.repairCopy(directory);
         boolean opened = false;
         try {
-            driver = MediaDriver.launch(parts.driver());
+            driver = PrivateDriver.launch(parts.driver());
             archive = ArchiveStart.launch(() -> parts.archive().controlChannelEnabled(false).segmentFileLength(segmentBytes)
                 .archiveClientContext(new AeronArchive.Context().controlResponseChannel("aeron:ipc")));
             client = AeronArchive.connect(parts.withConnection(parts.archiveClient()));

@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.day;
 
 import io.suanpan.engine.file.FileLookup;
+import io.suanpan.engine.file.OwnerOnly;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.File;
@@ -56,7 +57,7 @@ final class PartFiles {
     /** Returns false if the part is not kept. */
     boolean write(final long part, final List<byte[]> pages) {
         try {
-            final File disk = Files.createDirectories(directory).toFile();
+            final File disk = OwnerOnly.createDirectories(directory).toFile();
             if (disk.getUsableSpace() < leastFree * disk.getTotalSpace()) {
                 return false;
             }

@@ -12,6 +12,7 @@ import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
+import io.suanpan.engine.file.OwnerOnly;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -118,7 +119,7 @@ public final class DraftReconciliation implements Reconciler {
     /** A settlement needs no right to write beside its plan. */
     private WorkDirectory work() throws IOException {
         try {
-            return new WorkDirectory(Files.createDirectories(days.directory()));
+            return new WorkDirectory(OwnerOnly.createDirectories(days.directory()));
         } catch (final IOException e) {
             return new WorkDirectory(null);
         }

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.parts;
 
+import io.suanpan.engine.file.OwnerOnly;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -99,7 +100,7 @@ public final class Buckets implements Closeable {
 
     private synchronized void write(final Bucket bucket, final ByteBuffer block) throws IOException {
         if (file == null) {
-            file = FileChannel.open(Files.createTempFile(Files.createDirectories(directory), "suanpan-", null), StandardOpenOption.READ,
+            file = FileChannel.open(Files.createTempFile(OwnerOnly.createDirectories(directory), "suanpan-", null), StandardOpenOption.READ,
                 StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
         }
         bucket.blocks.addLong(end);

@@ -10,6 +10,7 @@ import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.sheet.Sheet;
 import io.suanpan.backoffice.sheet.SheetFormat;
 import io.suanpan.client.spool.Spool;
+import io.suanpan.engine.file.OwnerOnly;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -43,7 +44,7 @@ final class StatementFiles implements Closeable {
         this.run = run;
         date = run.bookDate();
         dateText = date.toString();
-        own = plan.statementFiles() == null ? null : Files.createDirectory(directory.resolve(Outbox.STATEMENTS + date));
+        own = plan.statementFiles() == null ? null : OwnerOnly.createDirectory(directory.resolve(Outbox.STATEMENTS + date));
         file = new WholeFile(directory.resolve(Outbox.STATEMENTS + date + ".csv"));
         out = new BufferedOutputStream(file.stream(), Spool.BUFFER_BYTES);
         table = SheetFormat.CSV.open(out, "statements", COLUMNS);

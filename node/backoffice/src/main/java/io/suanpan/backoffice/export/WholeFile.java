@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.export;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.OwnerOnly;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -26,7 +27,7 @@ public final class WholeFile implements AutoCloseable {
     public WholeFile(final Path file) throws IOException {
         this.file = file;
         this.part = file.resolveSibling(file.getFileName() + ".part");
-        this.out = new FileOutputStream(part.toFile());
+        this.out = new FileOutputStream(OwnerOnly.createFile(part).toFile());
     }
 
     /** Stream for the content, not buffered. */

@@ -1,6 +1,7 @@
 package io.suanpan.standalone.notes;
 
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.engine.file.OwnerOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ public final class TaskNotes {
 
     /** Creates the directory of the notes. Only a node does that, so that the directory belongs to the node's user. */
     public void prepare() throws IOException {
-        Files.createDirectories(directory);
+        OwnerOnly.createDirectories(directory);
     }
 
     /** Notes that a task has ended now. Does nothing if no node has served from the directory, or if this user may only read it. */

@@ -7,6 +7,7 @@ import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.FileTree;
+import io.suanpan.engine.file.OwnerOnly;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -97,7 +98,7 @@ public final class Outbox {
 
     /** Creates the hidden directory of a process. */
     public Path stage(final LocalDate date, final int nonce) throws IOException {
-        return Files.createDirectory(DurableFiles.createDirectories(directory).resolve("." + date + "." + nonce));
+        return OwnerOnly.createDirectory(DurableFiles.createDirectories(directory).resolve("." + date + "." + nonce));
     }
 
     /** Makes a hidden directory and its files durable, before a mark refers to them. */
