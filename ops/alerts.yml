@@ -312,11 +312,3 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} runs with --insecure"
           runbook: docs/operate/monitor.md#suanpaninsecure
-
-      - alert: SuanpanRulesWait
-        expr: min by (cluster) (suanpan_rules_version) < max by (cluster) (suanpan_rules_newest_version)
-        for: 1h
-        labels: {severity: warning}
-        annotations:
-          summary: "{{ $labels.cluster }} follows version {{ $value }} of the rules, which has known faults; see /v1/rules"
-          runbook: docs/operate/monitor.md#suanpanruleswait

@@ -252,11 +252,8 @@ public final class Suanpan implements AutoCloseable {
         execute(Command.of(Operation.GROW).sizes(wanted).build());
     }
 
-    /**
-     * Switches the ledger to the newest rules of this build, and returns when it is done. A new ledger has them already. An
-     * older one keeps its rules until this call; afterwards, builds that lack the new rules cannot open its log. Throws the same
-     * exceptions as {@link #execute(Command)}.
-     */
+    /** Switches the ledger to the newest rules of this build, if it has older ones. Each node does that before it takes a command. */
+    @Internal
     public void upgrade() {
         if (status.ledger().rules() == RulesVersion.V1) {
             throw new IllegalStateException("the journal has format 1; only `suanpan migrate` upgrades it (docs/operate/migrate.md)");
@@ -284,9 +281,10 @@ public final class Suanpan implements AutoCloseable {
         return execute(Resend.through(host, 0), StageGuest.NEVER, commands);
     }
 
-    /** Lets restored books take changes again. Throws the same exceptions as {@link #execute(Command)}. */
+    /** Lets restored books take changes again, under the newest rules. Throws the same exceptions as {@link #execute(Command)}. */
     public void openBooks() {
         if (isAwaitingOpening()) {
+            upgrade();
             execute(Act.OPENED.command());
         }
     }

@@ -28,7 +28,6 @@ import io.suanpan.node.cli.ServeVerb;
 import io.suanpan.node.cli.SnapshotVerb;
 import io.suanpan.node.cli.Terminal;
 import io.suanpan.node.cli.Tools;
-import io.suanpan.node.cli.UpgradeVerb;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.cli.VersionVerb;
@@ -98,7 +97,6 @@ import picocli.CommandLine.ParseResult;
         BridgesVerb.class,
         SnapshotVerb.class,
         GrowVerb.class,
-        UpgradeVerb.class,
         JournalVerb.class,
         HistoryVerb.class,
         MigrateVerb.class,

@@ -128,7 +128,7 @@ class AlertsTest {
                     () -> prometheus.finds(query.replace("$cluster", SINGLE)) || prometheus.finds(query.replace("$cluster", THREE)));
             }
         }
-        for (final String alert : List.of("HistoryDamaged", "ClockWrong", "CertificateExpires", "Insecure", "RulesWait")) {
+        for (final String alert : List.of("HistoryDamaged", "ClockWrong", "CertificateExpires", "Insecure")) {
             awaitFiring(alert, "broken");
             assertFalse(isFiring(alert, SINGLE), alert);
         }
@@ -167,10 +167,9 @@ class AlertsTest {
         prometheus.awaitReady();
     }
 
-    /** Its rules are old, its history is deleted, its clock was set back, its certificate expires tomorrow, and TCP needs no key. */
+    /** Its history is deleted, its clock was set back, its certificate expires tomorrow, and TCP needs no key. */
     private ServingNode startBroken() throws Exception {
         final Path broken = home.resolve("broken");
-        OldRules.begin(broken, ServingNode.SETTINGS);
         NightShift.writeBooks(broken, ServingNode.SETTINGS + "journal.roll-bytes = 1 MiB", 350_000, Duration.ofHours(1));
         IoUtil.delete(broken.resolve("history").toFile(), false);
         final X509Bundle tls = new CertificateBuilder().subject("CN=broken").ecp256().setIsCertificateAuthority(true)

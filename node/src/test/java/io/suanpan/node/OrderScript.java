@@ -35,13 +35,6 @@ final class OrderScript {
         hasChannelAmounts = rules.has(RuleChange.REFUND_HAS_CHANNELS_AMOUNT);
     }
 
-    /** Operations that succeed now and then. */
-    List<String> operations() {
-        return List.of(("pay entry capture release refund reverse"
-            + (hasCalls ? " pay_order capture_order refund_order cancel_order dispute_order close_dispute" : "")
-            + (hasFacts ? " fail_order fail_refund raise_order" : "")).split(" "));
-    }
-
     /** Draws a script. Its commands can name the payments in the answers to the script before it. */
     String next(final int commands, final String answers) {
         MADE.matcher(answers).results().forEach(id -> made.add(id.group(1)));

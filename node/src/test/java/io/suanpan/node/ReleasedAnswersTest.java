@@ -8,15 +8,21 @@ import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdInputStream;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
+import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.model.Stamped;
 import io.suanpan.engine.process.Release;
 import io.suanpan.engine.stream.CommandStream;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.damage.DataDirectory;
 import io.suanpan.node.exec.Script;
 import io.suanpan.node.exec.ScriptClock;
+import io.suanpan.text.CommandWriter;
+import io.suanpan.text.JsonBytes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,6 +30,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,13 +78,13 @@ class ReleasedAnswersTest {
             .state(empty -> empty.rules(RulesVersion.of(release.format()))))) {
             final Node node = new Node(engine, Durability.MEMORY);
             new Script(node, clock, new ByteArrayInputStream(script.getBytes(StandardCharsets.UTF_8)), out)
-                .on(node, settings.engine().maxDaysAhead()).run();
+                .on(node, 0).run();
         }
         return asOf(release, out.toString(StandardCharsets.UTF_8));
     }
 
     /** Removes the members that a release did not have. */
-    static String asOf(final Release release, final String answers) {
+    private static String asOf(final Release release, final String answers) {
         return RulesVersion.of(release.format()).has(RuleChange.TRUE_FIGURES) ? answers : LATER_MEMBERS.matcher(answers).replaceAll("");
     }
 
@@ -88,7 +95,7 @@ class ReleasedAnswersTest {
         for (int world = 0; world < WORLDS; world++) {
             final CommandStream stream = new CommandStream(world);
             DataDirectory.settings(home, stream.world().context());
-            runs.append(run(old, ReleasedRulesTest.script(stream.batches(COMMANDS))));
+            runs.append(run(old, script(stream.batches(COMMANDS))));
         }
         if (rules.has(RuleChange.LEGS_AND_FEES)) {
             ServingNode.settings(home);
@@ -97,6 +104,27 @@ class ReleasedAnswersTest {
             runs.append(run(old, first + orders.next(COMMANDS, run(old, first).split(END, -1)[2])));
         }
         return runs.toString();
+    }
+
+    private static String script(final List<List<Stamped>> batches) {
+        final JsonBytes json = new JsonBytes(1 << 20);
+        final CommandBatch frame = new CommandBatch(1);
+        for (final List<Stamped> batch : batches) {
+            if (!batch.stream().map(Stamped::command).allMatch(ReleasedAnswersTest::hasText)) {
+                continue;
+            }
+            json.startObject().name("op").text("clock").name("at_ns").plain(batch.get(0).timestamp()).endObject().newLine().startArray();
+            for (final Stamped stamped : batch) {
+                stamped.command().encode(frame.clear());
+                CommandWriter.write(frame.buffer(), 0, json);
+            }
+            json.endArray().newLine();
+        }
+        return json.toString();
+    }
+
+    private static boolean hasText(final Command command) {
+        return !command.operation().isOfNodes() && command.bookDate() >= 0 && command.bookDate() <= DayCuts.LAST_DATE;
     }
 
     private String run(final Build old, final String script) throws IOException, InterruptedException {

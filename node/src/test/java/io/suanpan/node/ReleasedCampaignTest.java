@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.FlatJson;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.process.Release;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.node.golden.ReleasedBooks;
@@ -120,6 +121,9 @@ class ReleasedCampaignTest {
         data = ReleasedData.unpack(release.commit(), "cluster", home);
         data.run(0, "cluster seed --config @suanpan.conf --from @standby --to @seeded");
         try (ThreeMembers cluster = start("member-0", "seeded", "member-2")) {
+            for (final ServingNode member : cluster.nodes()) { // it is ready only after the switch
+                assertEquals(RulesVersion.NEWEST.number(), member.metric("suanpan_rules_version"));
+            }
             books(cluster.nodes().get(0)).requireWhole();
         }
         data.run(0, "journal verify --data @running/member-2/data");

@@ -7,14 +7,12 @@ import io.suanpan.backoffice.FlatJson;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.process.Release;
-import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
-import io.suanpan.node.Program.Ended;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,13 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * A release and this build each write a part of one journal, under the rules of that release: orders with fees and refunds, also of
- * confined keys. Each build must replay the whole journal to the digests in it.
- */
+/** A release pays random orders with fees and refunds, also of restricted keys. This build must replay them to the same digests. */
 @Tag(Campaign.LONG)
 class ReleasedReplayTest {
-    private static final int ROUNDS = Campaign.size(20, 20);
+    private static final int ROUNDS = Campaign.size(40, 40);
     private static final int BATCH = 64;
     private static final String SETTINGS = ServingNode.SETTINGS + "node.checkpoint-commands = " + BATCH;
     private static final List<String> BOUNDS = List.of("--scopes shop-a,茶馆 --accounts 1-5 --rules standard",
@@ -44,6 +39,7 @@ class ReleasedReplayTest {
     private final List<String> confinedKeys = new ArrayList<>();
     @TempDir
     private Path home;
+    private Build old;
     private Path data;
     private String operator;
 
@@ -53,39 +49,32 @@ class ReleasedReplayTest {
 
     @ParameterizedTest
     @MethodSource("withCalls")
-    void shouldReplayWhatTheOtherBuildHasWritten(final Release release) throws IOException, InterruptedException {
-        final Build old = Build.released(release.commit());
+    void shouldReplayWhatTheReleaseHasWritten(final Release release) throws IOException, InterruptedException {
+        old = Build.released(release.commit());
         final RulesVersion rules = RulesVersion.of(release.format());
         final OrderScript orders = new OrderScript(Seeds.next(ReleasedReplayTest.class), rules);
         data = home.resolve("data");
         operator = key("operator --role operate");
-        Stream.concat(BOUNDS.stream(), rules.has(RuleChange.RIGHTS_FOR_FACTS) ? BOUNDS_FOR_FACTS.stream() : Stream.empty())
-            .forEach(bounds -> confinedKeys.add(key("shop-" + confinedKeys.size() + " --role transact " + bounds)));
-
-        // New books of this build have the newest rules.
-        for (final Build build : rules == RulesVersion.NEWEST ? List.of(Build.THIS, old) : List.of(old, Build.THIS)) {
-            try (ServingNode node = new ServingNode(home, data, SETTINGS, build::suanpan)) {
-                write(node, orders);
-                assertEquals(0, node.terminate(), node.err());
-            }
+        for (final String bounds : Stream.concat(BOUNDS.stream(),
+            rules.has(RuleChange.RIGHTS_FOR_FACTS) ? BOUNDS_FOR_FACTS.stream() : Stream.empty()).toList()) {
+            confinedKeys.add(key("shop-" + confinedKeys.size() + " --role transact " + bounds));
+        }
+        try (ServingNode node = new ServingNode(home, data, SETTINGS, old::suanpan)) {
+            write(node, orders);
+            assertEquals(0, node.terminate(), node.err());
         }
 
-        final String[] verify = {"journal", "verify", "--format", "json", "--data", data.toString()};
-        final Path said = home.resolve("said");
-        final Process theirs = old.suanpan(verify).redirectOutput(said.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-        final Ended ours = Program.ask(verify);
-        Await.until("the release has replayed", () -> !theirs.isAlive());
-        for (final String output : List.of(ours.out(), Files.readString(said))) {
-            final Map<String, String> verified = FlatJson.of(output);
-            assertEquals("true", verified.get("valid"), output);
-            assertTrue(Long.parseLong(verified.get("digests_compared")) > 2L * ROUNDS * BOUNDS.size(), output);
-        }
+        final String output = Program.ask("journal", "verify", "--format", "json", "--data", data.toString()).out();
+        final Map<String, String> verified = FlatJson.of(output);
+        assertEquals("true", verified.get("valid"), output);
+        assertTrue(Long.parseLong(verified.get("digests_compared")) > (long) ROUNDS * BOUNDS.size(), output);
     }
 
-    private String key(final String arguments) {
-        final Ended created = Program.ask(("keys create " + arguments + " --data " + data).split(" "));
-        assertEquals(0, created.exitCode(), created.err());
-        return created.out().strip();
+    private String key(final String arguments) throws IOException, InterruptedException {
+        final Process process = old.suanpan(("keys create " + arguments + " --data " + data).split(" ")).start();
+        final String key = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        assertEquals(0, process.waitFor(), arguments);
+        return key;
     }
 
     private void write(final ServingNode node, final OrderScript orders) throws IOException {

@@ -228,8 +228,6 @@ class RestoreTest {
             client.expect(lost);
             assertSays(client.execute(cent()).text(), "foreign", lost.split("-", -1)[0]);
             assertSays(post(node, "", lost, withdrawal(5)).body(), "foreign_books");
-            assertTrue(!isMember || node.send(node.request("/v1/rules?check=true&ledger.remembers_all=false").POST(BodyPublishers.noBody()))
-                .body().contains("history.enabled is true here, but false"), "the check before a switch of the rules");
             assertEquals(0, node.terminate());
         }
         Files.writeString(home.resolve("suanpan.conf"), settings("archive"));

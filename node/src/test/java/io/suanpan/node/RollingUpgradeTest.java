@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.backoffice.FlatJson;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.process.Programs;
 import io.suanpan.engine.process.Release;
@@ -22,22 +21,18 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Upgrade of a cluster that a release has begun, while the three clients of that release pay. */
+/** Upgrade of a cluster that the last release has begun, while the three clients of that release pay. */
 @Tag(Campaign.LONG)
 @Timeout(value = 20, unit = TimeUnit.MINUTES) // a busy machine needs ten for the many starts
 class RollingUpgradeTest {
-    /** Message with which the release of format 2 stops at the switch. */
-    private static final String STOPS = "a message from another member is MALFORMED";
+    private static final String OLD = Integer.toString(Release.last().format());
     private static final String NEWEST = Integer.toString(RulesVersion.NEWEST.number());
 
     /** Clients, by the account that receives their orders. */
@@ -47,12 +42,9 @@ class RollingUpgradeTest {
     private Build old;
     private MixedCluster cluster;
 
-    static List<Release> formatTwo() {
-        return Release.inTurn(format -> format == 2);
-    }
-
     @BeforeEach
-    void prepare() {
+    void prepare() throws IOException, InterruptedException {
+        old = Build.released(Release.last().commit());
         cluster = new MixedCluster(home);
     }
 
@@ -62,82 +54,33 @@ class RollingUpgradeTest {
         cluster.close();
     }
 
-    @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource("formatTwo")
-    void shouldUpgradeMemberByMemberUnderLoad(final Release release) throws IOException, InterruptedException {
-        old = Build.released(release.commit());
-        startOldCluster();
-        assertTrue(upgrade(0).complaint().contains("runs an older build"));
-
-        final int last = cluster.leader();
-        final int first = (last + 1) % MEMBERS.size();
-        final int second = (last + 2) % MEMBERS.size();
-        replace(first, Build.THIS);
-        awaitRefusal(first, ") runs an older build");
-        assertTrue(Program.ask("cluster", "status", "--nodes", cluster.urls()).out().contains("First install the new build on member"));
-        replace(second, Build.THIS);
-        replace(last, Build.THIS);
-        assertTrue(cluster.log(last).contains("waits for `suanpan upgrade`"), cluster.log(last));
-        assertEquals("exists", cluster.post(OldRules.ID_TWICE).get("1.result"));
-
-        cluster.snapshot(); // the old build must load what the new one has written
-        replace(second, old);
-        awaitRefusal(first, "Member " + second + " (" + cluster.url(second) + ") runs an older build");
-        replace(second, Build.THIS);
-        awaitRefusal(first, "the standby or backup at");
-        cluster.stop(STANDBY);
-
-        NightShift.until("the rules are switched", () -> upgrade((cluster.leader() + 1) % MEMBERS.size()).exitCode() == 0);
-        assertEquals("exists_with_different_flags", cluster.post(OldRules.ID_TWICE).get("1.result"));
-        assertEquals("ok", cluster.post(first, "{'op':'set_name','transfer_code':2,'name':'Fees'}").get("result"),
-            "a new operation in a session that the old leader has opened");
-        awaitPayments();
-        requireOldBuildToStop(first);
-        requireEachOrderOnce();
-        final Ended trial = Program.ask("upgrade", "--dry-run", "--data", cluster.data(1).toString());
-        assertEquals(List.of("7777777"), trial.out().lines().map(line -> FlatJson.of(line).get("id")).distinct().toList(), trial.err());
-    }
-
     /** A leader of each build has followers of the other, and each build loads a snapshot of the other. */
     @Test
-    void shouldMixWithTheLastReleaseUnderLoad() throws IOException, InterruptedException {
-        old = Build.released(Release.last().commit());
+    void shouldKeepPayingAndSwitchWhenAllHaveTheBuild() throws IOException {
         startOldCluster();
         final int leader = cluster.leader();
+        final int first = (leader + 1) % MEMBERS.size();
         cluster.post("[{'op':'open_account','id':21,'ledger':156,'code':2},{'op':'open_account','id':22,'ledger':156,'code':3},"
             + "{'op':'set_rule','rule':'standard','fees':[{'credit_account_id':22,'code':2,'rate_ppm':6000}]}]");
         for (int i = 1; i <= MEMBERS.size(); i++) {
             replace((leader + i) % MEMBERS.size(), Build.THIS);
             payOrders("round-" + i);
         }
+        awaitObstacle(first, "the standby or backup at");
         cluster.snapshot();
         final int follower = (cluster.leader() + 1) % MEMBERS.size();
         replace(follower, old);
         payOrders("last round");
-        if (Release.last().format() < RulesVersion.NEWEST.number()) {
-            replace(follower, Build.THIS);
-            replace(STANDBY, Build.THIS);
-        }
-        NightShift.until("the rules are the newest", () -> upgrade(cluster.leader()).exitCode() == 0);
-        awaitPayments();
-        requireEachOrderOnce();
-    }
+        replace(STANDBY, Build.THIS);
+        awaitObstacle(cluster.leader(), "member " + follower + " runs an older build");
+        assertTrue(Program.ask("cluster", "status", "--nodes", cluster.urls()).out().contains("Install it on member " + follower));
 
-    @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource("formatTwo")
-    void shouldBeginANewClusterWithTheNewestRulesAndStopAnOldMember(final Release release) throws IOException, InterruptedException {
-        old = Build.released(release.commit());
-        cluster.start(0, Build.THIS);
-        cluster.start(1, Build.THIS);
-        cluster.awaitReady();
-        cluster.start(2, old);
-        assertTrue(cluster.awaitFault(2).contains(STOPS));
-        cluster.start(STANDBY, Build.THIS);
-        assertEquals("1", cluster.post(NightShift.ACCOUNTS).get("0.sequence"));
-        assertEquals("exists_with_different_flags", cluster.post(OldRules.ID_TWICE).get("1.result"));
-        NightShift.until("the standby names its rules", () -> Stream.of(0, 1)
-            .anyMatch(id -> NEWEST.equals(cluster.get(id, "/v1/rules").get("copies.0.newest_rules"))));
-        awaitSameState(List.of(0, 1, STANDBY));
+        replace(follower, Build.THIS);
+
+        NightShift.until("the rules are the newest", () -> NEWEST.equals(cluster.get(follower, "/v1/rules").get("rules")));
+        awaitPayments();
+        requireOldBuildToStop(follower);
+        requireEachOrderOnce();
     }
 
     private void startOldCluster() throws IOException {
@@ -199,36 +142,20 @@ class RollingUpgradeTest {
         return Long.parseLong(cluster.post("{'op':'lookup_account','id':" + account + "}").get("credits_posted"));
     }
 
-    private Ended upgrade(final int id) {
-        return Program.ask("upgrade", "--node", cluster.url(id));
+    private void awaitObstacle(final int id, final String reason) {
+        NightShift.until("no switch: " + reason, () -> cluster.log(id).contains(reason));
+        assertEquals(OLD, cluster.get(id, "/v1/rules").get("rules"));
     }
 
-    /** An election on a busy machine is another reason to refuse, so it asks until it gets this one. It must never be done. */
-    private void awaitRefusal(final int id, final String reason) {
-        NightShift.until("refused: " + reason, () -> {
-            final Ended ended = upgrade(id);
-            assertEquals(1, ended.exitCode(), ended.out());
-            return ended.out().contains(reason);
-        });
-        assertEquals("2", cluster.get(id, "/v1/rules").get("rules"));
-    }
-
-    /** The standby has not seen the switch; the member has it in its history, and then in its snapshot. Both continue with this build. */
+    /** The member continues with this build. */
     private void requireOldBuildToStop(final int member) throws IOException {
-        cluster.start(STANDBY, old);
-        assertTrue(cluster.awaitFault(STANDBY).contains(STOPS), cluster.log(STANDBY));
-        cluster.start(STANDBY, Build.THIS);
-        for (final String cause : List.of("has the format of another build", "this build has no table names.0")) {
-            cluster.stop(member);
-            cluster.start(member, old);
-            final String output = cluster.awaitFault(member);
-            assertTrue(output.contains(cause), output);
-            assertFalse(output.contains("ready at"), output);
-            cluster.start(member, Build.THIS);
-            cluster.awaitReady();
-            awaitPayments();
-            cluster.snapshot();
-        }
+        cluster.stop(member);
+        cluster.start(member, old);
+        final String output = cluster.awaitFault(member);
+        assertFalse(output.contains("ready at"), output);
+        cluster.start(member, Build.THIS);
+        cluster.awaitReady();
+        awaitPayments();
     }
 
     private void requireEachOrderOnce() throws IOException {

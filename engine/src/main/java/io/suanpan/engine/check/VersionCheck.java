@@ -31,7 +31,7 @@ public final class VersionCheck {
             final Operation operation = Operation.ofNumber(CommandFrame.operation(buffer, offset));
             if (operation != null && !isKnown(rules, buffer, offset)) {
                 return owner(buffer, i).text() + ": the operation or one of its fields needs newer rules than version " + rules.number()
-                    + ", which the ledger follows. Run: suanpan upgrade";
+                    + ", which the ledger follows. " + RulesVersion.ADVICE;
             }
         }
         return null;

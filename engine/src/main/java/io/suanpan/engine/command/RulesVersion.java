@@ -1,8 +1,7 @@
 package io.suanpan.engine.command;
 
+import io.suanpan.engine.api.Internal;
 import java.util.EnumSet;
-import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -33,6 +32,9 @@ public enum RulesVersion {
     public static final RulesVersion OLDEST = values()[0];
     /** Newest version that this build supports. A new ledger begins with it. */
     public static final RulesVersion NEWEST = values()[values().length - 1];
+    /** Advice if a request needs newer rules than a ledger follows. */
+    @Internal
+    public static final String ADVICE = "Install this build on all members and standbys; after a restore, open the books";
 
     private static final RulesVersion[] ALL = values();
 
@@ -82,10 +84,5 @@ public enum RulesVersion {
     /** Returns true if a node accepts an operation under this version. */
     public boolean knows(final Operation operation) {
         return known.contains(operation);
-    }
-
-    /** Known faults of this version that {@link #NEWEST} mends. */
-    public List<String> faults() {
-        return Stream.of(RuleChange.values()).filter(change -> !has(change)).map(RuleChange::fault).filter(Objects::nonNull).toList();
     }
 }

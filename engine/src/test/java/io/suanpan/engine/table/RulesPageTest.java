@@ -5,13 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.command.OrderState;
 import io.suanpan.engine.command.ResultCode;
-import io.suanpan.engine.command.RuleChange;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -38,16 +33,6 @@ class RulesPageTest {
         final List<String> approved = page.codes().stream().filter(code -> code.cells().get(2).equals("00")).map(RulesPage.Code::name)
             .toList();
         assertEquals(List.of("ok", "exists"), approved);
-    }
-
-    @Test
-    void shouldNameEveryFaultThatALaterVersionMends() throws IOException {
-        final String text = Files.readString(Path.of("../docs/reference/money-rules.md"));
-        assertEquals(
-            Stream.of(RuleChange.values()).filter(change -> change.fault() != null)
-                .map(change -> (change.since() - 1) + " | " + change.fault()).toList(),
-            Pattern.compile("(?m)^\\| (\\d+ \\| [^|]+) \\|").matcher(text.substring(text.indexOf("\n## 15."))).results()
-                .map(row -> row.group(1)).toList());
     }
 
     @Test

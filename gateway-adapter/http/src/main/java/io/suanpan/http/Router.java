@@ -241,14 +241,11 @@ final class Router implements Listener.Handler {
         }
     }
 
-    /** While newer rules wait, writes both versions and what the newer one mends. */
+    /** While newer rules wait, writes both versions. */
     private void writeRules(final JsonBytes body) {
         final RulesVersion rules = status.ledger().rules();
         if (rules != RulesVersion.NEWEST) {
-            body.name("rules").plain(rules.number()).name("newest_rules").plain(RulesVersion.NEWEST.number())
-                .name("known_faults").startArray();
-            rules.faults().forEach(body::escaped);
-            body.endArray();
+            body.name("rules").plain(rules.number()).name("newest_rules").plain(RulesVersion.NEWEST.number());
         }
     }
 

@@ -23,7 +23,6 @@ import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.ring.RingFile;
 import io.suanpan.replication.member.ClusterFiles;
-import io.suanpan.replication.member.DefaultDurability;
 import io.suanpan.replication.seed.ContinuedLog;
 import io.suanpan.replication.seed.FormatOneLog;
 import io.suanpan.replication.seed.LogEnd;
@@ -278,7 +277,6 @@ final class DirectoryMigration {
         if (log != null) {
             final ContinuedLog continued = new ContinuedLog(to, log.end());
             continued.write(ledger, context.parameters(), journalEnd);
-            DefaultDurability.noteMigrated(to);
             ledger = null;
             return continued.read(context);
         }

@@ -36,8 +36,7 @@ public final class RestoreVerb extends RestoringVerb {
     /** Verb that asks a running node, and prints its answer. */
     abstract static class OfNode extends Verb {
         private static final int OK = 200;
-        private static final int NOT_FOUND = 404;
-
+    
         @Option(names = "--node", paramLabel = "URL", defaultValue = "http://127.0.0.1:8711",
             description = "The running node, or any member of the cluster (default: ${DEFAULT-VALUE}).")
         private URI node;
@@ -50,9 +49,6 @@ public final class RestoreVerb extends RestoringVerb {
             final HttpResponse<String> response = action == null
                 ? new NodeClient().get(node, BooksResource.PATH, wait.start(spec), node::toString)
                 : new NodeClient().post(node, action.path(), wait.start(spec), node::toString);
-            if (response.statusCode() == NOT_FOUND) {
-                throw VerbException.failed(node + " runs an older build, which is never read-only after recovery", null);
-            }
             out().print(response.body());
             return response.statusCode() == OK ? ExitCode.OK : ExitCode.FAILED;
         }

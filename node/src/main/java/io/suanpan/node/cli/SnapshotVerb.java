@@ -44,7 +44,7 @@ public final class SnapshotVerb extends Verb {
     }
 
     private int ofDirectory() {
-        try (NodeEngine engine = openStopped(data, config, opening -> opening.sendingNoCommand().open())) {
+        try (NodeEngine engine = openStopped(data, config)) {
             final SnapshotOutcome outcome = engine.snapshotter().request().join();
             out().print(new String(SnapshotJson.outcome(outcome, true), StandardCharsets.UTF_8));
             return outcome.kind() == Kind.TAKEN || outcome.kind() == Kind.SKIPPED ? ExitCode.OK : ExitCode.FAILED;

@@ -9,7 +9,6 @@ import io.suanpan.standalone.compose.NodeEngine;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -65,20 +64,14 @@ public abstract class Verb implements Callable<Integer> {
     }
 
     /** Recovers the engine of a stopped standalone node, with snapshots. Null as settings file means the defaults. */
-    protected final NodeEngine openStopped(final Path data, final Path config) {
-        return openStopped(data, config, EngineOpening::open);
-    }
-
-    /** Recovers a stopped node in the same way. The caller completes the opening. */
-    final NodeEngine openStopped(final Path data, final Path config, final Function<EngineOpening, NodeEngine> opener) {
+    final NodeEngine openStopped(final Path data, final Path config) {
         if (!JournaledParameters.hasJournal(data)) {
             throw VerbException.badInput(data + ": has no journal. Name a directory with --data, or a running node with --node");
         }
         try (ProgressReport progress = progress("recovering")) {
             final NodeSettings settings = NodeSettings.of(config);
             final Durability durability = settings.durability() == Durability.MEMORY ? Durability.DISK : settings.durability();
-            return opener
-                .apply(new EngineOpening(settings).keptIn(data, durability).takingSnapshots().keepingRestoreMark().progress(progress));
+            return new EngineOpening(settings).keptIn(data, durability).takingSnapshots().sendingNoCommand().progress(progress).open();
         }
     }
 

@@ -197,7 +197,7 @@ public final class ClusterChange {
                 return new View(node, Integer.parseInt(json.values().get("member")), json.rows());
             }
             complaints.add(node + " " + (answer.statusCode() == NOT_FOUND
-                ? "runs an older build, or is a standalone node (see suanpan cluster convert)"
+                ? "is a standalone node (see suanpan cluster convert)"
                 : ClusterNodes.report(node, answer).fault()));
         } catch (final CompletionException e) {
             complaints.add(node + " " + NodeClient.complaint(e));

@@ -1,7 +1,5 @@
 package io.suanpan.node.cluster;
 
-import io.suanpan.engine.command.RulesVersion;
-import io.suanpan.standalone.watch.ServiceWatch;
 import io.suanpan.text.JsonBytes;
 import java.util.List;
 import java.util.Locale;
@@ -81,9 +79,8 @@ public record ClusterReport(List<MemberReport> nodes) {
         }
         final String older = nodes.stream().filter(node -> node.fault() == null && node.newest() < newest)
             .map(node -> "member " + node.member()).collect(Collectors.joining(", "));
-        final String waiting = newest == RulesVersion.NEWEST.number() && RulesVersion.isSupported(rules)
-            ? ServiceWatch.describe(RulesVersion.of(rules)) : "version " + rules + ". Version " + newest + " waits for `suanpan upgrade`";
-        return "The cluster follows the rules of " + waiting + (older.isEmpty() ? "" : ". First install the new build on " + older);
+        return "The cluster switches from version " + rules + " of the rules to version " + newest
+            + " when all members and connected standbys have the new build" + (older.isEmpty() ? "" : ". Install it on " + older);
     }
 
     /** Status as a table, with the fault if there is one. */

@@ -1,6 +1,5 @@
 package io.suanpan.node.cluster;
 
-import io.suanpan.engine.command.RulesVersion;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Map;
@@ -24,7 +23,7 @@ import java.util.Map;
  * @param obstacle   reason why it is not ready; null = it is ready
  * @param rules      version of the rules that its ledger follows
  * @param newest     newest version that its build supports
- * @param list       addresses of the members with which it runs; empty = its build does not tell
+ * @param list       addresses of the members with which it runs
  * @param books      identity and epoch of its ledger; empty = unknown
  */
 public record MemberReport(
@@ -61,16 +60,11 @@ public record MemberReport(
                 Long.parseLong(values.get("sequence")), values.get("digest"), Long.parseLong(values.get("lag_bytes")),
                 Long.parseLong(values.get("journal_sequence")), Long.parseLong(values.get("snapshots")),
                 Long.parseLong(values.getOrDefault("log_start", "0")), values.get("durability"), values.get("obstacle"),
-                version(values, "rules"), version(values, "newest_rules"), values.getOrDefault("member_list", ""),
+                Integer.parseInt(values.get("rules")), Integer.parseInt(values.get("newest_rules")), values.getOrDefault("member_list", ""),
                 values.getOrDefault("lineage", ""));
         } catch (final IOException | NumberFormatException e) {
             return silent(node, "sent an answer that is not that of a cluster member: " + e.getMessage());
         }
-    }
-
-    /** The release with version 2 of the rules names no version. */
-    private static int version(final Map<String, String> values, final String name) {
-        return values.containsKey(name) ? Integer.parseInt(values.get(name)) : RulesVersion.V2.number();
     }
 
     /** Whether the node may answer later. */

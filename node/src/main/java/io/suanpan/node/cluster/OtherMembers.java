@@ -14,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 final class OtherMembers {
     private static final Duration ATTEMPT = Duration.ofSeconds(5);
     private static final int OK = 200;
-    private static final int NOT_FOUND = 404;
 
     private OtherMembers() {}
 
@@ -54,12 +53,9 @@ final class OtherMembers {
     }
 
     /** Completes the message "Member 1 ..."; null = it has agreed. */
-    static String obstacle(final HttpResponse<String> response) {
+    private static String obstacle(final HttpResponse<String> response) {
         if (response.statusCode() == OK) {
             return null;
-        }
-        if (response.statusCode() == NOT_FOUND) {
-            return "runs an older build: install the new one there first";
         }
         try {
             final String reason = NodeJson.read(response.body()).values().get("reason");

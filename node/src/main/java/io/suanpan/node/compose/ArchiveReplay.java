@@ -136,7 +136,7 @@ public record ArchiveReplay(NodeSettings settings, Path data, Path archive, Jour
 
     /** Recovers the books, which closes them if they have the mark. Returns their last command before that. */
     private BooksMark kept() {
-        try (NodeEngine engine = new EngineOpening(settings).keptIn(data, Durability.DISK).progress(progress).open()) {
+        try (NodeEngine engine = new EngineOpening(settings).keptIn(data, Durability.DISK).keepingRules().progress(progress).open()) {
             final Lineage lineage = engine.host().lineage();
             return lineage.isClosed() ? new BooksMark(0, lineage.keptSequence(), lineage.keptTimestamp())
                 : new BooksMark(0, engine.host().atStart().sequence(), engine.host().atStart().timestamp());

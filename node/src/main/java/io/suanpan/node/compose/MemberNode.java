@@ -2,13 +2,13 @@ package io.suanpan.node.compose;
 
 import io.suanpan.replication.member.ClusterFiles;
 import java.util.function.LongSupplier;
-import io.suanpan.replication.member.DefaultDurability;
 import io.suanpan.replication.member.SnapshotRange;
 import io.suanpan.access.AccessKey;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Role;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.host.CommandSource;
+import io.suanpan.engine.host.Resend;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.log.RecordHistory;
@@ -22,7 +22,6 @@ import io.suanpan.node.config.NodeSettings;
 import io.suanpan.replication.client.AeronSessions;
 import io.suanpan.replication.client.ClientState;
 import io.suanpan.replication.client.ClusterClient;
-import io.suanpan.replication.member.ClusterDurability;
 import io.suanpan.replication.member.ClusterMember;
 import io.suanpan.replication.member.ClusterMemberContext;
 import io.suanpan.replication.member.MemberParts;
@@ -65,6 +64,8 @@ public final class MemberNode extends WatchedNode {
     private final List<String> httpAddresses;
     private final long readyLagBytes;
     private final JournalTrim trim;
+    /** Null = the books are new, so they have the newest rules. */
+    private volatile RulesSwitch rulesSwitch;
 
     private MemberNode(
         final NodeSettings settings, final ClusterMemberContext context, final ClusterMember member, final AeronSessions sessions) {
@@ -86,7 +87,7 @@ public final class MemberNode extends WatchedNode {
     private final class WayToLeader implements CommandSource {
         @Override
         public Submission submit(final CommandBatch batch, final ResultHandler handler) {
-            return client.submit(batch, handler);
+            return holdsPayments() && Resend.areChanges(batch.operations()) ? Submission.OVERLOADED : client.submit(batch, handler);
         }
 
         @Override
@@ -149,10 +150,6 @@ public final class MemberNode extends WatchedNode {
                 .onOutOfReach(onFault::accept).mayConnect(mayConnect)
                 .journal(settings.journal().durability(Durability.PROCESS).closeAfterMs(settings.archiveAfterMs()));
             final long reserveBytes = settings.disk().reserveBytes();
-            final ClusterDurability byDefault = DefaultDurability.note(directory);
-            if (!settings.hasClusterDurability()) {
-                context.durability(byDefault);
-            }
             follow(settings.threads(), context.network());
             context.upkeep().roomBytes(() -> directory.resolve(MemberParts.ARCHIVE).toFile().getUsableSpace() - reserveBytes);
             context.service().ledger(ledger).keys(keys).faultHandler(onFatal).history(history(settings, ledger, directory))
@@ -230,6 +227,16 @@ public final class MemberNode extends WatchedNode {
         return client;
     }
 
+    /** Lets the member take part in the switch to the newest rules. Call it before the member takes commands. */
+    public RulesSwitch switchingRules() {
+        rulesSwitch = new RulesSwitch(this);
+        return rulesSwitch;
+    }
+
+    private boolean holdsPayments() {
+        return rulesSwitch != null && rulesSwitch.holdsPayments();
+    }
+
     /** Archiving and deletion of old journal files. */
     public JournalTrim trim() {
         return trim;
@@ -284,6 +291,15 @@ public final class MemberNode extends WatchedNode {
 
     @Override
     public String obstacle() {
+        final String obstacle = clusterObstacle();
+        if (obstacle != null) {
+            return obstacle;
+        }
+        return holdsPayments() ? "it waits for the other members, to switch to the newest rules" : super.obstacle();
+    }
+
+    /** Reason why this member does not follow its cluster; null = it does. */
+    String clusterObstacle() {
         final String stranded = member.upkeep().stranded();
         if (stranded != null) {
             return stranded;
@@ -313,7 +329,7 @@ public final class MemberNode extends WatchedNode {
             return "it cannot exchange large packets with the leader. Check whether its network carries packets of cluster.mtu-bytes";
         }
         final long lag = member.lagBytes();
-        return lag <= readyLagBytes ? super.obstacle()
+        return lag <= readyLagBytes ? null
             : "it is " + lag + " bytes behind the cluster's log, more than cluster.ready-lag-bytes (" + readyLagBytes + ')';
     }
 

@@ -199,9 +199,4 @@ public final class NodeSettings extends StandaloneSettings {
             given.withValue("cluster.members", ConfigValueFactory.fromIterable(members.stream().map(MemberAddress::ingress).toList()))
                 .withValue("cluster.http-addresses", ConfigValueFactory.fromIterable(httpAddresses)));
     }
-
-    /** Whether the file sets {@code cluster.durability}. Otherwise it depends on the member's directory. */
-    public boolean hasClusterDurability() {
-        return given.hasPath("cluster.durability");
-    }
 }

@@ -9,6 +9,7 @@ import io.suanpan.engine.acts.NightNote.Step;
 import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.RuleChange;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.host.OwnCommand;
 import io.suanpan.http.ChangeResource;
 import io.suanpan.http.HttpContext;
@@ -87,7 +88,7 @@ public final class NightsResource extends ChangeResource<List<NightNote>> {
         }
         if (!node.status().ledger().rules().has(RuleChange.NIGHTS)) {
             throw new RefusedActException(
-                node.mayHaveOldRules() ? Node.REPLAYING : "the ledger keeps notes only under newer rules. Run: suanpan upgrade");
+                node.mayHaveOldRules() ? Node.REPLAYING : "the ledger keeps notes only under newer rules. " + RulesVersion.ADVICE);
         }
         for (final NightNote note : notes) {
             if (note.bookDate() >= node.status().ledger().bookDate()) {

@@ -6,6 +6,7 @@ import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.RuleChange;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.host.BooksMark;
 import io.suanpan.engine.host.OwnCommand;
 import io.suanpan.engine.state.Lineage;
@@ -93,14 +94,21 @@ public final class BooksResource extends ChangeResource<BooksResource.Action> {
             return "unchanged";
         }
         if (action == Action.CLOSE && !node.status().ledger().rules().has(RuleChange.IDENTITY)) {
-            throw new RefusedActException("only version 3 of the rules can make the books read-only. Stop the clients instead");
+            throw new RefusedActException("these books cannot be read-only until the cluster has switched its rules. Stop the clients");
         }
         final String lacking = action == Action.OPEN ? inArchive(lineage) : null;
         if (lacking != null) {
             throw new RefusedActException(lacking + ". To open the books all the same, add --without-archive");
         }
-        send((action == Action.CLOSE ? Act.RESTORED : Act.OPENED).command());
-        return action == Action.CLOSE ? "closed" : "opened";
+        if (action == Action.CLOSE) {
+            send(Act.RESTORED.command());
+            return "closed";
+        }
+        if (node.isStandalone() && node.host().rules() != RulesVersion.NEWEST) { // a cluster switches when its books are open
+            send(Command.of(Operation.UPGRADE).id(RulesVersion.NEWEST.number()).build());
+        }
+        send(Act.OPENED.command());
+        return "opened";
     }
 
     /** A follower may not have applied the restore yet. */

@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * Packets of {@link Probes}. A probe is {@link #QUESTION} and a number. The answer repeats the number, and has a {@link Pulse} with a link
- * for each member. A probe can be padded, and its answer is then as long. Members of release 0.6.0 and before do not answer.
+ * for each member. A probe can be padded, and its answer is then as long.
  */
 final class PulseCodec {
     /** "SPP2". */

@@ -20,13 +20,14 @@ final class RosterCodec {
         return sealed(lines(roster));
     }
 
-    /** Release 0.6.0 does not know the state {@code FETCHED}, and its leader must admit such a member too. */
+    /** Members of release 0.7.0 write the state {@code FETCHED} as a line of its own. */
     static byte[] encode(final Standing standing) {
         final Roster roster = standing.roster();
         return sealed((roster.state() == Roster.State.FETCHED ? lines(roster.with(Roster.State.SEEDED)) + "fetched=true\n" : lines(roster))
             + "place=" + standing.place() + "\nterm=" + standing.term() + "\nposition="
             + standing.position() + "\nlog_start=" + standing.logStart() + "\nbooks=" + standing.books() + "\nday_cuts="
-            + standing.dayCuts() + '\n');
+            + standing.dayCuts() + "\nrules=" + standing.build().rules() + "\nolder=" + standing.build().obstacle() + "\nledger="
+            + text(standing.build().settings()) + '\n');
     }
 
     /** Reads a roster; null = the bytes are none. */
@@ -39,22 +40,36 @@ final class RosterCodec {
             value.apply("fetched").isEmpty() ? Roster.State.valueOf(value.apply("state")) : Roster.State.FETCHED,
             Long.parseLong(value.apply("incarnation")), Long.parseLong(value.apply("generation")), addresses(value.apply("members")),
             words(value.apply("http")), addresses(value.apply("earlier")), addresses(value.apply("written")),
-            words(value.apply("admitted")).stream().map(pair -> pair.split(":", 2))
-                .collect(Collectors.toUnmodifiableMap(pair -> Integer.valueOf(pair[0]), pair -> Long.valueOf(pair[pair.length - 1]))));
+            pairs(value.apply("admitted"), Integer::valueOf, Long::valueOf));
     }
 
     /** Reads a standing; null = the bytes are none. */
     static Standing standing(final byte[] bytes) {
         return decode(bytes, value -> new Standing(roster(value), Standing.Place.valueOf(value.apply("place")),
             Long.parseLong(value.apply("term")), Long.parseLong(value.apply("position")), Long.parseLong(value.apply("log_start")),
-            value.apply("books"), value.apply("day_cuts")));
+            value.apply("books"), value.apply("day_cuts"), build(value)));
+    }
+
+    private static Build build(final UnaryOperator<String> value) {
+        return value.apply("rules").isEmpty() ? Build.UNKNOWN
+            : new Build(Integer.parseInt(value.apply("rules")), value.apply("older"), pairs(value.apply("ledger"), Function.identity(),
+                Function.identity()));
     }
 
     private static String lines(final Roster roster) {
         return "member=" + roster.member() + "\nstate=" + roster.state() + "\nincarnation=" + roster.incarnation() + "\ngeneration="
             + roster.generation() + "\nmembers=" + Roster.text(roster.members()) + "\nhttp=" + String.join(" ", roster.http())
             + "\nearlier=" + Roster.text(roster.earlier()) + "\nwritten=" + Roster.text(roster.written()) + "\nadmitted="
-            + roster.admitted().entrySet().stream().map(one -> one.getKey() + ":" + one.getValue()).collect(Collectors.joining(" ")) + '\n';
+            + text(roster.admitted()) + '\n';
+    }
+
+    private static String text(final Map<?, ?> pairs) {
+        return pairs.entrySet().stream().map(one -> one.getKey() + ":" + one.getValue()).collect(Collectors.joining(" "));
+    }
+
+    private static <K, V> Map<K, V> pairs(final String text, final Function<String, K> key, final Function<String, V> value) {
+        return words(text).stream().map(pair -> pair.split(":", 2))
+            .collect(Collectors.toUnmodifiableMap(pair -> key.apply(pair[0]), pair -> value.apply(pair[pair.length - 1])));
     }
 
     private static byte[] sealed(final String lines) {

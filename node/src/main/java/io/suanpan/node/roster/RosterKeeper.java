@@ -1,6 +1,8 @@
 package io.suanpan.node.roster;
 
+import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.host.ThreadEnd;
+import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.http.RefusedActException;
 import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.node.config.NodeSettings;
@@ -18,8 +20,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
@@ -51,6 +56,7 @@ public final class RosterKeeper implements AutoCloseable {
     private final CountDownLatch closing = new CountDownLatch(1);
     /** See {@link Admission#whileVoting}; of {@link #markedTerm}. */
     private final Map<Long, Long> marks = new HashMap<>();
+    private final BuildWatch builds = new BuildWatch();
 
     private LogDirectory lock;
     private OwnBooks books;
@@ -63,6 +69,8 @@ public final class RosterKeeper implements AutoCloseable {
     private boolean isReasonTold;
     private Thread thread;
     private Runnable restart;
+    private LedgerContext ledger;
+    private Consumer<String> onBuilds;
     private volatile String reason = "";
     private volatile Roster roster;
     private volatile long sharedUntilNs = startNs;
@@ -236,10 +244,15 @@ public final class RosterKeeper implements AutoCloseable {
     /**
      * Begins to admit other members.
      *
+     * @param context    settings of the member's ledger
      * @param restarting makes the member stop and start again; returns at once
+     * @param compared   receives, about once a second, the reason why the cluster cannot switch to the newest rules; null = it can
      */
-    public void watch(final ClusterMember running, final Runnable restarting) {
+    public void watch(final ClusterMember running, final LedgerContext context, final Runnable restarting,
+        final Consumer<String> compared) {
+        ledger = context;
         restart = restarting;
+        onBuilds = compared;
         member = running;
         thread = new Thread(this::run, "suanpan-roster");
         thread.setDaemon(true);
@@ -287,6 +300,7 @@ public final class RosterKeeper implements AutoCloseable {
         tell(isChecked ? BooksQuorum.reason(standing(), all) : "");
         final Map<Integer, Standing> answers = BooksQuorum.alike(standing(), all);
         compareDayCuts(answers);
+        compareBuilds(answers);
         others = all;
         mark(answers);
         synchronized (this) {
@@ -317,6 +331,22 @@ public final class RosterKeeper implements AutoCloseable {
                 dayCuts, other.roster().member(), other.dayCuts()));
         }
         areDayCutsDifferent = !different.isEmpty();
+    }
+
+    /** Members never start at the same moment, so a silent one counts as an obstacle only after some time. */
+    private void compareBuilds(final Map<Integer, Standing> answers) {
+        final Map<Integer, Build> answered = new TreeMap<>();
+        answers.forEach((id, other) -> answered.put(id, other.build()));
+        final long nowNs = System.nanoTime();
+        final String obstacle = builds.look(answered, member.copies(), ledger.parameters(),
+            !member.host().rules().has(RuleChange.VERSION_IN_STATE), nowNs);
+        final OptionalInt silent = IntStream.range(0, roster.members().size())
+            .filter(id -> id != roster.member() && !answers.containsKey(id)).findFirst();
+        if (obstacle != null || silent.isEmpty()) {
+            onBuilds.accept(obstacle);
+        } else if (nowNs - startNs > PATIENCE_NS) {
+            onBuilds.accept("member " + silent.getAsInt() + " does not answer. Start it with this build, or replace it");
+        }
     }
 
     /** Returns true if a running member has another schedule of day-cuts. Any thread. */
@@ -412,14 +442,14 @@ public final class RosterKeeper implements AutoCloseable {
     Standing standing() {
         final ClusterMember running = member;
         if (running == null) {
-            return new Standing(roster, Place.OUTSIDE, reached.term(), reached.snapshot(), 0, books.name());
+            return new Standing(roster, Place.OUTSIDE, reached.term(), reached.snapshot(), 0, books.name(), "", builds.own());
         }
         final long term = running.term();
         final long position = running.commitPosition();
         final boolean leads = running.leads();
         final Place place = isRestarting || !running.hasJoined() || term != running.term() ? Place.OUTSIDE
             : leads ? Place.LEADER : Place.FOLLOWER;
-        return new Standing(roster, place, term, position, running.upkeep().logStart(), books.name(), dayCuts);
+        return new Standing(roster, place, term, position, running.upkeep().logStart(), books.name(), dayCuts, builds.own());
     }
 
     /** Last answers of the others, by their ids. Any thread. */

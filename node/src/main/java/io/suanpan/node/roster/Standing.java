@@ -13,8 +13,9 @@ import java.util.List;
  * @param logStart position at which the log of a voter begins
  * @param books    identity and epoch of its ledger; empty = unknown. It ends with the slash between them while the epoch is unknown
  * @param dayCuts  its schedule of day-cuts; empty = unknown
+ * @param build    rules that it can follow
  */
-record Standing(Roster roster, Place place, long term, long position, long logStart, String books, String dayCuts) {
+record Standing(Roster roster, Place place, long term, long position, long logStart, String books, String dayCuts, Build build) {
     /** Place of a member in its cluster. */
     enum Place {
         /** It waits, starts, catches up, or takes part in an election. */
@@ -26,7 +27,7 @@ record Standing(Roster roster, Place place, long term, long position, long logSt
     }
 
     Standing(final Roster roster, final Place place, final long term, final long position, final long logStart, final String books) {
-        this(roster, place, term, position, logStart, books, "");
+        this(roster, place, term, position, logStart, books, "", Build.UNKNOWN);
     }
 
     /** Only the leader's schedule counts, so a failover would move the end of the book date. */

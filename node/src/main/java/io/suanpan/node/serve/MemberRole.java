@@ -8,7 +8,6 @@ import io.suanpan.journal.queue.ChronicleFiles;
 import io.suanpan.node.backup.FetchDirectory;
 import io.suanpan.node.backup.MemberFetch;
 import io.suanpan.node.cluster.ClusterGrowth;
-import io.suanpan.node.cluster.ClusterUpgrade;
 import io.suanpan.node.cluster.HistoryCopy;
 import io.suanpan.node.cluster.MemberActs;
 import io.suanpan.node.cluster.MemberList;
@@ -20,7 +19,6 @@ import io.suanpan.node.compose.MemberNode;
 import io.suanpan.node.events.EventLog;
 import io.suanpan.node.roster.RosterKeeper;
 import io.suanpan.node.roster.RosterResource;
-import io.suanpan.node.rules.RulesResource;
 import io.suanpan.node.sizes.SizesRequest;
 import io.suanpan.node.sizes.SizesResource;
 import io.suanpan.node.snapshots.SnapshotMeters;
@@ -139,7 +137,7 @@ public final class MemberRole extends NodeRole {
         ChronicleFiles.loadBeforeShutdown();
         node = MemberNode.open(roster.settings(), run.data(), run.http().keys(), this::onFault, FaultHandler.HALT, roster::mayConnect);
         opened.accept(node);
-        roster.watch(node.member(), () -> awayMs = 0);
+        roster.watch(node.member(), node.ledger(), () -> awayMs = 0, node.switchingRules()::onBuilds);
         roster.probe(node.context().timeouts().heartbeatTimeoutNs(), node.context().network().mtuBytes(node.context().members()));
         final TableRows rows = node.ledger().sizes().rows();
         run.report().data(run.data());
@@ -158,7 +156,7 @@ public final class MemberRole extends NodeRole {
             .resource(MemberList.PATH, new MemberList(node.httpAddresses()))
             .resource(RosterResource.PATH, new RosterResource(roster))
             .resource(SizesResource.PATH, sizes)
-            .resource(RulesResource.PATH, new RulesResource(node.status(), node.member()::copies, new ClusterUpgrade(node)))
+            .resource(RulesResource.PATH, new RulesResource(node.status(), node.member()::copies))
             .resource(HistoryCopy.PATH, new HistoryCopy(node.context().memberId(),
                 node.ledger().remembersAll() ? run.data().resolve(MemberParts.HISTORY) : null, node.member().upkeep()::newestSnapshot));
         new MemberActs(node.member(), this::leave).offer(http, new TaskNotes(run.data()));

@@ -9,7 +9,6 @@ import io.suanpan.journal.JournalProgress;
 import io.suanpan.node.compose.ProgressReport;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.roster.RosterFile;
-import io.suanpan.node.rules.RulesResource;
 import io.suanpan.node.sizes.SizesResource;
 import io.suanpan.node.snapshots.SnapshotMeters;
 import io.suanpan.node.snapshots.SnapshotResource;
@@ -100,7 +99,7 @@ public final class StandaloneRole extends NodeRole {
     static LongSupplier offer(final StandaloneNode node, final NodeSettings settings, final HttpContext http) {
         final NodeEngine engine = node.engine();
         http.resource(SizesResource.PATH, new SizesResource(node.status(), node.ledger(), request -> engine.engine().grow(request.sizes())))
-            .resource(RulesResource.PATH, new RulesResource(node.status(), List::of, request -> engine.engine().upgrade()))
+            .resource(RulesResource.PATH, new RulesResource(node.status(), List::of))
             .meter(StartingDoor.meter(() -> 1))
             .meter(Meter.gauge("suanpan_checkpoint_sequence", "Sequence of the last digest checkpoint since the start; 0 = none.",
                 node::lastCheckpoint));

@@ -4,7 +4,6 @@ import io.suanpan.http.Meter;
 import io.suanpan.http.RefusedActException;
 import io.suanpan.journal.queue.ChronicleFiles;
 import io.suanpan.node.compose.StandbyNode;
-import io.suanpan.node.rules.RulesResource;
 import io.suanpan.node.sizes.SizesResource;
 import io.suanpan.node.snapshots.SnapshotMeters;
 import io.suanpan.replication.backup.BackupContext;
@@ -51,9 +50,7 @@ public final class StandbyRole extends NodeRole {
         run.report().ids(node.ledger(), node.ledger().sizes().rows());
         final StandbyView view = new StandbyView(node);
         run.http().health(view::write).resource(StandbyView.PATH, view)
-            .resource(RulesResource.PATH, new RulesResource(node.status(), List::of, request -> {
-                throw new RefusedActException("a standby takes its rules from its cluster. Ask a member");
-            }))
+            .resource(RulesResource.PATH, new RulesResource(node.status(), List::of))
             .resource(SizesResource.PATH, new SizesResource(node.status(), node.ledger(), request -> {
                 throw new RefusedActException("a standby takes its sizes from its cluster. Ask a member");
             }))

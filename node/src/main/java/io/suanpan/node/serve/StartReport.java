@@ -15,7 +15,6 @@ import io.suanpan.replication.member.MemberAddress;
 import io.suanpan.snapshot.format.SnapshotFacts;
 import io.suanpan.standalone.compose.NodeEngine;
 import io.suanpan.standalone.config.ThreadPlan;
-import io.suanpan.standalone.watch.ServiceWatch;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -136,7 +135,7 @@ final class StartReport {
     }
 
     void rules(final RulesVersion rules) {
-        line("rules", ServiceWatch.describe(rules));
+        line("rules", "version " + rules.number());
     }
 
     void threads(final ThreadPlan plan) {

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.past.PastBooks;
 import io.suanpan.backoffice.past.Until;
-import io.suanpan.backoffice.trial.RulesTrial;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.command.Command;
@@ -73,7 +72,7 @@ class FormatOneTest {
         unpack("standalone");
         final Map<Path, Long> before = data.checksums("data");
         Files.writeString(data.path("empty"), "");
-        for (final String verb : List.of("serve --http 0", "exec @empty", "backup --to @copy", "history rebuild", "upgrade",
+        for (final String verb : List.of("serve --http 0", "exec @empty", "backup --to @copy", "history rebuild",
             "cluster seed --to @copy", "standby --from 127.0.0.1:23420 --at 127.0.0.1:23460 --http 0")) {
             final String said = data.run(1, verb + " --config @suanpan.conf" + (verb.contains("seed") ? " --from @data" : " --data @data"));
             assertTrue(said.contains("suanpan migrate --data " + data.path("data") + " --to "), said);
@@ -91,16 +90,13 @@ class FormatOneTest {
         after.keySet().removeIf(file -> file.startsWith("new"));
         assertEquals(before, after);
         try (NodeEngine node = data.opening("new").takingSnapshots().open()) {
-            assertEquals(RulesVersion.V2, node.engine().status().ledger().rules());
+            assertEquals(RulesVersion.NEWEST, node.engine().status().ledger().rules());
             assertFalse(node.history().lacksReferences());
             data.books(node).requireWhole();
-            node.engine().upgrade();
         }
         ReleasedJournal.requireResults(data, files("new"));
         ReleasedJournal.requireAudit(data, NEW);
         ReleasedJournal.requireExports(data, NEW);
-        assertEquals(new RulesTrial.Report(RulesVersion.NEWEST, 1, new SnapshotCatalog(data.path("new")).list().get(0).sequence(), 0, true),
-            new RulesTrial(files("new"), new SnapshotCatalog(data.path("new")), line -> {}).run((documents, sequence, bytes, total) -> {}));
     }
 
     @Test

@@ -45,7 +45,7 @@ class FormatTwoTest {
     void shouldKnowPaymentsAndReferencesThatOnlyTheHistoryHas(final Release release) throws Exception {
         final ReleasedData data = ReleasedData.unpack(release.commit(), "standalone", home);
         try (NodeEngine node = data.opening("data").takingSnapshots().open()) {
-            assertEquals(RulesVersion.of(release.format()), node.engine().status().ledger().rules());
+            assertEquals(RulesVersion.NEWEST, node.engine().status().ledger().rules());
             assertTrue(node.history().durable() - node.snapshot().transfers() > data.lines("retries.ndjson").size());
             final Map<String, String> order = data.lines("retries.ndjson").stream().map(FlatJson::of)
                 .filter(command -> command.containsKey("reference") && command.containsKey("id")).findFirst().orElseThrow();
@@ -87,7 +87,6 @@ class FormatTwoTest {
             try (NodeEngine node = data.opening("data").takingSnapshots().open()) {
                 if (start == 0) {
                     ids.addAll(node.history().references().find(number, 100));
-                    node.engine().upgrade();
                     node.engine().execute(LongStream.of(NEW_ACCOUNT, NEW_ACCOUNT + 1)
                         .mapToObj(id -> Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(156).code(1).build()).toList());
                 }

@@ -98,9 +98,15 @@ class WrongHashesTest {
     }
 
     @Test
-    void shouldFindNumbersInTheHistoryWithoutAMigration() throws Exception {
+    void shouldFindNumbersInTheHistoryWithoutAMigrationAndMigrateAfterTheSwitch() throws Exception {
         unpack("stopped");
         requireBooks("data", false);
+
+        data.run(0, MIGRATE);
+
+        data.run(0, "audit --data @new");
+        requireFindings(List.of());
+        requireBooks("new", false);
     }
 
     @Test
@@ -111,7 +117,6 @@ class WrongHashesTest {
         final Command order = Command.of(Operation.TRANSFER).debitAccountId(11).creditAccountId(12).amount(0).ledger(156).code(9)
             .merchantReference("A").build();
         try (NodeEngine node = data.opening("second").open()) {
-            node.engine().upgrade();
             assertEquals(ResultCode.OK, node.engine().execute(order).code());
         }
 

@@ -20,8 +20,7 @@ public final class RefusedException extends RuntimeException {
     public RefusedException(final MessageRefusal refusal, final boolean wasResent) {
         super("refused: " + refusal.name().toLowerCase(Locale.ROOT)
             + (refusal == MessageRefusal.CLOSED ? ", because " + Resend.CLOSED : "")
-            + (wasResent ? "; an earlier sending may have been applied" : "; nothing was applied")
-            + (refusal == MessageRefusal.MALFORMED ? ". If a command is newer than the rules of the ledger, run: suanpan upgrade" : ""));
+            + (wasResent ? "; an earlier sending may have been applied" : "; nothing was applied"));
         this.refusal = refusal;
         this.wasResent = wasResent;
     }

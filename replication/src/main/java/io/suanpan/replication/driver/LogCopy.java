@@ -24,7 +24,7 @@ public record LogCopy(String address, int newestRules) {
     public static final String CHANNEL = ClusterBackup.Configuration.CLUSTER_BACKUP_CATCHUP_CHANNEL_DEFAULT
         .replace(AERON_ALIAS, AERON_ALIAS + "-rules-" + RulesVersion.NEWEST.number());
 
-    private static final Pattern ALIAS = Pattern.compile(AERON_ALIAS + "(?:-rules-(\\d{1,9}))?");
+    private static final Pattern ALIAS = Pattern.compile(AERON_ALIAS + "-rules-(\\d{1,9})");
     private static final Pattern ENDPOINT = Pattern.compile("endpoint=([^| ]+)");
 
     /** The {@link #CHANNEL} with a window. Aeron's own has 512 KiB, whatever the distance and the kernel's limit. */
@@ -33,15 +33,14 @@ public record LogCopy(String address, int newestRules) {
             .socketSndbufLength(window.sendBufferBytes()).build();
     }
 
-    /** Finds the copies to which a media driver sends. One that names no rules is of the release with version 2. */
+    /** Finds the copies to which a media driver sends. */
     static List<LogCopy> of(final CountersReader counters) {
         final List<LogCopy> copies = new ArrayList<>();
         counters.forEach((id, type, key, label) -> {
             final Matcher alias = ALIAS.matcher(label);
             final Matcher endpoint = ENDPOINT.matcher(label);
             if (type == PublisherPos.PUBLISHER_POS_TYPE_ID && alias.find() && endpoint.find()) {
-                copies.add(new LogCopy(endpoint.group(1),
-                    alias.group(1) == null ? RulesVersion.V2.number() : Integer.parseInt(alias.group(1))));
+                copies.add(new LogCopy(endpoint.group(1), Integer.parseInt(alias.group(1))));
             }
         });
         return copies.stream().distinct().toList();

@@ -2,7 +2,6 @@ package io.suanpan.replication.lead;
 
 import io.suanpan.replication.lead.Positions.Place;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,12 +34,9 @@ public final class LeaderWatch implements Agent, AutoCloseable {
     private final Map<Integer, Heard> heard = new ConcurrentHashMap<>();
     private final Queue<Consumer<String>> requests = new ConcurrentLinkedQueue<>();
     private final AtomicLong gaveWay = new AtomicLong();
-    /** End of the log at each look of the last heartbeat timeout. */
-    private final long[] ends = new long[Vitals.LOOKS];
 
     private AgentRunner runner;
     private long lookNs = System.nanoTime();
-    private int look;
     private int requestLooks;
     private volatile Pulse pulse;
     private volatile long stalledNs;
@@ -119,16 +115,11 @@ public final class LeaderWatch implements Agent, AutoCloseable {
         pulse = vitals.pulse();
         stalledNs = vitals.stalledNs();
         lookNs = nowNs;
-        look = (look + 1) % ends.length;
-        final long earlierEnd = Math.min(ends[look], now.received());
-        ends[look] = now.received();
         if (now.place() == Place.LEADER || now.place() == Place.ELECTED) {
-            final GivingWay.Own own = vitals.own();
-            final boolean isLate = Math.max(own.commitNs(), Math.max(own.applyNs(), own.writeNs())) > timeoutNs;
-            giveWay(vitals.judge(rule, isLate && look == 0 ? withSilentOnes(own, earlierEnd) : others()));
+            giveWay(vitals.judge(rule, others()));
         }
         if (!requests.isEmpty()) {
-            answerRequest(now, earlierEnd);
+            answerRequest(now);
         }
         return 0;
     }
@@ -156,10 +147,9 @@ public final class LeaderWatch implements Agent, AutoCloseable {
         teller.start();
     }
 
-    private void answerRequest(final Positions now, final long earlierEnd) {
-        final GivingWay.Own own = vitals.own();
+    private void answerRequest(final Positions now) {
         final boolean leads = now.place() == Place.LEADER;
-        final boolean mayStepDown = leads && rule.mayStepDown(own, withSilentOnes(own, earlierEnd));
+        final boolean mayStepDown = leads && rule.mayStepDown(vitals.own(), others());
         if (leads && !mayStepDown && ++requestLooks < REQUEST_LOOKS) {
             return;
         }
@@ -178,19 +168,6 @@ public final class LeaderWatch implements Agent, AutoCloseable {
                 others.put(id, last.pulse());
             }
         });
-        return others;
-    }
-
-    /**
-     * Members of release 0.6.0 and before send no pulse. Such a member counts as a slow writer if it has what the leader had a timeout ago.
-     * The answer also goes to the ledger's thread, which may not take it, so ask rarely.
-     */
-    private Map<Integer, Pulse> withSilentOnes(final GivingWay.Own own, final long earlierEnd) {
-        final Map<Integer, Pulse> others = others();
-        if (others.size() < rule.members() - 1) {
-            final Pulse assumed = new Pulse(own.term(), true, 0, 0, timeoutNs / 2, timeoutNs / 2, List.of());
-            member.followersAt(earlierEnd).forEach(id -> others.putIfAbsent(id, assumed));
-        }
         return others;
     }
 }

@@ -66,11 +66,6 @@ public final class ClusterMember implements AutoCloseable {
         }
 
         @Override
-        public List<Integer> followersAt(final long position) {
-            return upkeep.followersAt(position);
-        }
-
-        @Override
         public void fallSilent() {
             cycle.givesWay(true);
         }

@@ -193,7 +193,8 @@ public final class LedgerService implements ClusteredService {
 
     /**
      * Asks this node to switch the cluster to newer rules, right after the next command. Only the leader does
-     * it; the request ends with its term. <b>Members and standbys that lack these rules stop.</b> Any thread.
+     * it; the request ends with its term, and restored books ignore it until they are opened.
+     * <b>Members and standbys that lack these rules stop.</b> Any thread.
      */
     public void upgrade(final RulesVersion rules) {
         wantedRules = rules;
@@ -323,7 +324,7 @@ public final class LedgerService implements ClusteredService {
      */
     private void sendCheckpoint(final long now) {
         if (ledger.checkpoints().isDue(ledger.sequence())) {
-            offer(nextRules == null ? own.checkpoint(ledger.checkpoints()) : own.upgrade(nextRules));
+            offer(nextRules == null || ledger.lineage().isClosed() ? own.checkpoint(ledger.checkpoints()) : own.upgrade(nextRules));
             nextRules = null;
         }
         scheduleCheckpoint(now);

@@ -39,17 +39,6 @@ record Followers(Map<Integer, Long> positions, List<Integer> down) {
         return answer == null ? -1 : answer.leader();
     }
 
-    /** Asks once for the other members that are up and have written the log to a position; empty also without an answer. */
-    static List<Integer> at(final UpkeptMember leader, final long position) {
-        final MembersQuery.Answer answer = answer(leader);
-        if (answer == null || answer.leader() != leader.id()) {
-            return List.of();
-        }
-        final List<Integer> down = of(answer, leader.silenceNs()).down();
-        return answer.members().stream().filter(member -> member.position() >= position).map(MembersQuery.Member::id)
-            .filter(id -> id != leader.id() && !down.contains(id)).toList();
-    }
-
     /** Position that all members have reached that are up. */
     long slowest() {
         return positions.values().stream().mapToLong(Long::longValue).min().orElse(0);

@@ -76,11 +76,6 @@ public final class Upkeep implements Agent, AutoCloseable {
         requests.add(() -> purgeOnRequest(forced, whenDone));
     }
 
-    /** Ids of the other members that are up and have written the log to a position, as this leader sees them. Waits. Any thread. */
-    public List<Integer> followersAt(final long position) {
-        return Followers.at(member, position);
-    }
-
     /** Ids of the members that are down, as this leader sees them; empty also if that is unknown. Waits. Any thread. */
     public List<Integer> absent() {
         final Followers followers = Followers.ask(member);

@@ -55,15 +55,15 @@ public final class LoggedSettings {
     public void require(final DirectBuffer buffer, final int offset, final int length) {
         final byte[] lines = new byte[length - Integer.BYTES];
         buffer.getBytes(offset + Integer.BYTES, lines);
-        final String differences = differences(Parameters.decode(lines));
+        final String differences = differences(own, Parameters.decode(lines));
         if (!differences.isEmpty()) {
             throw new StateException(differences + ". This node could answer otherwise than the others, so it does not join. Correct its"
                 + " settings, empty its directory, and start it again");
         }
     }
 
-    /** Names each setting that differs from the parameters of the leader's ledger; empty = none does. */
-    public String differences(final Map<String, String> logged) {
+    /** Names each setting that differs between the parameters of this node and of another; empty = none does. */
+    public static String differences(final Map<String, String> own, final Map<String, String> logged) {
         return Stream.concat(own.keySet().stream(), logged.keySet().stream()).distinct()
             .filter(name -> !value(own, name).equals(value(logged, name)))
             .map(name -> NAMES.getOrDefault(name, "ledger." + name.replace('_', '-')) + " is " + value(own, name) + " here, but "

@@ -55,7 +55,7 @@ class ClockTest {
                     Await.until("time", () -> System.nanoTime() - setNs > HEEDED_NS);
                     witness.awaitLoad();
                     assertEquals(leader, cluster.awaitLeader(), offset);
-                    cluster.member(leader).tell("may-step-down");
+                    cluster.member(leader).tell("sees-all");
                 }
             }
             final ChaosOracle oracle = cluster.judge(List.of(client));

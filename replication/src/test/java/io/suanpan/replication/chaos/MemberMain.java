@@ -22,7 +22,6 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.SemanticVersion;
@@ -131,7 +130,7 @@ final class MemberMain {
                     case "lose" -> LossyNetwork.lose(Integer.parseInt(words[1]));
                     case "stage" -> SNAPSHOTS.stage(StagedStream.Stage.valueOf(words[1]));
                     case "snapshot" -> Await.until(line, running::requestSnapshot);
-                    case "may-step-down" -> Await.until(line, MemberMain::mayStepDown);
+                    case "sees-all" -> Await.until(line, () -> running.leads() && running.absent().isEmpty());
                     case "held" -> SNAPSHOTS.awaitHeld();
                     case "written" -> Await.until(line, () -> running.snapshots() > 0 && !running.service().isWritingSnapshot());
                     default -> throw new IllegalArgumentException(line);
@@ -142,12 +141,6 @@ final class MemberMain {
             // The other end is gone, which is an end, too.
         }
         isToEnd = true;
-    }
-
-    private static boolean mayStepDown() {
-        final CompletableFuture<String> obstacle = new CompletableFuture<>();
-        running.watch().stepDown(obstacle::complete);
-        return obstacle.join() == null;
     }
 
     private static void read(final String[] words) {

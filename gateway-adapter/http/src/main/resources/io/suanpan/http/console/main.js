@@ -125,15 +125,7 @@ function trouble({ stop, error, obstacle, metrics }) {
   if (metrics?.get('suanpan_read_only') > 0) {
     return ['bad', t('The node refuses payments'), t('A disk is nearly full. Payments continue when there is room.')];
   }
-  return metrics && waitingRules(metrics);
-}
-
-function waitingRules(metrics) {
-  const [rules, newest] = ['suanpan_rules_version', 'suanpan_rules_newest_version'].map(name => metrics.get(name));
-  const faults = rules < newest && use('/v1/rules', 60000).data?.known_faults;
-  return faults && ['warn', t('Newer rules wait'), [
-    t('The ledger follows version {0}. Run “suanpan upgrade” for version {1}.', rules, newest),
-    faults.length > 0 && [' ', t('It fixes: {0}.', faults.join('; '))]]];
+  return null;
 }
 
 function banner(node) {

@@ -58,7 +58,6 @@ export default {
   'Fee rule': '费率规则',
   'Fee rule does not exist': '费率规则不存在',
   'Frozen:': '已冻结：',
-  'It fixes: {0}.': '新版修正：{0}。',
   'Key accepted: {0}': '密钥已启用：{0}',
   'Key revoked: {0}': '密钥已吊销：{0}',
   'Key {0}': '密钥 {0}',
@@ -70,7 +69,6 @@ export default {
   'Name': '名称',
   'Needs an operator': '需人工处理',
   'Never: the order is cancelled.': '不会出款：订单已取消。',
-  'Newer rules wait': '有更新的规则等待启用',
   'Newer rules were requested': '已请求切换到新规则',
   'Newest first': '最新在前',
   'There was no end-of-day run yet. “suanpan night” reconciles, settles and checks the bank.':
@@ -96,7 +94,6 @@ export default {
   'The build has changed from {0} to {1}': '程序版本已从 {0} 变为 {1}',
   'The leader was asked to step down': '已请求主节点让位',
   'The ledger follows version {0} of the rules': '账本已采用第 {0} 版规则',
-  'The ledger follows version {0}. Run “suanpan upgrade” for version {1}.': '账本当前使用第 {0} 版规则。运行“suanpan upgrade”可切换到第 {1} 版。',
   'The list of members changes.': '成员列表正在变更。',
   'The members are {0}': '成员列表为 {0}',
   'The merchant keeps': '商户实得',

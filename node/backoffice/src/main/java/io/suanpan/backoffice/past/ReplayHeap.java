@@ -1,7 +1,6 @@
 package io.suanpan.backoffice.past;
 
 import io.suanpan.engine.ledger.LedgerContext;
-import io.suanpan.engine.ledger.books.BookSizes;
 import java.util.Locale;
 
 /** Check that the ledgers of a replay fit into the heap. Without it, the JVM ends during their allocation, and names no remedy. */
@@ -19,24 +18,15 @@ public final class ReplayHeap {
      * @throws PastFailedException if it does not
      */
     public static LedgerContext checked(final LedgerContext context) {
-        require(context.sizes(), 1);
-        return context;
-    }
-
-    /**
-     * Checks that a number of ledgers fit at the same time.
-     *
-     * @throws PastFailedException if they do not
-     */
-    public static void require(final BookSizes sizes, final int ledgers) {
-        final long needed = ledgers * sizes.bytes();
+        final long needed = context.sizes().bytes();
         final long heap = Runtime.getRuntime().maxMemory();
         if (needed + LEAST_SPARE_BYTES > heap) {
             throw new PastFailedException(String.format(Locale.ROOT,
-                "memory: this replay needs %,d MiB for the tables of %s, but the heap has %,d MiB. Run it with SUANPAN_HEAP=%dm,"
+                "memory: this replay needs %,d MiB for the tables of the ledger, but the heap has %,d MiB. Run it with SUANPAN_HEAP=%dm,"
                     + " on a machine that has so much free memory",
-                needed >> MIB_SHIFT, ledgers == 1 ? "the ledger" : ledgers + " ledgers", heap >> MIB_SHIFT,
+                needed >> MIB_SHIFT, heap >> MIB_SHIFT,
                 (needed >> MIB_SHIFT) * 9 / 8 + ADVISED_SPARE_MIB), null);
         }
+        return context;
     }
 }

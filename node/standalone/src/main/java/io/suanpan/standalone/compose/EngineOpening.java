@@ -68,7 +68,7 @@ public final class EngineOpening {
     private SortedMap<String, String> tables = new TreeMap<>();
     private boolean fromGenesis;
     private boolean takesSnapshots;
-    private boolean keepsRestoreMark;
+    private boolean keepsRules;
     private boolean sendsNoCommand;
     private Consumer<SnapshotPhase> snapshotPhases = phase -> {};
     private final HistoryDamage damage = new HistoryDamage();
@@ -144,16 +144,19 @@ public final class EngineOpening {
         return this;
     }
 
-    /** For a task that takes no payments: a backup, a standby or a seed keeps its mark, so that its next start closes the books. */
-    public EngineOpening keepingRestoreMark() {
-        keepsRestoreMark = true;
+    /** For a task that takes no payments: the books do not switch to the newest rules. */
+    public EngineOpening keepingRules() {
+        keepsRules = true;
         return this;
     }
 
-    /** For a task that sends no command. It may open a member's directory, whose journal then stays as it is. */
+    /**
+     * For a task that sends no command. It may open a member's directory, whose journal then stays as it is. A backup, a standby or a
+     * seed keeps its mark, so that its next start closes the books.
+     */
     public EngineOpening sendingNoCommand() {
         sendsNoCommand = true;
-        return this;
+        return keepingRules();
     }
 
     /** Sets the receiver of a snapshot's phases. */
@@ -250,7 +253,7 @@ public final class EngineOpening {
                     history == null ? ledger : ledger.conclude().remembersAll(true), log, history, choice, snapshotter, trim, data);
                 requireSameBooks(engine, choice);
                 if (!isOfMember) { // these can journal a command
-                    closeIfRestored(engine);
+                    closeOrSwitch(engine);
                     grow(engine, settings.sizes(journaled));
                 }
                 if (history != null && history.lost() > 0) {
@@ -287,18 +290,21 @@ public final class EngineOpening {
         return takesSnapshots ? settings.archiveTo() : null;
     }
 
-    /** The act comes before all other commands. The mark goes only when the journal has the act on disk. */
-    private void closeIfRestored(final NodeEngine engine) {
+    /**
+     * Makes restored books read-only, and switches all others to the newest rules. Restored books switch when they are opened, so that
+     * lost commands get their first results again. The mark goes only when the journal has the act on disk.
+     */
+    private void closeOrSwitch(final NodeEngine engine) {
         try {
-            if (!(keepsRestoreMark && RestoreMark.exists(data)) && OwnParts.isRestored(data, ownArchive(), engine.host())) {
-                if (engine.engine().status().ledger().rules().has(RuleChange.IDENTITY)) {
-                    engine.engine().execute(Act.RESTORED.command());
-                    engine.engine().forceLog();
-                } else {
-                    LoggerFactory.getLogger(EngineOpening.class)
-                        .warn("THIS DIRECTORY COMES FROM A BACKUP, so payments may be missing. The node"
-                            + " takes payments all the same, because its rules have no read-only state; see suanpan upgrade");
-                }
+            final boolean isRestored = !(sendsNoCommand && RestoreMark.exists(data))
+                && OwnParts.isRestored(data, ownArchive(), engine.host());
+            final boolean canClose = engine.host().rules().has(RuleChange.IDENTITY);
+            if (!keepsRules && !engine.engine().isAwaitingOpening() && !(isRestored && canClose)) {
+                engine.engine().upgrade();
+            }
+            if (isRestored && engine.host().rules().has(RuleChange.IDENTITY)) {
+                engine.engine().execute(Act.RESTORED.command());
+                engine.engine().forceLog();
                 RestoreMark.remove(data);
             }
             LineageNote.writeAll(data, engine.host().lineage());

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Logs changes of the service that clients get: read-only mode, overload, the book date and the rules. Single thread. */
-public final class ServiceWatch {
+final class ServiceWatch {
     private static final long QUIET_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Consumer<String> warnings;
@@ -40,21 +40,11 @@ public final class ServiceWatch {
         }
     }
 
-    /** Tells when newer rules wait, and when the version changes. */
     void onRules(final RulesVersion rules) {
         if (rules != lastRules) {
             lastRules = rules;
-            news.accept("The ledger follows the rules of " + describe(rules));
+            news.accept("The ledger follows version " + rules.number() + " of the rules");
         }
-    }
-
-    /** Message for operators about the rules that a ledger follows, and newer ones that wait. */
-    public static String describe(final RulesVersion rules) {
-        if (rules == RulesVersion.NEWEST) {
-            return "version " + rules.number() + ", the newest of this build";
-        }
-        return "version " + rules.number() + ". Version " + RulesVersion.NEWEST.number() + " waits for `suanpan upgrade`"
-            + (rules.faults().isEmpty() ? "" : ", and fixes: " + String.join("; ", rules.faults()));
     }
 
     /** Warns at most once a minute. */
