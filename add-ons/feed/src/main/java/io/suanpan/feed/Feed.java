@@ -72,7 +72,11 @@ final class Feed {
      * @return false = it was stopped while it waited for another feed
      */
     boolean start(final Sink sink) throws IOException, InterruptedException {
-        load(sink.open(settings.forgets()));
+        final Cursor cursor = sink.open(settings.forgets());
+        if (cursor == null && own != null && !(sink instanceof SharedSink) && !settings.forgets() && !settings.from().isEvent()) {
+            source.requireNeverRestored();
+        }
+        load(cursor);
         if (sink instanceof SharedSink shared) {
             if (shared.wasFenced() && !settings.forgets() && !settings.isOnce() && !awaitTurn(shared)) {
                 return false;

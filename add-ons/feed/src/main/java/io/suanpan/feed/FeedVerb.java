@@ -105,7 +105,7 @@ public final class FeedVerb extends Verb {
         description = "Trusted certificates of the webhook, or of its certificate authority (PEM).")
     private Path trust;
 
-    @Option(names = "--insecure", order = RARE, description = "Allow a webhook without TLS on another machine.")
+    @Option(names = "--insecure", order = RARE, description = "Allow Kafka or a webhook without TLS on another machine.")
     private boolean isInsecure;
 
     private final OutputStream standardOutput;
@@ -176,13 +176,16 @@ public final class FeedVerb extends Verb {
         final boolean isWebhook = to.startsWith("https:") || to.startsWith("http:");
         require(isKafka || isWebhook || to.equals("-"), "--to: must be " + KafkaSettings.FORM + ", https://HOST/PATH or -");
         require(isKafka || kafkaConfig == null, "--kafka-config: is only for --to kafka://");
-        require(isWebhook || (batch == null && trust == null && !isInsecure), "--batch, --trust and --insecure: are only for webhooks");
+        require(isWebhook || (batch == null && trust == null), "--batch and --trust: are only for webhooks");
+        require(isWebhook || isKafka || !isInsecure, "--insecure: is only for Kafka and webhooks");
         require(isWebhook || headers == null, "--headers: is only for webhooks");
         require(isWebhook || toSetAside.isEmpty(), "--set-aside: is only for webhooks");
         require(toSetAside.stream().allMatch(id -> Cursor.parse(id) != null), "--set-aside: must be the id of an event, as in the log");
         try {
             if (isKafka) {
                 final KafkaSettings kafka = KafkaSettings.of(to, kafkaConfig);
+                require(isInsecure || !kafka.isExposed(), "--to: anybody on the network could read these payments."
+                    + " Set security.protocol=SSL or SASL_SSL in --kafka-config, or add --insecure");
                 name = name == null ? kafka.topic() : name;
                 return new KafkaSink(kafka, directory(notes));
             }

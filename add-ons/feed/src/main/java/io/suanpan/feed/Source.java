@@ -199,6 +199,14 @@ final class Source implements AutoCloseable {
         }
     }
 
+    /** For a feed that finds no file with its cursor. A restore loses that file, and with it the only sign of lost events. */
+    void requireNeverRestored() {
+        if (LineageNote.ofData(files.directory()).epoch() != 0) {
+            throw VerbException.failed("the books were restored, and this feed has no cursor, so its receiver can have events that they"
+                + " lack. Start once with --from ID, the id of the receiver's last event; or with --restart if it has none", null);
+        }
+    }
+
     private static VerbException otherBooks(final String sign) {
         return VerbException.failed("the books are foreign or have gone back: " + sign + CURE, null);
     }

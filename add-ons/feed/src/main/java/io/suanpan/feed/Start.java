@@ -34,6 +34,11 @@ record Start(Cursor cursor, int bookDate) {
         throw VerbException.badInput("--from: must be beginning, now, a book date such as 2026-12-01, or the id of an event; is " + text);
     }
 
+    /** Whether this is the id of an event, which the books must have. */
+    boolean isEvent() {
+        return cursor != null && !cursor.equals(Cursor.BEGINNING);
+    }
+
     /** Whether a replay from a snapshot reaches this place. */
     boolean follows(final SnapshotFacts snapshot) {
         return cursor != null ? snapshot.sequence() <= cursor.wholeSequence() : bookDate == 0 || snapshot.bookDate() < bookDate;

@@ -26,6 +26,7 @@ import io.suanpan.engine.state.Lineage;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.OrderStream;
 import io.suanpan.feed.format.Cursor;
+import io.suanpan.feed.sink.KafkaSettings;
 import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.entry.JournalPlace;
 import io.suanpan.journal.file.JournalFile;
@@ -35,6 +36,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -242,6 +244,22 @@ class FeedTest {
         requireRefusal(data, "--to - --once --name shop", "restored to sequence " + (sequence - 1));
         LineageNote.write(data.resolve("journal"), new Lineage(identity, 1, sequence, 0, true));
         assertEquals(List.of(), once(data, "--name shop"));
+
+        final List<String> all = once(data, "");
+        for (final String from : List.of("beginning", "now")) {
+            requireRefusal(data, "--to - --once --name lost --from " + from, "the books were restored, and this feed has no cursor");
+        }
+        assertEquals(List.of(), once(data, "--name lost --from " + Events.idOf(all.get(all.size() - 1))));
+        assertEquals(all, once(data, "--name new --restart"));
+    }
+
+    @Test
+    void shouldKnowWhenKafkaWouldGetEventsWithoutTls() throws IOException {
+        final String remote = "kafka://127.0.0.1:9092,kafka.example:9092/payments";
+        assertTrue(KafkaSettings.of(remote, null).isExposed());
+        assertFalse(KafkaSettings.of(remote, Files.writeString(home.resolve("kafka"), "security.protocol=SSL", StandardCharsets.UTF_16))
+            .isExposed());
+        assertFalse(KafkaSettings.of("kafka://localhost:9092,[::1]:9092/payments", null).isExposed());
     }
 
     @Test

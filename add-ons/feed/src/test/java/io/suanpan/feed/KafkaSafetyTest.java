@@ -4,10 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.suanpan.engine.process.FreePorts;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
@@ -39,7 +35,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** Topics that lose records, and feeds that compete, on real brokers. */
 @Tag(Campaign.LONG)
@@ -164,22 +159,14 @@ class KafkaSafetyTest {
                 PATIENT + "process.roles=broker\nnode.id=" + id + "\nlisteners=PLAINTEXT://127.0.0.1:" + (port + id)));
         }
         until("three brokers run", () -> admin.describeCluster().nodes().get().size() == 3);
-        final Logger logger = (Logger) LoggerFactory.getLogger("io.suanpan.feed.sink.TopicSetup");
-        final ListAppender<ILoggingEvent> warnings = new ListAppender<>();
-        warnings.start();
-        logger.setLevel(Level.WARN);
-        logger.addAppender(warnings);
-        open.push(() -> logger.detachAppender(warnings));
 
         assertTrue(once("keyed").contains("is compacted"));
-        assertEquals("", once("unsafe"));
+        final String message = once("unsafe");
         for (final String cure : List.of("from 1 to 3", "min.insync.replicas=2", "election.enable=false", "cleanup.policy=compact")) {
-            assertTrue(warnings.list.toString().contains(cure), warnings.list::toString);
+            assertTrue(message.contains(cure), message);
         }
-        warnings.list.clear();
         assertEquals("", once("safe"));
         assertEquals("", once("safe"));
-        assertEquals(List.of(), warnings.list);
         awaitAll("safe");
     }
 

@@ -66,6 +66,12 @@ public record KafkaSettings(String servers, String topic, Map<String, Object> pr
         return all;
     }
 
+    /** Whether events would cross a network without TLS, although the user has not chosen that. It is Kafka's default. */
+    public boolean isExposed() {
+        return !properties.containsKey("security.protocol")
+            && !Stream.of(servers.split(",")).allMatch(server -> server.matches("(" + WebhookSink.LOOPBACK + "):\\d+"));
+    }
+
     /** Topic with the cursor. */
     public String cursorTopic() {
         return topic + ".cursor";

@@ -44,9 +44,7 @@ final class KafkaTopics implements AutoCloseable {
 
     /** Creates the topics that are missing, and checks the others. Returns whether the cursor's topic was there. */
     boolean prepare() throws IOException, InterruptedException {
-        final TopicSetup setup = new TopicSetup(admin);
-        setup.prepare(settings.topic(), false);
-        return setup.prepare(settings.cursorTopic(), true);
+        return new TopicSetup(admin).prepare(settings);
     }
 
     /** Whether anything was ever written to the topic of events. */

@@ -3,6 +3,7 @@ package io.suanpan.feed.sink;
 import static io.suanpan.feed.sink.KafkaTopics.await;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +21,7 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Creates and checks the topics of a feed. Kafka does not force its files, so only copies protect a record. An unsafe topic causes a
- * warning and no refusal: release 5dd34a37 has created such topics, and the feed notices when one has lost its end.
- */
+/** Creates the topics of a feed, and refuses unsafe ones. Kafka does not fsync its files, so only replicas protect a record. */
 final class TopicSetup {
     private static final Logger LOG = LoggerFactory.getLogger(TopicSetup.class);
     private static final int COPIES = 3;
@@ -37,6 +35,7 @@ final class TopicSetup {
     private final Admin admin;
     private final int copies;
     private final int confirmedCopies;
+    private final List<String> cures = new ArrayList<>();
 
     TopicSetup(final Admin admin) throws InterruptedException {
         this.admin = admin;
@@ -56,29 +55,40 @@ final class TopicSetup {
         }
     }
 
-    /** Checks a topic, or creates it with one partition. Returns whether it was there. */
-    boolean prepare(final String name, final boolean isCursor) throws IOException, InterruptedException {
+    /** Checks both topics, or creates them. Returns whether the cursor's topic was there. */
+    boolean prepare(final KafkaSettings settings) throws IOException, InterruptedException {
+        prepare(settings.topic(), false);
+        final boolean wasThere = prepare(settings.cursorTopic(), true);
+        if (!cures.isEmpty()) {
+            throw new IOException("Kafka could lose records of the feed. " + String.join(". ", cures));
+        }
+        return wasThere;
+    }
+
+    private boolean prepare(final String name, final boolean isCursor) throws IOException, InterruptedException {
         try {
             final int found = await(admin.describeTopics(List.of(name)).allTopicNames()).get(name).partitions().get(0).replicas().size();
-            warnIf(found < copies, name, "Increase its replicas from " + found + " to " + copies + " with kafka-reassign-partitions.sh");
+            cureIf(found < copies, name, "increase its replicas from " + found + " to " + copies + " with kafka-reassign-partitions.sh");
             checkSettings(name, isCursor);
             return true;
         } catch (final UnknownTopicOrPartitionException e) {
             final Map<String, String> safe = new HashMap<>(Map.of(IN_SYNC, Integer.toString(confirmedCopies)));
             safe.putAll(isCursor ? Map.of(CLEANUP, COMPACT, "segment.bytes", Integer.toString(CURSOR_SEGMENT_BYTES))
                 : Map.of(CLEANUP, "delete"));
-            create(new NewTopic(name, 1, (short) copies), safe);
+            create(new NewTopic(name, 1, (short) copies), safe, isCursor);
             return false;
         }
     }
 
-    private void create(final NewTopic topic, final Map<String, String> safe) throws InterruptedException {
+    private void create(final NewTopic topic, final Map<String, String> safe, final boolean isCursor)
+        throws IOException, InterruptedException {
         try {
             safe.put(UNCLEAN, "false");
             await(admin.createTopics(List.of(topic.configs(safe))).all());
         } catch (final PolicyViolationException e) { // a hosted Kafka can keep this setting to itself
             safe.remove(UNCLEAN);
             await(admin.createTopics(List.of(topic.configs(safe))).all());
+            checkSettings(topic.name(), isCursor);
         }
         LOG.info("Created the topic {} with a replication factor of {}", topic.name(), copies);
     }
@@ -89,16 +99,16 @@ final class TopicSetup {
         try {
             config = await(admin.describeConfigs(List.of(topic)).all()).get(topic);
         } catch (final AuthorizationException | UnsupportedVersionException e) {
-            LOG.warn("Cannot check the settings of the topic {}; that needs the right DescribeConfigs: {}", name, e.getMessage());
-            return;
+            throw new IOException("cannot check whether the topic " + name + " is safe: " + e.getMessage()
+                + ". Give the feed's user the right DescribeConfigs", e);
         }
         final String cleanup = value(config, CLEANUP, "delete");
         if (!isCursor && cleanup.contains(COMPACT)) {
             throw new IOException("the topic " + name + " is compacted, but events have no key. Set " + CLEANUP + "=delete");
         }
-        warnIf(isCursor && !cleanup.equals(COMPACT), name, "Set " + CLEANUP + '=' + COMPACT);
-        warnIf(Integer.parseInt(value(config, IN_SYNC, "1")) < confirmedCopies, name, "Set " + IN_SYNC + '=' + confirmedCopies);
-        warnIf(Boolean.parseBoolean(value(config, UNCLEAN, "false")), name, "Set " + UNCLEAN + "=false");
+        cureIf(isCursor && !cleanup.equals(COMPACT), name, "set " + CLEANUP + '=' + COMPACT);
+        cureIf(Integer.parseInt(value(config, IN_SYNC, "1")) < confirmedCopies, name, "set " + IN_SYNC + '=' + confirmedCopies);
+        cureIf(Boolean.parseBoolean(value(config, UNCLEAN, "false")), name, "set " + UNCLEAN + "=false");
     }
 
     private static String value(final Config config, final String name, final String usual) {
@@ -106,9 +116,9 @@ final class TopicSetup {
         return entry == null || entry.value() == null ? usual : entry.value();
     }
 
-    private static void warnIf(final boolean isUnsafe, final String name, final String cure) {
+    private void cureIf(final boolean isUnsafe, final String name, final String cure) {
         if (isUnsafe) {
-            LOG.warn("THE TOPIC {} CAN LOSE RECORDS. {}", name, cure);
+            cures.add("For the topic " + name + ", " + cure);
         }
     }
 }

@@ -19,6 +19,9 @@ import org.slf4j.LoggerFactory;
  * shrink while they fail, and grow again while they succeed.
  */
 public final class WebhookSink implements Sink {
+    /** Pattern of the hosts that events reach without a network. */
+    static final String LOOPBACK = "localhost|127(\\.\\d+){3}|\\[::1]";
+
     private static final Logger LOG = LoggerFactory.getLogger(WebhookSink.class);
     private static final long FIRST_PAUSE_MS = 200;
     private static final long MOST_PAUSE_MS = 60_000;
@@ -81,7 +84,7 @@ public final class WebhookSink implements Sink {
         if (url.getHost() == null || url.getUserInfo() != null || url.getPort() > 0xFFFF) {
             throw new IllegalArgumentException("--to: must be https://HOST[:PORT]/PATH, without a user or password");
         }
-        if (!url.getScheme().equals("https") && !isInsecure && !url.getHost().matches("localhost|127(\\.\\d+){3}|\\[::1]")) {
+        if (!url.getScheme().equals("https") && !isInsecure && !url.getHost().matches(LOOPBACK)) {
             throw new IllegalArgumentException("--to: anybody on the network could read these payments. Use https://, or add --insecure");
         }
         return url;
