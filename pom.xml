@@ -69,6 +69,7 @@
         <checkstyle.version>12.3.1</checkstyle.version>
         <chronicle-core.version>2026.5</chronicle-core.version>
         <chronicle-queue.version>2026.4</chronicle-queue.version>
+        <commons-io.version>2.22.0</commons-io.version>
         <config.version>1.4.10</config.version>
         <disruptor.version>4.0.0</disruptor.version>
         <duckdb.version>2.0.0.1</duckdb.version>
@@ -367,6 +368,11 @@
                 <groupId>info.picocli</groupId>
                 <artifactId>picocli</artifactId>
                 <version>${picocli.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>commons-io</groupId>
+                <artifactId>commons-io</artifactId>
+                <version>${commons-io.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.typesafe</groupId>

@@ -11,7 +11,7 @@
 
     <artifactId>suanpan-settings</artifactId>
     <name>Suanpan :: settings</name>
-    <description>Reads users' files of settings.</description>
+    <description>Reads users' text, and their files of settings.</description>
 
     <dependencies>
         <dependency>
@@ -21,6 +21,10 @@
         <dependency>
             <groupId>com.typesafe</groupId>
             <artifactId>config</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>commons-io</groupId>
+            <artifactId>commons-io</artifactId>
         </dependency>
         <dependency>
             <groupId>io.suanpan</groupId>

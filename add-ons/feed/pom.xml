@@ -71,6 +71,10 @@
         </dependency>
         <dependency>
             <groupId>io.suanpan</groupId>
+            <artifactId>suanpan-settings</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.suanpan</groupId>
             <artifactId>suanpan-backoffice</artifactId>
         </dependency>
         <dependency>

@@ -14,9 +14,9 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigSyntax;
 import io.suanpan.engine.file.FileLookup;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
-import java.io.StringReader;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -106,15 +106,14 @@ public final class SettingsFile {
             : file + ": " + message;
     }
 
-    /** Opens UTF-8, or UTF-16 with a byte order mark. Comments may be in any charset. */
     private static BufferedReader open(final Path file) throws IOException {
         if (!FileLookup.isRegularFile(file)) {
             throw new SettingsException(file + (FileLookup.exists(file) ? ": is not a file" : ": no such file"), null);
         }
         requireSize(file, Files.size(file));
-        final byte[] bytes = Files.readAllBytes(file);
-        final boolean isUtf16 = bytes.length > 0 && (bytes[0] & 0xFE) == 0xFE;
-        return new BufferedReader(new StringReader(new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)));
+        return new BufferedReader(new TextReader(new ByteArrayInputStream(Files.readAllBytes(file)), StandardCharsets.UTF_8,
+            TextReader.SAVE_AS_UTF_8, MOST_CHARACTERS,
+            (line, what) -> new SettingsException(file + ": line " + line + ": " + what, null)));
     }
 
     private Config parse(final Path file, final String text) {
@@ -141,9 +140,6 @@ public final class SettingsFile {
         } catch (final IOException e) {
             throw new SettingsException(
                 file + ": cannot be read: " + (e instanceof AccessDeniedException ? "access is denied" : e.getMessage()), e);
-        }
-        if (text.indexOf("\0") >= 0) { // a comment would hide the rest
-            throw new SettingsException(file + ": is not UTF-8. Save it with that encoding", null);
         }
         return text.toString();
     }

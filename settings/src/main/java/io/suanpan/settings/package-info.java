@@ -1,4 +1,4 @@
-/** Reader of users' files in HOCON, for the node, the adapters and the back office. Any thread. */
+/** Readers of users' text and of their files in HOCON, for the node, the adapters and the back office. */
 @Internal
 package io.suanpan.settings;
 

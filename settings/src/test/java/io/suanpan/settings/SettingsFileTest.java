@@ -48,10 +48,18 @@ class SettingsFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "GBK", "UTF-16", "x-UTF-16LE-BOM"})
+    @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "X-UTF-32LE-BOM"})
     void shouldReadBehindAComment(final String charset) throws IOException {
         final Path file = Files.writeString(home.resolve("node.conf"), "# 账本\rdata = books\r", Charset.forName(charset));
         assertEquals("books", SettingsFile.read(file, Assertions::fail).getString("data"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"GBK", "UTF-16LE", "UTF-16BE"})
+    void shouldRefuseAnotherCharset(final String charset) throws IOException {
+        final Path file = Files.writeString(home.resolve("node.conf"), "# node\r\ndata = 账本\r\n", Charset.forName(charset));
+        final String message = assertThrows(SettingsException.class, () -> SettingsFile.read(file, Assertions::fail)).getMessage();
+        assertTrue(message.startsWith(file + ": line " + (charset.equals("GBK") ? 2 : 1)) && message.endsWith("save it as UTF-8"), message);
     }
 
     private Path including(final String name) throws IOException {

@@ -11,7 +11,6 @@ import io.suanpan.node.cli.VerbException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -103,7 +102,7 @@ public final class SqlVerb extends Verb {
         if (query != null) {
             query.lines().forEach(line -> all.addAll(splitter.add(line)));
         } else {
-            try (InputFile input = InputFile.open(file == null ? Path.of("/dev/stdin") : file, StandardCharsets.UTF_8)) {
+            try (InputFile input = InputFile.open(file == null ? Path.of("/dev/stdin") : file)) {
                 for (String line = input.reader().readLine(); line != null; line = input.reader().readLine()) {
                     all.addAll(splitter.add(line));
                 }

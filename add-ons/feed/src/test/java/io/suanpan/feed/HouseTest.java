@@ -7,6 +7,6 @@ class HouseTest extends HouseRules {
     HouseTest() {
         super("feed", "io.suanpan.engine..", "io.suanpan.access..", "io.suanpan.journal..", "io.suanpan.snapshot..", "io.suanpan.text..",
             "io.suanpan.backoffice..", "io.suanpan.standalone.notes..", "io.suanpan.node..", "io.suanpan.replication.member..",
-            "org.apache.kafka..");
+            "io.suanpan.settings..", "org.apache.kafka..");
     }
 }

@@ -221,7 +221,7 @@ class KafkaTest {
         RunningFeed.requireRefusal(books.data, options, "Authentication failed");
         Files.writeString(file, properties.replace("protocol", "protcol"));
         RunningFeed.requireRefusal(books.data, options, "security.protcol is no property");
-        Files.writeString(file, properties, StandardCharsets.UTF_16);
+        Files.writeString(file, properties, StandardCharsets.UTF_16LE);
         RunningFeed.requireRefusal(books.data, options, "is not UTF-8");
         Files.delete(file);
         RunningFeed.requireRefusal(books.data, options, "must be a readable file");

@@ -1,5 +1,6 @@
 package io.suanpan.node.exec;
 
+import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.past.ReadOnlyException;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.command.CommandBatch;
@@ -8,15 +9,17 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.host.Resend;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.Submitter;
+import io.suanpan.settings.TextReader;
 import io.suanpan.text.CommandParser;
 import io.suanpan.text.RecordTexts;
 import io.suanpan.text.TextFault;
 import io.suanpan.text.TextLine;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -33,12 +36,13 @@ import java.util.stream.IntStream;
  */
 public final class Script {
     private static final long RETRY_NS = TimeUnit.MICROSECONDS.toNanos(100);
+    private static final int LINE_CHARACTERS = 16 << 20;
     /** A result counts the rows of an order in one byte. */
     private static final int ROWS_OF_AN_ORDER = 255;
 
     private final Submitter engine;
     private final ScriptClock clock;
-    private final LineReader lines;
+    private final InputStream in;
     private final AnswerWriter answers;
     private final CommandParser parser = new CommandParser(true);
     private final CommandBatch batch = new CommandBatch(CommandBatch.MAX_COMMANDS);
@@ -59,7 +63,7 @@ public final class Script {
     public Script(final Submitter engine, final ScriptClock clock, final InputStream in, final OutputStream out) {
         this.engine = engine;
         this.clock = clock;
-        this.lines = new LineReader(in);
+        this.in = in;
         this.answers = new AnswerWriter(out);
     }
 
@@ -99,18 +103,20 @@ public final class Script {
     public void run() throws BadLineException, ScriptFailedException, InterruptedException {
         answers.start();
         try {
-            while (answers.failure() == null && lines.next()) {
+            final BufferedReader lines = new BufferedReader(new TextReader(in, StandardCharsets.UTF_8,
+                "a script must be plain text in UTF-8", LINE_CHARACTERS, (line, what) -> new BadInputException(what)));
+            for (String line; answers.failure() == null && (line = lines.readLine()) != null;) {
                 lineNumber++;
-                if (!lines.isBlank()) {
-                    runLine(parser.parse(lines.bytes(), lines.offset(), lines.length(), batch));
+                final String request = line.startsWith("\uFEFF") ? line.substring(1) : line; // between files that were joined
+                if (!request.isBlank()) {
+                    final byte[] bytes = request.getBytes(StandardCharsets.UTF_8);
+                    runLine(parser.parse(bytes, 0, bytes.length, batch));
                 }
             }
-        } catch (final TextFault fault) {
-            throw badLine(Objects.requireNonNullElse(lines.otherKind(), fault.getMessage()), fault);
-        } catch (final LineReader.LineTooLongException e) {
+        } catch (final BadInputException e) {
             lineNumber++;
             throw badLine(e.getMessage(), e);
-        } catch (final ReadOnlyException e) {
+        } catch (final TextFault | ReadOnlyException e) {
             throw badLine(e.getMessage(), e);
         } catch (final IOException e) {
             throw new ScriptFailedException("cannot read the script: " + e.getMessage(), e);

@@ -16,6 +16,7 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -83,8 +84,17 @@ class ScriptTest {
 
     @Test
     void shouldNameAnotherCharset() {
-        assertEquals("line 1: is UTF-16; save the script as UTF-8",
-            assertThrows(BadLineException.class, () -> run("{\0'\0o\0")).getMessage());
+        assertTrue(assertThrows(BadLineException.class, () -> run("{\0'\0o\0")).getMessage().contains("UTF-16 without a byte order mark"));
+    }
+
+    @Test
+    void shouldReadByTheMarkAndApplyEachLineBeforeInvalidBytes() throws Exception {
+        final String line = "{\"op\":\"open_account\",\"id\":1}\n";
+        new Script(ring, clock, new ByteArrayInputStream(line.getBytes(StandardCharsets.UTF_16)), out).run();
+        final InputStream latin = new ByteArrayInputStream((line + line + "é\n" + line).getBytes(StandardCharsets.ISO_8859_1));
+        assertEquals("line 3: contains bytes that are not UTF-8; a script must be plain text in UTF-8",
+            assertThrows(BadLineException.class, () -> new Script(ring, clock, latin, out).run()).getMessage());
+        assertEquals(3, written().lines().count());
     }
 
     @Test
@@ -233,8 +243,8 @@ class ScriptTest {
                 return ' ';
             }
         };
-        assertEquals("line 1: is longer than 16777216 bytes", assertThrows(BadLineException.class,
-            () -> new Script(ring, clock, endless, out).run()).getMessage());
+        assertEquals("line 1: is longer than the limit of 16777216 characters; check that this is the right file",
+            assertThrows(BadLineException.class, () -> new Script(ring, clock, endless, out).run()).getMessage());
     }
 
     private void run(final String script) throws Exception {

@@ -1,8 +1,11 @@
 package io.suanpan.feed.sink;
 
 import io.suanpan.engine.file.FileLookup;
+import io.suanpan.settings.TextReader;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
+import java.io.InputStream;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -17,14 +20,11 @@ final class SettingsFile {
         if (!FileLookup.isRegularFile(file) || !Files.isReadable(file) || Files.size(file) > MOST_BYTES) {
             throw new IllegalArgumentException(option + ": " + file + " must be a readable file of at most 1 MiB");
         }
-        try {
-            final String text = Files.readString(file);
-            if (text.indexOf(0) < 0) {
-                return text.startsWith("\uFEFF") ? text.substring(1) : text;
-            }
-        } catch (final CharacterCodingException e) {
-            // See the exception below.
+        final StringWriter text = new StringWriter();
+        try (InputStream in = Files.newInputStream(file)) {
+            new TextReader(in, StandardCharsets.UTF_8, TextReader.SAVE_AS_UTF_8, MOST_BYTES,
+                (line, what) -> new IllegalArgumentException(file + ", line " + line + ": " + what)).transferTo(text);
         }
-        throw new IllegalArgumentException(file + ": is not UTF-8. Save it with that encoding");
+        return text.toString();
     }
 }

@@ -5,10 +5,10 @@ import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.input.InputLimits;
 import io.suanpan.backoffice.input.MapSettings;
+import io.suanpan.backoffice.input.StatedCharset;
 import io.suanpan.backoffice.input.TableForm;
 import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 /**
  * Reader of a bank's statements in camt.053, camt.054 or MT940, which it tells apart by their content. An archive can have several.
  *
- * @param charset  that of MT940, unless a file is plainly Unicode
+ * @param charset  that of MT940
  * @param balances the bank's own codes of balances, with the standard ones that they stand for
  */
-public record BankFiles(Charset charset, Map<String, String> balances) {
+public record BankFiles(StatedCharset charset, Map<String, String> balances) {
     /** Reader without a map. */
-    public static final BankFiles USUAL = new BankFiles(StandardCharsets.ISO_8859_1, CamtFile.USUAL_BALANCES);
+    public static final BankFiles USUAL = new BankFiles(StatedCharset.ofMap(StandardCharsets.UTF_8), CamtFile.USUAL_BALANCES);
 
     private enum Balance {
         OPENING, CLOSING
@@ -38,12 +38,17 @@ public record BankFiles(Charset charset, Map<String, String> balances) {
         final Map<String, String> balances = new HashMap<>(map.has("balances") ? Map.of() : USUAL.balances);
         map.words("balances", Balance.class).meanings()
             .forEach((code, meaning) -> balances.put(code, meaning == Balance.OPENING ? "OPBD" : "CLBD"));
-        return new BankFiles(map.has("charset") ? map.charset("charset") : USUAL.charset, balances);
+        return new BankFiles(StatedCharset.ofMap(map.charset("charset")), balances);
+    }
+
+    /** Reader without a map of its own, for files that come in place of a bank's table. */
+    public static BankFiles like(final TableForm table) {
+        return new BankFiles(table.stated(), USUAL.balances);
     }
 
     /** Whether a file begins like one of these formats. */
     public static boolean isOne(final Path file) throws IOException {
-        final String start = InputFile.start(parts(file).get(0));
+        final String start = InputFile.start(USUAL.parts(file).get(0));
         return Mt940File.isOne(start) || (start.startsWith("<") && start.contains("BkToCstmr"));
     }
 
@@ -76,9 +81,9 @@ public record BankFiles(Charset charset, Map<String, String> balances) {
         return statements;
     }
 
-    private static List<InputFile.Part> parts(final Path file) throws IOException {
-        final List<InputFile.Part> parts = InputFile.parts(file, "(?i)\\.(xml|c5[34]|sta|swi|(mt)?940)$");
-        return parts.get(0).entry() != null ? parts : InputFile.parts(file, "(?i)(?<!\\.pdf)$");
+    private List<InputFile.Part> parts(final Path file) throws IOException {
+        final List<InputFile.Part> parts = InputFile.parts(file, charset.charset(), "(?i)\\.(xml|c5[34]|sta|swi|(mt)?940)$");
+        return parts.get(0).entry() != null ? parts : InputFile.parts(file, charset.charset(), "(?i)(?<!\\.pdf)$");
     }
 
     /** A pipe can be opened only once. */

@@ -12,7 +12,6 @@ import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -50,7 +49,7 @@ record BillSheet(Channel channel, NightDirectory directory, LocalDate date) {
             return;
         }
         final List<List<String>> rows = new ArrayList<>();
-        try (InputFile text = InputFile.open(file(), StandardCharsets.UTF_8)) {
+        try (InputFile text = InputFile.open(file())) {
             for (final CsvTable table = CsvTable.open(text, COLUMNS); table.next();) {
                 rows.add(IntStream.range(0, COLUMNS.size()).mapToObj(table.cells()::text).collect(Collectors.toList()));
             }

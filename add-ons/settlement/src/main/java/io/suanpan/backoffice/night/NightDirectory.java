@@ -11,7 +11,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -186,7 +185,7 @@ final class NightDirectory implements Closeable {
         if (!FileLookup.exists(file)) {
             return;
         }
-        try (InputFile text = InputFile.open(file, StandardCharsets.UTF_8)) {
+        try (InputFile text = InputFile.open(file)) {
             long number = 1;
             for (String line = text.reader().readLine(); line != null; line = text.reader().readLine(), number++) {
                 final String decision = line.strip();

@@ -5,7 +5,6 @@ import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -67,7 +66,7 @@ public record NightResults(NightPlan plan, LocalDate date, long ledger) {
             return new Excerpt(title, List.of(columns), rows, -1);
         }
         long count = 0;
-        try (InputFile text = InputFile.open(file, StandardCharsets.UTF_8)) {
+        try (InputFile text = InputFile.open(file)) {
             for (CsvTable table = CsvTable.open(text, List.of(columns[0])); table.next();) { // an earlier release has written fewer columns
                 final List<String> row = Stream.of(columns).map(table::column).map(column -> column < 0 ? "" : table.cells().text(column))
                     .toList();

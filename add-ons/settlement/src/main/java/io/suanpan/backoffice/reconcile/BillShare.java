@@ -6,7 +6,6 @@ import io.suanpan.backoffice.input.CsvTable;
 import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.reconcile.bill.BillRow;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +28,7 @@ public record BillShare(int own, Map<String, Integer> clusters) {
     /** Reads a table with the cluster of each shop. */
     public static BillShare read(final Path shops, final int own) throws IOException {
         final Map<String, Integer> clusters = new HashMap<>();
-        try (InputFile text = InputFile.open(shops, StandardCharsets.UTF_8)) {
+        try (InputFile text = InputFile.open(shops)) {
             final CsvTable table = CsvTable.open(text, List.of(SCOPE, CLUSTER));
             final int scope = table.column(SCOPE);
             final int cluster = table.column(CLUSTER);

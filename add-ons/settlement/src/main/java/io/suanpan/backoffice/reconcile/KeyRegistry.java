@@ -9,7 +9,6 @@ import io.suanpan.backoffice.sort.SortedLines;
 import io.suanpan.engine.command.Id128;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -57,7 +56,7 @@ final class KeyRegistry implements Closeable {
     }
 
     private void read(final ReconcileProgress progress) throws IOException {
-        try (InputFile text = InputFile.open(context.keys().registry(), StandardCharsets.UTF_8)) {
+        try (InputFile text = InputFile.open(context.keys().registry())) {
             final CsvTable table = CsvTable.open(text, List.of(TRANSFER, NUMBER));
             final int transfer = table.column(TRANSFER);
             final int number = table.column(NUMBER);

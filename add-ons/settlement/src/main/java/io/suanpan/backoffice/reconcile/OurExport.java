@@ -15,7 +15,6 @@ import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.ledger.books.PostingRole;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -89,10 +88,10 @@ final class OurExport {
     static long read(final ReconcileSettings context, final Bill bill, final Path file, final ReconcileProgress progress,
         final Listener listener)
         throws IOException {
-        try (InputFile text = InputFile.open(file, StandardCharsets.UTF_8);
+        try (InputFile text = InputFile.open(file);
             CsvRecords records = CsvRecords.open(text, ',', '"', CommentStrategy.SKIP)) {
             if (!records.next()) {
-                throw new BadInputException(text.name() + ": has no header");
+                throw new BadInputException(text.name() + ": has no header" + text.reading());
             }
             final OurExport export = new OurExport(context, bill, text, records.record().getFields(), listener);
             export.readAll(records, progress);

@@ -191,7 +191,7 @@ class ReconcileVerbTest {
         "--bill WECHAT                                    | Missing required option: '--format=FORMAT",
         "--bill WECHAT --format swift                     | Invalid value for option '--format'",
         "--bill WECHAT --format csv                       | --format csv needs --map",
-        "--bill WECHAT --format wechat --map MAP          | the known ones are scope, scopes",
+        "--bill WECHAT --format wechat --map MAP          | the known ones are charset, scope, scopes",
         "--bill BANK --format wechat                      | bank.csv: is not a bill of WeChat Pay",
         "--bill NOWHERE --format wechat                   | nowhere: cannot be read",
         "--bill WECHAT --format csv --map NOWHERE         | nowhere: cannot be read",

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.InputFile;
+import io.suanpan.backoffice.input.StatedCharset;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.client.Command;
@@ -13,7 +14,9 @@ import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.Reason;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +46,8 @@ class BankFormsTest extends OnLedger {
         final LocalDate date = books.cut();
         assertEquals(0, books.settlement().run(date).problems());
         books.settlement().rewrite(date, true);
-        try (InputFile file = InputFile.open(books.home.resolve("out/payouts-" + date + '.' + type), InputFile.CHINESE)) {
+        try (InputFile file = InputFile.open(books.home.resolve("out/payouts-" + date + '.' + type),
+            StatedCharset.ofMap(InputFile.CHINESE), "")) {
             assertEquals(List.of("序号,户名,账号,金额,用途", "1,\"茶, $1{bank}\",001,1.01,货款" + books.number(date, 1),
                 "2,Shop 2,002,2.02,货款" + books.number(date, 2), "合计,2,,3.03,"), file.reader().lines().toList());
         }
@@ -52,6 +56,22 @@ class BankFormsTest extends OnLedger {
         assertThrows(BadInputException.class, () -> books.answer(answer.replace("3.03", "4.03")));
         new BankAnswers(books.client, books.plan()).apply(Files.writeString(books.home.resolve("answer"), answer, InputFile.CHINESE));
         assertEquals(List.of(101L, 202L), List.of(books.paid(), books.free(books.account(2))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"GBK", "windows-1252"})
+    void shouldSendNoMisreadNameToTheBank(final String charset) throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY + ", merchants-charset = " + charset).merchants(1);
+        books.list(List.of(books.rows().get(0).replace("Shop 1", "Café Müller")));
+        books.pay(1, 101);
+        final LocalDate date = books.cut();
+        final String message = assertThrows(BadInputException.class, () -> books.settlement().run(date)).getMessage();
+        assertTrue(message.contains("is valid UTF-8") && message.contains("merchants-charset"), message);
+
+        final Path list = books.home.resolve("merchants.csv");
+        Files.writeString(list, Files.readString(list), Charset.forName(charset));
+        assertEquals(0, books.settlement().run(date).problems());
+        assertTrue(Files.readString(books.home.resolve("out/payouts-" + date + ".csv")).contains("Café Müller"));
     }
 
     @Test

@@ -34,7 +34,7 @@ public final class BadInputException extends RuntimeException {
     }
 
     /** Control characters become blanks, so that a file cannot write to the terminal. */
-    private static String shorten(final String text, final int most) {
+    static String shorten(final String text, final int most) {
         final String start = text.length() <= most ? text : text.substring(0, text.offsetByCodePoints(most, -1)) + "...";
         return start.replaceAll("\\p{Cc}", " ");
     }

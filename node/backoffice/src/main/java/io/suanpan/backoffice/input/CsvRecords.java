@@ -47,8 +47,7 @@ public final class CsvRecords implements Closeable {
             .maxFieldSize(InputLimits.CELL_CHARACTERS).maxRecordSize(InputLimits.LINE_CHARACTERS));
         return new CsvRecords(text.name(), CsvReader.builder().fieldSeparator(separator).quoteCharacter(quote)
             .commentStrategy(comments).allowExtraFields(true).allowMissingFields(true).allowExtraCharsAfterClosingQuote(false)
-            .maxBufferSize(2 * InputLimits.LINE_CHARACTERS).build(handler,
-                new Ended(new TrimmedQuotes(text.reader(), separator, quote, comments != CommentStrategy.NONE))));
+            .trimWhitespacesAroundQuotes(true).maxBufferSize(2 * InputLimits.LINE_CHARACTERS).build(handler, new Ended(text.reader())));
     }
 
     /**

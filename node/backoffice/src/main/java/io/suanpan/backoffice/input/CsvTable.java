@@ -16,6 +16,8 @@ import java.util.stream.Collectors;
  */
 public final class CsvTable {
     private static final String SEPARATORS = ",;\t|";
+    /** Characters of a header in a message, which must have room for the charset. */
+    private static final int MOST_OF_HEADER = 600;
     /** Stands for all rows of a sheet without a header. It is no valid row, and no footer. */
     private static final CsvRecord NO_HEADER = CsvReader.builder().ofSingleCsvRecord("\ufffd");
     private static final Pattern LINE_BREAKS = Pattern.compile("[\\r\\n]+");
@@ -171,7 +173,7 @@ public final class CsvTable {
             }
         }
         if (best == null) {
-            throw new BadInputException(file + ": has no header");
+            throw new BadInputException(file + ": has no header" + text.reading());
         }
         titles.remove(best);
         header = Cells.names(best.getFields());
@@ -183,7 +185,8 @@ public final class CsvTable {
     private void requireColumns(final List<String> required) {
         for (final String name : required) {
             if (column(name) < 0) {
-                throw new BadInputException(file, cells.line(), "must have a column " + name + "; has " + String.join(", ", header));
+                throw new BadInputException(file, cells.line(), "must have a column " + name + "; has "
+                    + BadInputException.shorten(String.join(", ", header), MOST_OF_HEADER) + text.reading());
             }
         }
     }

@@ -3,6 +3,7 @@ package io.suanpan.backoffice.input;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -16,12 +17,14 @@ final class FixedRows extends RowText {
 
     private final BufferedReader lines;
     private final TableForm form;
+    private final Charset charset;
     private final boolean countsBytes;
 
     FixedRows(final Reader text, final TableForm form) {
         this.lines = new BufferedReader(text);
         this.form = form;
-        countsBytes = !form.charset().name().startsWith("UTF") && form.charset().canEncode();
+        charset = form.stated().charset();
+        countsBytes = !form.stated().isUnicode() && charset.canEncode();
     }
 
     @Override
@@ -36,8 +39,7 @@ final class FixedRows extends RowText {
             int end = start;
             int left = width;
             for (; left > 0 && end < line.length(); end = line.offsetByCodePoints(end, 1)) {
-                left -= countsBytes && line.charAt(end) > '~' ? Character.toString(line.codePointAt(end)).getBytes(form.charset()).length
-                    : 1;
+                left -= countsBytes && line.charAt(end) > '~' ? Character.toString(line.codePointAt(end)).getBytes(charset).length : 1;
             }
             final String cell = line.substring(start, end);
             start = Math.min(line.length(), end + form.gap());

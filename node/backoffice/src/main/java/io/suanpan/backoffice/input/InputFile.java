@@ -1,8 +1,10 @@
 package io.suanpan.backoffice.input;
 
 import com.typesafe.config.Config;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.settings.SettingsException;
 import io.suanpan.settings.SettingsFile;
+import io.suanpan.settings.TextReader;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.Closeable;
@@ -14,9 +16,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -27,9 +27,6 @@ public final class InputFile implements Closeable {
     /** Charset of Chinese files. It includes GBK and GB2312. */
     public static final Charset CHINESE = Charset.forName("GB18030");
 
-    private static final Pattern DECLARATION = Pattern.compile("\\s*<\\?xml[^>]{0,100}encoding\\s*=\\s*[\"']([^\"'>]{1,40})");
-    private static final Pattern FOREIGN_LINE = Pattern.compile("[\\x80-\\xff][^\\r\\n]*+");
-    private static final char FIRST_OF_THREE_BYTES = 0x800;
     private static final int TAR_MAGIC_OFFSET = 257;
     private static final Map<String, String> NO_TEXT = Map.of(
         "\u00d0\u00cf\u0011\u00e0", "a document of a spreadsheet or office program; use the original file, or save it as CSV or xlsx",
@@ -44,6 +41,7 @@ public final class InputFile implements Closeable {
     /** Null = this is a workbook. */
     private final Unpacked bytes;
     private final BufferedReader reader;
+    private final String reading;
 
     /**
      * File, or one of several in a ZIP archive.
@@ -52,16 +50,17 @@ public final class InputFile implements Closeable {
      */
     public record Part(Path file, String entry) {}
 
-    private InputFile(final String name, final Unpacked bytes, final Reader source) {
+    private InputFile(final String name, final Unpacked bytes, final Reader source, final String reading) {
         this.name = name;
+        this.reading = reading;
         this.bytes = bytes;
         this.source = source;
         this.reader = new BufferedReader(source);
     }
 
     /** Files of an archive whose names have a pattern, in any folder. Anything else, also an archive without such files, is one part. */
-    public static List<Part> parts(final Path file, final String pattern) throws IOException {
-        final List<String> names = ZipEntries.names(file);
+    public static List<Part> parts(final Path file, final Charset charset, final String pattern) throws IOException {
+        final List<String> names = ZipEntries.names(file, charset);
         final List<Part> parts = names.stream().filter(Pattern.compile(pattern).asPredicate()).map(name -> new Part(file, name)).toList();
         if (parts.size() > InputLimits.XML_NAMES) {
             throw new BadInputException(file + ": has more than the limit of " + InputLimits.XML_NAMES + " files; unpack it first");
@@ -70,26 +69,53 @@ public final class InputFile implements Closeable {
     }
 
     /**
-     * Opens a text with lines, or a workbook as CSV. The caller must close it.
+     * Opens a text with lines in UTF-8, or a workbook as CSV. The caller must close it.
      *
-     * @param charset charset of the text, unless it is plainly UTF-8 or UTF-16
      * @throws BadInputException if the file cannot be read or is no text, or an archive does not contain exactly one
      */
-    public static InputFile open(final Path file, final Charset charset) throws IOException {
-        return TableForm.of(charset, AmountForm.PLAIN).open(file);
+    public static InputFile open(final Path file) throws IOException {
+        return open(file, StatedCharset.UTF_8, "");
     }
 
-    /** As {@link #open(Path, Charset)}, for one sheet of a workbook; empty = all visible ones. */
-    public static InputFile open(final Path file, final Charset charset, final String sheet) throws IOException {
+    /** As {@link #open(Path)}, in another charset, and for one sheet of a workbook; empty = all visible ones. */
+    public static InputFile open(final Path file, final StatedCharset charset, final String sheet) throws IOException {
         return new TableForm(charset, CsvTable.Dialect.USUAL, AmountForm.PLAIN, List.of(), List.of(), 0, sheet).open(file);
     }
 
     static InputFile open(final Part part, final TableForm form) throws IOException {
-        if (part.entry() == null && ZipEntries.names(part.file()).contains(WorkbookRows.BOOK)) {
-            return new InputFile(part.file().toString(), null, new WorkbookRows(part.file(), form));
+        if (isWorkbook(part)) {
+            return new InputFile(part.file().toString(), null, new WorkbookRows(part.file(), form), "");
         }
-        final InputFile text = open(part, form.charset(), "csv");
-        return form.widths().isEmpty() ? text : new InputFile(text.name, text.bytes, new FixedRows(text.source, form));
+        requireOneReading(part, form.stated());
+        final InputFile text = open(part, form.stated(), "csv");
+        return form.widths().isEmpty() ? text : new InputFile(text.name, text.bytes, new FixedRows(text.source, form), text.reading);
+    }
+
+    private static boolean isWorkbook(final Part part) throws IOException {
+        return part.entry() == null && ZipEntries.names(part.file(), StandardCharsets.UTF_8).contains(WorkbookRows.BOOK);
+    }
+
+    /** Most text in UTF-8 is also valid in GBK or a code page, where it has other letters. A pipe can be read only once. */
+    private static void requireOneReading(final Part part, final StatedCharset stated) throws IOException {
+        if (stated.isUnicode() || !FileLookup.isRegularFile(part.file())) {
+            return;
+        }
+        final Unpacked bytes = Unpacked.open(part, stated.charset(), "csv");
+        boolean isAscii = true;
+        try (bytes; TextReader text = decode(bytes, bytes.name(), StatedCharset.UTF_8, Long.MAX_VALUE)) {
+            final char[] chars = new char[Unpacked.BUFFER_BYTES];
+            for (int read = 0; read >= 0 && !text.hasMark(); read = text.read(chars)) {
+                for (int i = 0; i < read; i++) {
+                    isAscii &= chars[i] <= Byte.MAX_VALUE;
+                }
+            }
+        } catch (final BadInputException e) { // it is not UTF-8, or has a fault that its reader reports
+            return;
+        }
+        if (!isAscii) {
+            throw new BadInputException(bytes.name() + ": is valid UTF-8, and would have other letters in " + stated.charset().name()
+                + "; save it as UTF-8 with a byte order mark" + (stated.setting().isEmpty() ? "" : ", or " + stated.cure()));
+        }
     }
 
     /** Opens an XML file, in the charset that it declares. It may be one line of any length. The caller must close it. */
@@ -99,17 +125,20 @@ public final class InputFile implements Closeable {
 
     /** As {@link #openXml(Path)}, for one file of an archive. */
     public static InputFile openXml(final Part part) throws IOException {
-        return open(part, StandardCharsets.UTF_8, "xml");
+        return open(part, StatedCharset.UTF_8, "xml");
     }
 
     /** Opens JSON, whose lines can be whole requests with their answers. The caller must close it. */
     public static InputFile openJson(final Path file) throws IOException {
-        return open(new Part(file, null), StandardCharsets.UTF_8, "ndjson");
+        return open(new Part(file, null), StatedCharset.UTF_8, "ndjson");
     }
 
-    /** The first characters of a file in any charset, by which its format is known. */
+    /** The first characters of a file in any charset, by which its format is known; empty for a workbook. */
     public static String start(final Part part) throws IOException {
-        try (InputFile text = open(part, TableForm.of(StandardCharsets.ISO_8859_1, AmountForm.PLAIN))) {
+        if (isWorkbook(part)) {
+            return "";
+        }
+        try (InputFile text = open(part, new StatedCharset(StandardCharsets.ISO_8859_1, ""), "csv")) {
             return text.peek().stripLeading();
         }
     }
@@ -117,7 +146,7 @@ public final class InputFile implements Closeable {
     /** Reads a column map or a plan. */
     public static Config settings(final Path file) {
         try {
-            return SettingsFile.readForeign(file, each -> open(each, StandardCharsets.UTF_8).reader());
+            return SettingsFile.readForeign(file, each -> open(each).reader());
         } catch (final SettingsException e) {
             throw new BadInputException(e.getMessage());
         }
@@ -125,21 +154,23 @@ public final class InputFile implements Closeable {
 
     /** Opens the bytes of a file, unpacked but not decoded, for a checksum. The caller must close them, and limit the lines. */
     public static InputStream openBytes(final Path file) {
-        return Unpacked.open(new Part(file, null), "csv");
+        return Unpacked.open(new Part(file, null), StandardCharsets.UTF_8, "csv");
     }
 
-    private static InputFile open(final Part file, final Charset charset, final String extension) throws IOException {
-        final boolean xml = extension.equals("xml");
-        final Unpacked bytes = Unpacked.open(file, extension);
+    private static InputFile open(final Part file, final StatedCharset charset, final String extension) throws IOException {
+        final Unpacked bytes = Unpacked.open(file, charset.charset(), extension);
         try {
             final InputStream in = new BufferedInputStream(bytes, Unpacked.BUFFER_BYTES);
             in.mark(Unpacked.BUFFER_BYTES);
             final String start = new String(in.readNBytes(Unpacked.BUFFER_BYTES), StandardCharsets.ISO_8859_1);
             in.reset();
             requireText(bytes.name(), start);
-            return new InputFile(bytes.name(), bytes,
-                new StrictReader(in, charsetOf(start, xml ? declared(bytes.name(), start) : charset), bytes.name(),
-                    extension.equals("csv") ? InputLimits.LINE_CHARACTERS : Long.MAX_VALUE));
+            final StatedCharset stated = extension.equals("xml")
+                ? new StatedCharset(XmlFile.declared(bytes.name(), start), "the encoding of its XML declaration") : charset;
+            final TextReader text = decode(in, bytes.name(), stated,
+                extension.equals("csv") ? InputLimits.LINE_CHARACTERS : Long.MAX_VALUE);
+            return new InputFile(bytes.name(), bytes, text,
+                " (read as " + text.charset().name() + (text.hasMark() ? ")" : "; if that is wrong, " + stated.cure() + ")"));
         } catch (final BadInputException e) {
             bytes.close();
             throw e;
@@ -157,41 +188,14 @@ public final class InputFile implements Closeable {
         });
     }
 
-    private static Charset declared(final String name, final String start) {
-        final Matcher declaration = DECLARATION.matcher(start);
-        try {
-            // A declaration that can be read like this is not in UTF-16, whatever it says.
-            return !declaration.lookingAt() || declaration.group(1).toUpperCase(Locale.ROOT).startsWith("UTF-16") ? StandardCharsets.UTF_8
-                : Charset.forName(declaration.group(1));
-        } catch (final IllegalArgumentException e) {
-            throw new BadInputException(name, 1, "the encoding " + BadInputException.quote(declaration.group(1))
-                + " is not known; save the file as UTF-8");
-        }
+    private static TextReader decode(final InputStream in, final String name, final StatedCharset stated, final long mostCharacters)
+        throws IOException {
+        return new TextReader(in, stated.charset(), stated.cure(), mostCharacters, (line, what) -> new BadInputException(name, line, what));
     }
 
-    /** Finds the charset from the first bytes, which are given as characters. */
-    private static Charset charsetOf(final String start, final Charset stated) {
-        if (stated.name().startsWith("UTF-32")) {
-            return stated;
-        }
-        if (start.startsWith("\u00ff\u00fe") || (start.indexOf(0) == 1 && start.indexOf(0, 2) == 3)) {
-            return StandardCharsets.UTF_16LE;
-        }
-        if (start.startsWith("\u00fe\u00ff") || (start.indexOf(0) == 0 && start.indexOf(0, 1) == 2)) {
-            return StandardCharsets.UTF_16BE;
-        }
-        return start.startsWith("\u00ef\u00bb\u00bf") || isUtf8(start, stated) ? StandardCharsets.UTF_8 : stated;
-    }
-
-    /**
-     * Whether the first line that is not ASCII is UTF-8. Other charsets hardly ever form valid UTF-8, except that one Chinese
-     * character can look like a sequence of two bytes.
-     */
-    private static boolean isUtf8(final String start, final Charset stated) {
-        final Matcher foreign = FOREIGN_LINE.matcher(start);
-        final String line = foreign.find() ? ZipEntries.decode(foreign.group(), StandardCharsets.UTF_8) : null;
-        return line != null && ((stated.canEncode() && stated.newEncoder().maxBytesPerChar() == 1)
-            || line.chars().anyMatch(c -> c >= FIRST_OF_THREE_BYTES));
+    /** End of a message about a header that was not found. It names the charset, which can be the cause. */
+    public String reading() {
+        return reading;
     }
 
     /** Name of the file in messages: its path; for a ZIP archive, also the path within it. */

@@ -1,7 +1,6 @@
 package io.suanpan.backoffice.input;
 
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,14 +13,14 @@ import java.util.stream.Stream;
  * @param gap    blanks between columns of fixed widths
  * @param sheet  name of a workbook's sheet; empty = all visible ones
  */
-public record TableForm(Charset charset, CsvTable.Dialect dialect, AmountForm amounts, List<String> header, List<Integer> widths, int gap,
-    String sheet) {
+public record TableForm(StatedCharset stated, CsvTable.Dialect dialect, AmountForm amounts, List<String> header, List<Integer> widths,
+    int gap, String sheet) {
     private static final List<String> SETTINGS = List.of("charset", "delimiter", "quote", "comments", "skip-records", "decimal-mark",
         "header",
         "widths", "gap", "sheet");
 
     /** A usual file with a header. */
-    public static TableForm of(final Charset charset, final AmountForm amounts) {
+    public static TableForm of(final StatedCharset charset, final AmountForm amounts) {
         return new TableForm(charset, CsvTable.Dialect.USUAL, amounts, List.of(), List.of(), 0, "");
     }
 
@@ -32,9 +31,9 @@ public record TableForm(Charset charset, CsvTable.Dialect dialect, AmountForm am
             map.flag("comments"),
             map.number("skip-records", 0));
         final boolean point = map.choice("decimal-mark", "point", "comma").equals("point");
-        final TableForm form = new TableForm(map.charset("charset"), dialect, !map.has("decimal-mark") ? AmountForm.PLAIN
-            : point ? AmountForm.POINT : AmountForm.COMMA, map.texts("header"), map.numbers("widths"), map.number("gap", 0),
-            map.text("sheet", ""));
+        final TableForm form = new TableForm(StatedCharset.ofMap(map.charset("charset")), dialect,
+            !map.has("decimal-mark") ? AmountForm.PLAIN : point ? AmountForm.POINT : AmountForm.COMMA, map.texts("header"),
+            map.numbers("widths"), map.number("gap", 0), map.text("sheet", ""));
         map.require(dialect.skip() >= 0, "skip-records must not be negative");
         map.require(dialect.separator() != dialect.quote() && dialect.separator() != '#' && dialect.quote() != '#',
             "delimiter and quote must differ, and cannot be #");

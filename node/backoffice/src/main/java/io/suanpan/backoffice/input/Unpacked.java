@@ -8,6 +8,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,15 +45,15 @@ final class Unpacked extends InputStream {
         this.name = file.toString();
     }
 
-    /** Opens a file. In an archive with several files, it takes the one with the extension. */
-    static Unpacked open(final InputFile.Part part, final String extension) {
+    /** Opens a file. In an archive with several files, it takes the one with the extension. Their names have the charset. */
+    static Unpacked open(final InputFile.Part part, final Charset charset, final String extension) {
         final Path file = part.file();
         if (!Files.isReadable(file) || FileLookup.isDirectory(file)) {
             throw new BadInputException(file + ": cannot be read");
         }
         final Unpacked unpacked = new Unpacked(file);
         try {
-            unpacked.start(part.entry(), extension);
+            unpacked.start(part.entry(), charset, extension);
             return unpacked;
         } catch (final IOException e) {
             unpacked.close();
@@ -63,7 +64,7 @@ final class Unpacked extends InputStream {
         }
     }
 
-    private void start(final String named, final String extension) throws IOException {
+    private void start(final String named, final Charset charset, final String extension) throws IOException {
         packed = new Counted(new FileInputStream(file.toFile()));
         totalBytes = Files.size(file);
         in = new BufferedInputStream(packed, BUFFER_BYTES);
@@ -75,9 +76,9 @@ final class Unpacked extends InputStream {
         } else if (isZip(magic)) {
             in.close();
             zip = ZipEntries.open(file);
-            entry = named == null ? ZipEntries.choose(file, zip, extension) : ZipEntries.files(file, zip).stream()
+            entry = named == null ? ZipEntries.choose(file, zip, charset, extension) : zip.stream()
                 .filter(each -> each.getName().equals(named)).findFirst().orElseThrow(() -> new ZipException(named + " is missing"));
-            name = file + "!" + ZipEntries.name(entry);
+            name = file + "!" + ZipEntries.name(entry, charset);
             totalBytes = entry.getSize();
             requireSize(name, totalBytes, Math.min(entry.getCompressedSize(), Files.size(file)));
             in = zip.getInputStream(entry);

@@ -2,6 +2,9 @@ package io.suanpan.backoffice.input;
 
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringReader;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,7 +55,8 @@ public final class XmlFile {
         final String message = String.join(" or ", messages);
         final String start = text.peek();
         if (!start.stripLeading().startsWith("<")) {
-            throw new BadInputException(text.name() + ": must be " + message + " in XML; begins with " + BadInputException.quote(start));
+            throw new BadInputException(text.name() + ": must be " + message + " in XML; begins with " + BadInputException.quote(start)
+                + text.reading());
         }
         final XmlFile opened = new XmlFile(text.name());
         opened.start(text.reader(), start.length() - start.stripLeading().length(), start.stripLeading().startsWith("<?xml"));
@@ -82,15 +86,35 @@ public final class XmlFile {
         if (declared && text.skip(blanks) != blanks) { // XML allows nothing before its declaration, but editors add blank lines
             throw new BadInputException(file + ": cannot be read");
         }
+        try {
+            xml = parser(new Metered(text));
+        } catch (final XMLStreamException e) {
+            throw refusal(e);
+        }
+    }
+
+    /**
+     * Charset in the declaration of a file whose first bytes are given as characters. The parser does not get the bytes themselves,
+     * because it replaces invalid ones silently in most charsets.
+     */
+    static Charset declared(final String file, final String start) {
+        try {
+            return Charset
+                .forName(Objects.requireNonNullElse(parser(new StringReader(start.stripLeading())).getCharacterEncodingScheme(), "UTF-8"));
+        } catch (final XMLStreamException e) { // the parser of the whole file reports it
+            return StandardCharsets.UTF_8;
+        } catch (final IllegalArgumentException e) {
+            throw new BadInputException(file, 1, "the encoding " + BadInputException.quote(String.valueOf(e.getMessage()))
+                + " is not known; correct the XML declaration");
+        }
+    }
+
+    private static XMLStreamReader parser(final Reader text) throws XMLStreamException {
         final XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
         factory.setProperty(XMLConstants.ACCESS_EXTERNAL_DTD, "");
-        try {
-            xml = factory.createXMLStreamReader(new Metered(text));
-        } catch (final XMLStreamException e) {
-            throw refusal(e);
-        }
+        return factory.createXMLStreamReader(text);
     }
 
     /** Moves to the next child of the current element. Returns false, and leaves the element, if there is none. */

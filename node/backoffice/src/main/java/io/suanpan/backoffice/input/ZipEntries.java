@@ -3,8 +3,6 @@ package io.suanpan.backoffice.input;
 import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.CharBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,11 +19,12 @@ import java.util.zip.ZipFile;
 final class ZipEntries {
     private static final Pattern ADDED = Pattern.compile("(.*/)?(__MACOSX/.*|\\.[^/]*|thumbs\\.db|desktop\\.ini|[^/]*汇总[^/]*)|.*/",
         Pattern.CASE_INSENSITIVE);
+    private static final Pattern FOREIGN_BYTES = Pattern.compile("\\p{ASCII}*+[\\x80-\\xff][\\x00-\\xff]*");
     private static final int MOST_LISTED = 5;
 
     private ZipEntries() {}
 
-    /** Opens an archive. Names stay bytes, because few programs say which charset they have used. */
+    /** Opens an archive. Names stay bytes: they only choose a file, so one in another charset does no harm. */
     static ZipFile open(final Path file) throws IOException {
         try {
             return new ZipFile(file.toFile(), StandardCharsets.ISO_8859_1);
@@ -38,37 +37,38 @@ final class ZipEntries {
         }
     }
 
-    static ZipEntry choose(final Path file, final ZipFile zip, final String extension) {
+    static ZipEntry choose(final Path file, final ZipFile zip, final Charset charset, final String extension) {
         if (zip.getEntry("[Content_Types].xml") != null || zip.getEntry("mimetype") != null) {
             throw new BadInputException(file + ": is a document of a spreadsheet or office program; use the original file, or save it as "
                 + extension.toUpperCase(Locale.ROOT));
         }
-        final List<? extends ZipEntry> files = files(file, zip);
+        final List<? extends ZipEntry> files = files(file, zip, charset);
         final List<? extends ZipEntry> fitting = files.size() == 1 ? files
-            : files.stream().filter(entry -> name(entry).toLowerCase(Locale.ROOT).endsWith("." + extension)).toList();
+            : files.stream().filter(entry -> name(entry, charset).toLowerCase(Locale.ROOT).endsWith("." + extension)).toList();
         if (fitting.size() != 1) {
             throw new BadInputException(file + ": must contain exactly one " + extension.toUpperCase(Locale.ROOT)
-                + " file, not counting overviews; contains " + files.stream().limit(MOST_LISTED).map(ZipEntries::name).toList()
+                + " file, not counting overviews; contains "
+                + files.stream().limit(MOST_LISTED).map(entry -> name(entry, charset)).toList()
                 + (files.isEmpty() ? "" : ". Unpack it, and name the right file"));
         }
         return fitting.get(0);
     }
 
     /** Files of an archive in the order of their names, without those that were added. */
-    static List<? extends ZipEntry> files(final Path file, final ZipFile zip) {
+    private static List<? extends ZipEntry> files(final Path file, final ZipFile zip, final Charset charset) {
         try {
             Unpacked.requireSize(file.toString(),
                 zip.stream().mapToLong(entry -> Math.min(entry.getSize(), InputLimits.UNPACKED_BYTES + 1)).sum(),
                 file.toFile().length());
-            return zip.stream().filter(entry -> !ADDED.matcher(name(entry)).matches()).sorted(Comparator.comparing(ZipEntry::getName))
-                .toList();
+            return zip.stream().filter(entry -> !ADDED.matcher(name(entry, charset)).matches())
+                .sorted(Comparator.comparing(ZipEntry::getName)).toList();
         } catch (final IllegalArgumentException e) {
             throw new BadInputException(file + ": is damaged: a name or comment in it is not valid; download it again");
         }
     }
 
     /** Names of the files in an archive, as its entries have them; empty = this is no archive, or no regular file. */
-    static List<String> names(final Path file) throws IOException {
+    static List<String> names(final Path file, final Charset charset) throws IOException {
         if (!FileLookup.isRegularFile(file) || !Files.isReadable(file)) {
             return List.of();
         }
@@ -78,29 +78,16 @@ final class ZipEntries {
             }
         }
         try (ZipFile zip = open(file)) {
-            return files(file, zip).stream().map(ZipEntry::getName).toList();
+            return files(file, zip, charset).stream().map(ZipEntry::getName).toList();
         } catch (final IOException e) {
             throw new BadInputException(file + ": is not a complete ZIP archive; download it again");
         }
     }
 
-    /** Name of an entry: UTF-8 as macOS writes it, or GBK as Alipay and Chinese Windows do. */
-    static String name(final ZipEntry entry) {
-        for (final Charset charset : List.of(StandardCharsets.UTF_8, InputFile.CHINESE)) {
-            final String name = decode(entry.getName(), charset);
-            if (name != null) {
-                return name.replace('\\', '/');
-            }
-        }
-        return entry.getName().replace('\\', '/');
-    }
-
-    /** Decodes bytes that are given as characters; null = they are not valid in the charset, or are no bytes. */
-    static String decode(final String bytes, final Charset charset) {
-        try {
-            return charset.newDecoder().decode(StandardCharsets.ISO_8859_1.newEncoder().encode(CharBuffer.wrap(bytes))).toString();
-        } catch (final CharacterCodingException e) {
-            return null;
-        }
+    /** Name of an entry: in UTF-8 if the archive says so, which the JDK has then decoded, or else in the stated charset. */
+    static String name(final ZipEntry entry, final Charset stated) {
+        final String name = entry.getName();
+        return (FOREIGN_BYTES.matcher(name).matches() ? new String(name.getBytes(StandardCharsets.ISO_8859_1), stated) : name)
+            .replace('\\', '/');
     }
 }

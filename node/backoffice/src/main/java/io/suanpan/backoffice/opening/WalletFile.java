@@ -6,6 +6,7 @@ import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.Cells;
 import io.suanpan.backoffice.input.CsvTable;
 import io.suanpan.backoffice.input.InputFile;
+import io.suanpan.backoffice.input.StatedCharset;
 import io.suanpan.backoffice.input.TableForm;
 import io.suanpan.backoffice.input.TotalRows;
 import io.suanpan.client.OpeningBalance;
@@ -46,7 +47,7 @@ public record WalletFile(int ledger, int code, Charset charset, AmountForm form,
      * @throws BadInputException if the rest of the file cannot be read
      */
     public List<String> read(final Path path, final WalletImport wallets, final Progress progress) throws IOException {
-        try (InputFile file = TableForm.of(charset, form).open(path)) {
+        try (InputFile file = TableForm.of(new StatedCharset(charset, "--charset"), form).open(path)) {
             final CsvTable table = CsvTable.open(file, WalletColumns.REQUIRED);
             final WalletColumns columns = new WalletColumns(this, table, file.name());
             final TotalRows totals = columns.totals();

@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Archives, charsets and limits of every reader. */
 class InputFileTest {
@@ -33,7 +36,9 @@ class InputFileTest {
     @Test
     void shouldReadArchivesOfWindowsAndMacOs() throws IOException {
         assertEquals(ROWS, rows(Archives.zip(BYTES, StandardCharsets.UTF_8, "账单/", "__MACOSX/账单/._a.csv", "账单/.DS_Store", "账单/a.csv")));
-        assertEquals(ROWS, rows(Archives.zip(BYTES, InputFile.CHINESE, "账单\\Thumbs.db", "readme.txt", "账单\\明细(汇总).csv", "账单\\明细.CSV")));
+        assertEquals(ROWS, rows(Archives.zip(TEXT.getBytes(InputFile.CHINESE), InputFile.CHINESE, "账单\\Thumbs.db", "readme.txt",
+            "账单\\明细(汇总).csv", "账单\\明细.CSV"), "GBK"));
+        assertEquals(ROWS, rows(Archives.zip(BYTES, InputFile.CHINESE, "账单\\Thumbs.db", "readme.txt", "账单\\明细.CSV")));
         assertEquals(ROWS, rows(join(Archives.gzip(Arrays.copyOf(BYTES, 15)), Archives.gzip(Arrays.copyOfRange(BYTES, 15, BYTES.length)))));
     }
 
@@ -41,6 +46,44 @@ class InputFileTest {
     void shouldFindSeparatorHeaderAndRows() throws IOException {
         assertEquals(ROWS, rows(bytes("sep=;\r\nMy bill;\r\n;\r\n Memo ;ORDER\r\n茶叶;=\"A1\"\r\n;\r\n Memo ;ORDER\r\ntea;A2\t")));
         assertEquals(ROWS, rows(("\uFEFF" + TEXT.replace(',', '\t')).getBytes(StandardCharsets.UTF_16LE)));
+    }
+
+    /** Also a letter far behind the start of a file is never read as another one. */
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "GBK", "windows-1252", "UTF-16LE"})
+    void shouldReadByTheMarkOrInTheStatedCharset(final String stated) throws IOException {
+        final String text = "order,memo\n" + "A1,tea\n".repeat(Unpacked.BUFFER_BYTES / 4) + "A2,Café Müller\n";
+        final List<String> rows = rows(bytes(text));
+        assertEquals("A2 Café Müller", rows.get(rows.size() - 1));
+        assertEquals(rows, rows(text.getBytes(stated), stated));
+        for (final String marked : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
+            assertEquals(rows, rows(("\uFEFF" + text).getBytes(marked), stated));
+        }
+        for (final String[] wrong : new String[][]{{"UTF-8", stated}, {stated, "UTF-8"}}) {
+            if (!stated.equals("UTF-8")) {
+                final String message = assertThrows(BadInputException.class, () -> rows(text.getBytes(wrong[0]), wrong[1])).getMessage();
+                assertTrue(message.contains(wrong[1]) && message.contains("state its charset with --charset"), message);
+            }
+        }
+    }
+
+    @Test
+    void shouldNameTheCharsetWithAHeaderThatIsNotFound() throws IOException {
+        assertRefused(bytes("a,b\n"), "has a, b (read as UTF-8; if that is wrong, state its charset with --charset)");
+        assertRefused("a,b\n".getBytes(StandardCharsets.UTF_16), "has a, b (read as UTF-16BE)");
+        assertEquals(List.of("A1 \uD840\uDC00"), rows(bytes("order,memo\nA1,\uD840\uDC00\n")));
+    }
+
+    @Test
+    void shouldReadXmlStrictlyAsItDeclares() throws IOException {
+        final String xml = "\n<?xml version='1.0' encoding='GBK'?><Document><a>茶叶</a></Document>";
+        try (InputFile text = InputFile.openXml(Files.writeString(home.resolve("file"), xml, InputFile.CHINESE))) {
+            final XmlFile file = XmlFile.open(text, "camt.053");
+            assertTrue(file.nextChild());
+            assertEquals("茶叶", file.element().text());
+        }
+        assertXmlRefused(xml.replace("茶叶", "茶"), "line 2: contains bytes that are not GBK; state its charset with the encoding");
+        assertXmlRefused("<?xml version='1.0' encoding='UTF-16'?><Document/>", "(read as UTF-16;");
     }
 
     /** No cut and no changed bit of an archive gives other rows. */
@@ -70,10 +113,12 @@ class InputFileTest {
     }
 
     @Test
-    void shouldLoseNoRowToAQuote() {
+    void shouldLoseNoRowToAQuote() throws IOException {
         assertRefused(bytes("order,memo\nA1,\"Big sale\nA2,tea\n"), "line 2: a quote is opened and never closed");
         assertRefused(bytes("order,memo\nA1,\"Big sale\nA2,tea\nA3,size 5\"\n"), "line 2: memo: a quote in this cell is closed only in");
         assertRefused(bytes("order,memo\nA1,tea,cake\n"), "line 2: must have 2 columns; has 3");
+        assertEquals(ROWS, rows(bytes("order,memo\n\"A1\" ,\"茶叶\"\t\nA2, \"tea\"\n")));
+        assertRefused(bytes("order,memo\nA1,\"Big\" sale\n"), "line 2: a quote is not closed, or text follows the closing quote");
         assertRefused(bytes("17,tea\norder,memo\nA1,tea\n"), "line 1: looks like a row");
     }
 
@@ -144,8 +189,13 @@ class InputFileTest {
     }
 
     private List<String> rows(final byte[] content) throws IOException {
+        return rows(content, "UTF-8");
+    }
+
+    private List<String> rows(final byte[] content, final String charset) throws IOException {
+        final StatedCharset stated = new StatedCharset(Charset.forName(charset), "--charset");
         final List<String> rows = new ArrayList<>();
-        try (InputFile text = InputFile.open(Files.write(home.resolve("file"), content), StandardCharsets.UTF_8)) {
+        try (InputFile text = InputFile.open(Files.write(home.resolve("file"), content), stated, "")) {
             final CsvTable table = CsvTable.open(text, List.of("order", "memo"));
             while (table.next()) {
                 rows.add(table.cells().text(table.column("order")) + ' ' + table.cells().text(table.column("memo")));

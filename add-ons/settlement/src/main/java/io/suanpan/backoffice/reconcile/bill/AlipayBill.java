@@ -3,7 +3,10 @@ package io.suanpan.backoffice.reconcile.bill;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.Cells;
 import io.suanpan.backoffice.input.InputFile;
+import io.suanpan.backoffice.input.MapSettings;
+import io.suanpan.backoffice.input.StatedCharset;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -48,6 +51,7 @@ public final class AlipayBill implements Bill {
     private final Map<String, Integer> at = new HashMap<>();
     private final ColumnSum fees = new ColumnSum();
     private Shops shops = Shops.UNKNOWN;
+    private Charset charset = InputFile.CHINESE;
     private AlipayLines lines;
     private int shop;
 
@@ -56,14 +60,16 @@ public final class AlipayBill implements Bill {
         this.choice = choice;
     }
 
-    AlipayBill in(final Shops ofMap) {
-        shops = ofMap;
+    AlipayBill with(final MapSettings map) {
+        map.allow("", List.of("scope", "scopes", "charset"));
+        shops = Shops.of(map);
+        charset = map.has("charset") ? map.charset("charset") : charset;
         return this;
     }
 
     @Override
     public InputFile open(final Path file) throws IOException {
-        return InputFile.open(file, InputFile.CHINESE);
+        return InputFile.open(file, StatedCharset.ofMap(charset), "");
     }
 
     @Override

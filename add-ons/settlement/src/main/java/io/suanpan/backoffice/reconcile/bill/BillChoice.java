@@ -28,8 +28,8 @@ public record BillChoice(BillFormat format, Path map, Bill.AmountChoice amount) 
             throw new BadInputException("--ledger: bills of Alipay are in " + AlipayBill.CURRENCY + ", not in " + currency);
         }
         final Bill bill = switch (format) {
-            case WECHAT -> new WeChatBill(currency, amount).in(Shops.read(map));
-            case ALIPAY -> new AlipayBill(amount).in(Shops.read(map));
+            case WECHAT -> MapSettings.read(map, ConfigFactory.empty(), new WeChatBill(currency, amount)::with);
+            case ALIPAY -> MapSettings.read(map, ConfigFactory.empty(), new AlipayBill(amount)::with);
             case CAMT053, CAMT054, MT940 -> MapSettings.read(map, ConfigFactory.empty(), settings -> new CamtBill(settings, currency));
             case UNIONPAY -> new UnionPayBill(ColumnMap.read(map, format), currency);
             case STRIPE, ADYEN, PAYPAL, CSV -> new MappedBill(ColumnMap.read(map, format), currency, format == BillFormat.PAYPAL);

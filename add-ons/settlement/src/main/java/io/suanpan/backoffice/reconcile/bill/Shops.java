@@ -1,12 +1,9 @@
 package io.suanpan.backoffice.reconcile.bill;
 
-import com.typesafe.config.ConfigFactory;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.Cells;
 import io.suanpan.backoffice.input.MapSettings;
 import io.suanpan.engine.wire.OrderFrames;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -21,7 +18,6 @@ record Shops(String fixed, Map<String, String> scopes) {
     static final Shops UNKNOWN = new Shops("", Map.of());
     private static final String FIXED = "scope";
     private static final String SCOPES = "scopes";
-    static final List<String> SETTINGS = List.of(FIXED, SCOPES);
 
     static Shops of(final MapSettings map) {
         final Shops shops = new Shops(map.text(FIXED, ""), map.section(SCOPES));
@@ -29,14 +25,6 @@ record Shops(String fixed, Map<String, String> scopes) {
         Stream.concat(Stream.of(shops.fixed), shops.scopes.values().stream())
             .forEach(scope -> map.require(scope.isEmpty() || OrderFrames.isScope(scope), "each scope " + OrderFrames.SCOPE_RULE));
         return shops;
-    }
-
-    /** Reads a map that has only these settings; null = there is none. */
-    static Shops read(final Path map) {
-        return MapSettings.read(map, ConfigFactory.empty(), settings -> {
-            settings.allow("", SETTINGS);
-            return of(settings);
-        });
     }
 
     /** Refuses a bill that lacks the column which the map needs. */

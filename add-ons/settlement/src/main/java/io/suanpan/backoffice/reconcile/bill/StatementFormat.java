@@ -26,9 +26,10 @@ import java.util.stream.IntStream;
 public record StatementFormat(BankFiles files, ColumnMap table, String essence) {
     /** Reads a map; null = there is none. */
     public static StatementFormat of(final Path map) {
-        return MapSettings.read(map, ConfigFactory.empty(), settings -> settings.has("columns")
-            ? new StatementFormat(BankFiles.USUAL, new ColumnMap(settings, ColumnMap.BALANCE, ColumnMap.TIME), settings.essence())
-            : new StatementFormat(BankFiles.of(settings), null, settings.essence()));
+        return MapSettings.read(map, ConfigFactory.empty(), settings -> {
+            final ColumnMap table = settings.has("columns") ? new ColumnMap(settings, ColumnMap.BALANCE, ColumnMap.TIME) : null;
+            return new StatementFormat(table == null ? BankFiles.of(settings) : BankFiles.like(table.table), table, settings.essence());
+        });
     }
 
     /** Whether a file is read with the column map. */

@@ -3,9 +3,9 @@ package io.suanpan.backoffice.reconcile.bill;
 import io.suanpan.backoffice.input.AmountForm;
 import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.input.MapSettings;
-import io.suanpan.backoffice.input.TableForm;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -28,11 +28,12 @@ final class UnionPayBill implements Bill {
 
     @Override
     public InputFile open(final Path file) throws IOException {
-        parts = InputFile.parts(file, "ZME?_");
-        summaries = InputFile.parts(file, "(^|/)RD\\d{4}").stream().filter(part -> part.entry() != null).toList();
-        if (parts.get(0).entry() == null && summaries.equals(InputFile.parts(file, "[^/]$"))) { // a day without transactions
+        final Charset charset = transactions.table.stated().charset();
+        parts = InputFile.parts(file, charset, "ZME?_");
+        summaries = InputFile.parts(file, charset, "(^|/)RD\\d{4}").stream().filter(part -> part.entry() != null).toList();
+        if (parts.get(0).entry() == null && summaries.equals(InputFile.parts(file, charset, "[^/]$"))) { // a day without transactions
             parts = List.of();
-            return TableForm.of(InputFile.CHINESE, AmountForm.POINT).open(summaries.get(0));
+            return UnionPaySummary.FORM.open(summaries.get(0));
         }
         return map(parts.get(0)).table.open(parts.get(0));
     }

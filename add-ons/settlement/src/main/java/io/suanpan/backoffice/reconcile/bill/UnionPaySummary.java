@@ -3,6 +3,7 @@ package io.suanpan.backoffice.reconcile.bill;
 import io.suanpan.backoffice.input.AmountForm;
 import io.suanpan.backoffice.input.Cells;
 import io.suanpan.backoffice.input.InputFile;
+import io.suanpan.backoffice.input.StatedCharset;
 import io.suanpan.backoffice.input.TableForm;
 import java.io.IOException;
 import java.util.List;
@@ -13,6 +14,8 @@ import java.util.regex.Pattern;
  * such reports. One that has no such row proves nothing, and is passed over.
  */
 final class UnionPaySummary {
+    static final TableForm FORM = TableForm.of(new StatedCharset(InputFile.CHINESE, ""), AmountForm.POINT);
+
 
     private static final Pattern CELLS = Pattern.compile("[\\s\u3000|│]+");
     private static final Pattern TOTAL = Pattern.compile("[合总][\\s\u3000]*计[:：]?");
@@ -28,7 +31,7 @@ final class UnionPaySummary {
      */
     static void verify(final InputFile.Part summary, final List<Long> counts, final List<Long> sums, final int decimals)
         throws IOException {
-        try (InputFile text = TableForm.of(InputFile.CHINESE, AmountForm.POINT).open(summary)) {
+        try (InputFile text = FORM.open(summary)) {
             List<String> names = List.of();
             Cells total = null;
             long number = 1;

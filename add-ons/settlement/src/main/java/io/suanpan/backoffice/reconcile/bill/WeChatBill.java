@@ -5,7 +5,11 @@ import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.Cells;
 import io.suanpan.backoffice.input.Currencies;
 import io.suanpan.backoffice.input.InputFile;
+import io.suanpan.backoffice.input.MapSettings;
+import io.suanpan.backoffice.input.StatedCharset;
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -40,6 +44,7 @@ public final class WeChatBill implements Bill {
     private final int decimals;
     private final AmountChoice choice;
     private Shops shops = Shops.UNKNOWN;
+    private Charset charset = StandardCharsets.UTF_8;
     private Columns at;
 
     /**
@@ -54,14 +59,16 @@ public final class WeChatBill implements Bill {
         this.choice = choice;
     }
 
-    WeChatBill in(final Shops ofMap) {
-        shops = ofMap;
+    WeChatBill with(final MapSettings map) {
+        map.allow("", List.of("scope", "scopes", "charset"));
+        shops = Shops.of(map);
+        charset = map.has("charset") ? map.charset("charset") : charset;
         return this;
     }
 
     @Override
     public InputFile open(final Path file) throws IOException {
-        return InputFile.open(file, InputFile.CHINESE);
+        return InputFile.open(file, StatedCharset.ofMap(charset), "");
     }
 
     @Override

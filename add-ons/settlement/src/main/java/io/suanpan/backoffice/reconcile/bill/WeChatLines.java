@@ -42,7 +42,8 @@ final class WeChatLines {
             advance();
         }
         throw new BadInputException(text.name() + ": is not a bill of WeChat Pay, whose header has 交易时间 or 记账时间; "
-            + (first == null ? "is empty" : "begins with " + BadInputException.quote(first)) + ". Download the bill with bill_type=ALL");
+            + (first == null ? "is empty" : "begins with " + BadInputException.quote(first) + text.reading())
+            + ". Download the bill with bill_type=ALL");
     }
 
     private void readHeader() {

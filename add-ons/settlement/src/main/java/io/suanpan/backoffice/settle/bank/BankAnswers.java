@@ -101,7 +101,7 @@ public final class BankAnswers {
         try (PayoutStatusUpdater updater = new PayoutStatusUpdater(books, plan, file, progress);
             StatementLines lines = new StatementLines(plan, null)) {
             final BankChargeClassifier ranked = new BankChargeClassifier(books, lines::add);
-            BankFiles.USUAL.read(file, entry -> {
+            BankFiles.like(plan.bank().answers().table()).read(file, entry -> {
                 if (entry.booked() && entry.currency().equals(plan.currency())) {
                     ranked.accept(entry);
                 }

@@ -3,6 +3,7 @@ package io.suanpan.backoffice.settle.plan;
 import io.suanpan.backoffice.input.AmountForm;
 import io.suanpan.backoffice.input.Cells;
 import io.suanpan.backoffice.input.MapSettings;
+import io.suanpan.backoffice.input.StatedCharset;
 import io.suanpan.backoffice.input.TableForm;
 import io.suanpan.backoffice.input.Words;
 import java.nio.charset.Charset;
@@ -39,7 +40,7 @@ public record AnswerMap(TableForm table, Map<String, String> columns, Words<Word
     }
 
     static AnswerMap of(final Charset charset, final AmountForm amounts) {
-        return new AnswerMap(TableForm.of(charset, amounts), Map.of(), USUAL, false);
+        return new AnswerMap(TableForm.of(new StatedCharset(charset, "bank.answers-charset"), amounts), Map.of(), USUAL, false);
     }
 
     static AnswerMap of(final MapSettings map) {

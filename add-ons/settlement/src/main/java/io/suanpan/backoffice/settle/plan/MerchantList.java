@@ -5,6 +5,7 @@ import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.Cells;
 import io.suanpan.backoffice.input.CsvTable;
 import io.suanpan.backoffice.input.InputFile;
+import io.suanpan.backoffice.input.StatedCharset;
 import io.suanpan.backoffice.input.TotalRows;
 import io.suanpan.backoffice.settle.calculation.Terms;
 import io.suanpan.client.spool.Spool;
@@ -52,7 +53,7 @@ public final class MerchantList implements Closeable {
 
     public static MerchantList read(final Plan plan, final int accountsInMemory) throws IOException {
         final MerchantList list = new MerchantList(plan);
-        try (InputFile file = InputFile.open(plan.merchants(), plan.charset(), plan.sheet())) {
+        try (InputFile file = InputFile.open(plan.merchants(), new StatedCharset(plan.charset(), "merchants-charset"), plan.sheet())) {
             list.copy(CsvTable.open(file, plan.terms().size() == 1 ? List.of("account", "name", "bank_account")
                 : List.of("account", "name", "bank_account", "terms"))); // a misspelt column must not give everybody the default
             if (list.count == 0) {

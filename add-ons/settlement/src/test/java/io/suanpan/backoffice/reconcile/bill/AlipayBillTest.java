@@ -90,8 +90,8 @@ class AlipayBillTest extends BillContract {
         final String sales = BillWriter.bill().alipayPayment("A1", "100.00", "-0.60").alipay();
         final String refunds = BillWriter.bill().alipayRefund("A1", "R1", "-50.00").alipay();
 
-        assertEquals(1, read(BillWriter.write(file, sales.replaceAll("#退款合计.*\\R", "")), new ArrayList<>()).rows());
-        assertEquals(1, read(BillWriter.write(file, refunds.replaceAll("#交易合计.*\\R", "")), new ArrayList<>()).rows());
+        assertEquals(1, read(Files.writeString(file, sales.replaceAll("#退款合计.*\\R", ""), BillWriter.GBK), new ArrayList<>()).rows());
+        assertEquals(1, read(Files.writeString(file, refunds.replaceAll("#交易合计.*\\R", ""), BillWriter.GBK), new ArrayList<>()).rows());
         assertRefusedWhole(file, sales.replaceAll("#交易合计.*\\R", ""), "交易合计");
         assertRefusedWhole(file, BillWriter.bill().alipay().replaceAll("#..合计.*\\R", ""), "交易合计");
     }
@@ -102,8 +102,9 @@ class AlipayBillTest extends BillContract {
     }
 
     @Test
-    void shouldReadAFileThatWasSavedAsUtf8() throws IOException {
-        assertEquals(4, read(BillWriter.write(directory.resolve("utf8.csv"), wholeText()), new ArrayList<>()).rows());
+    void shouldReadAFileThatWasSavedAsUtf8WithAMark() throws IOException {
+        assertRefused(BillWriter.write(directory.resolve("utf8.csv"), wholeText()), "is valid UTF-8");
+        assertEquals(4, read(BillWriter.write(directory.resolve("utf8.csv"), '\uFEFF' + wholeText()), new ArrayList<>()).rows());
     }
 
     @Test

@@ -53,7 +53,7 @@ final class LargeBillsTest {
 
     private static long allocated(final Sample sample, final int rows, final SheetFormat format, final Path home) throws IOException {
         final Path file = home.resolve("bill");
-        try (Writer out = Files.newBufferedWriter(file)) {
+        try (Writer out = Files.newBufferedWriter(file, sample.charset())) {
             sample.write(1, rows, out);
         }
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

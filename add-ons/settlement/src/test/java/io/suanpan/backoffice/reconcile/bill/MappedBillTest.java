@@ -100,7 +100,8 @@ class MappedBillTest {
     void shouldRefuseBrokenQuotingAndAFileWithoutAHeader() {
         final String quoting = "t\n" + HEADER + "1.5;\"A\"1;;X1;pay;OK;;KWD;0\n";
         assertTrue(assertThrows(BadInputException.class, () -> read(MAP, quoting, new ArrayList<>())).getMessage().contains("3"));
-        assertEquals(directory.resolve("bill.csv") + ": has no header",
+        assertEquals(directory.resolve("bill.csv") + ": has no header (read as GBK; if that is wrong, state its charset with the setting"
+            + " charset of its map)",
             assertThrows(BadInputException.class, () -> read(MAP, "t\n", new ArrayList<>())).getMessage());
     }
 

@@ -218,14 +218,15 @@ class OrdinaryBillsTest {
     }
 
     private Path write(final String bill) throws IOException {
-        return Files.writeString(home.resolve("bill"), bill);
+        return Files.writeString(home.resolve("bill"), '\uFEFF' + bill);
     }
 
+    /** UnionPay's files have no extension, and its charset. */
     private Path zip(final Map<String, String> files) throws IOException {
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(home.resolve("zip")))) {
             for (final Map.Entry<String, String> file : files.entrySet()) {
                 zip.putNextEntry(new ZipEntry(file.getKey()));
-                zip.write(file.getValue().getBytes(StandardCharsets.UTF_8));
+                zip.write(file.getValue().getBytes(file.getKey().contains(".") ? StandardCharsets.UTF_8 : InputFile.CHINESE));
             }
         }
         return home.resolve("zip");

@@ -9,6 +9,7 @@ import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -43,7 +44,7 @@ class RandomBillsTest {
     void shouldReadTheSameHoweverItWasSaved(final Sample sample) throws IOException {
         for (int round = 0; round < Campaign.size(5, 40); round++) {
             final int count = random.nextInt(sample == Sample.UNIONPAY ? 1 : 0, 30);
-            final Path file = Files.write(home.resolve("bill"), saved(sample.text(seed + round, count)));
+            final Path file = Files.write(home.resolve("bill"), saved(sample.text(seed + round, count), sample.charset()));
             final Bill bill = sample.bill(home, Sample.DAY);
             assertEquals(sample.movements(seed + round, count).toList(), read(bill, file));
             Stream.of(Kind.PAYMENT, Kind.REFUND).forEach(kind -> assertEquals(sample.has(kind), bill.covers(kind)));
@@ -53,7 +54,7 @@ class RandomBillsTest {
     @ParameterizedTest
     @EnumSource
     void shouldRefuseTheBillOfAnotherDay(final Sample sample) throws IOException {
-        final Path file = Files.writeString(home.resolve("bill"), sample.text(seed, 3));
+        final Path file = Files.writeString(home.resolve("bill"), sample.text(seed, 3), sample.charset());
         final Bill bill = sample.bill(home, Sample.DAY.plusDays(1));
         final String message = assertThrows(BadInputException.class, () -> read(bill, file)).getMessage();
         assertTrue(message.matches(".*: line \\d+: .*(2026-11-24|24.11.2026|1124100000).* not of 2026-11-25.*"), message);
@@ -68,7 +69,7 @@ class RandomBillsTest {
         int refused = 0;
         for (int round = 0; round < Campaign.size(40, 400); round++) {
             final String text = damaged(sample.text(seed + round, count));
-            final Path file = Files.writeString(home.resolve("bill"), text);
+            final Path file = Files.writeString(home.resolve("bill"), text, sample.charset());
             final List<BillRow> rows = new ArrayList<>();
             try {
                 final BillTotals totals = BillContract.read(sample.bill(home, null), file, rows);
@@ -135,9 +136,9 @@ class RandomBillsTest {
         assertTrue(accepted > 0);
     }
 
-    private byte[] saved(final String text) throws IOException {
+    private byte[] saved(final String text, final Charset charset) throws IOException {
         final String lines = text.replace("\n", any(List.of("\n", "\r\n", "\r", "\r\n\r\n")));
-        final byte[] bytes = any(List.of(lines.getBytes(StandardCharsets.UTF_8), lines.strip().getBytes(StandardCharsets.UTF_8),
+        final byte[] bytes = any(List.of(lines.getBytes(charset), lines.strip().getBytes(charset),
             ("\uFEFF" + lines).getBytes(StandardCharsets.UTF_8), lines.getBytes(StandardCharsets.UTF_16),
             ("\uFEFF" + lines).getBytes(StandardCharsets.UTF_16LE)));
         return any(List.of(bytes, Archives.gzip(bytes), Archives.zip(bytes, BillWriter.GBK, "账单/", "__MACOSX/._账单", "账单/账单")));

@@ -1,11 +1,14 @@
 package io.suanpan.backoffice.reconcile.bill;
 
+import io.suanpan.backoffice.input.InputFile;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.StringWriter;
 import java.io.Writer;
 import java.math.BigDecimal;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -111,6 +114,11 @@ enum Sample {
         this.payment = payment;
         this.refund = refund;
         this.end = end;
+    }
+
+    /** Charset in which the channel writes it. */
+    Charset charset() {
+        return format == BillFormat.ALIPAY || format == BillFormat.UNIONPAY ? InputFile.CHINESE : StandardCharsets.UTF_8;
     }
 
     boolean has(final Kind kind) {

@@ -2,6 +2,7 @@ package io.suanpan.backoffice.reconcile.bill;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.input.InputLimits;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -131,10 +132,15 @@ class WeChatBillTest extends BillContract {
     }
 
     @Test
-    void shouldReadGbkAndRefuseDamagedCharactersWithTheLine() throws IOException {
+    void shouldReadAStatedGbkAndRefuseDamagedCharactersWithTheLine() throws IOException {
         final Path file = directory.resolve("gbk.csv");
         Files.write(file, whole().wechat().substring(1).getBytes(BillWriter.GBK));
-        assertEquals(6, read(file, new ArrayList<>()).rows());
+        assertRefused(file, "line 1: contains bytes that are not UTF-8; state its charset with the setting charset of its map");
+        final Bill stated = new BillChoice(BillFormat.WECHAT, Files.writeString(directory.resolve("map"), "charset = GBK"),
+            Bill.AmountChoice.SETTLED).bill("CNY", null);
+        try (InputFile text = stated.open(file)) {
+            assertEquals(6, stated.read(text, row -> {}).rows());
+        }
         final byte[] good = whole().wechat().getBytes(StandardCharsets.UTF_8);
         final int third = whole().wechat().substring(0, whole().wechat().indexOf("`A2,`openid"))
             .getBytes(StandardCharsets.UTF_8).length;
