@@ -69,7 +69,7 @@ public record KafkaSettings(String servers, String topic, Map<String, Object> pr
     /** Whether events would cross a network without TLS, although the user has not chosen that. It is Kafka's default. */
     public boolean isExposed() {
         return !properties.containsKey("security.protocol")
-            && !Stream.of(servers.split(",")).allMatch(server -> server.matches("(" + WebhookSink.LOOPBACK + "):\\d+"));
+            && !Stream.of(servers.split(",", -1)).allMatch(server -> server.matches("(" + WebhookSink.LOOPBACK + "):\\d+"));
     }
 
     /** Topic with the cursor. */

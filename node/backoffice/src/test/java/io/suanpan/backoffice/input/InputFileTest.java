@@ -59,7 +59,7 @@ class InputFileTest {
         for (final String marked : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
             assertEquals(rows, rows(("\uFEFF" + text).getBytes(marked), stated));
         }
-        for (final String[] wrong : new String[][]{{"UTF-8", stated}, {stated, "UTF-8"}}) {
+        for (final String[] wrong : new String[][] {{"UTF-8", stated}, {stated, "UTF-8"}}) {
             if (!stated.equals("UTF-8")) {
                 final String message = assertThrows(BadInputException.class, () -> rows(text.getBytes(wrong[0]), wrong[1])).getMessage();
                 assertTrue(message.contains(wrong[1]) && message.contains("state its charset with --charset"), message);

@@ -16,7 +16,6 @@ import java.util.regex.Pattern;
 final class UnionPaySummary {
     static final TableForm FORM = TableForm.of(new StatedCharset(InputFile.CHINESE, ""), AmountForm.POINT);
 
-
     private static final Pattern CELLS = Pattern.compile("[\\s\u3000|│]+");
     private static final Pattern TOTAL = Pattern.compile("[合总][\\s\u3000]*计[:：]?");
     private static final Pattern SETTLED = Pattern.compile(".*(清算|结算|入账)(金额|净额).*");
