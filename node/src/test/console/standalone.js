@@ -13,7 +13,7 @@ const HUGE = '9223372036854775807';
 const ATTACK = '<img src=x onerror=alert(1)>&q=#{0}%';
 /** Few transfers fit into memory, so that searches and statements need the history. */
 const SETTINGS = 'ledger { accounts = 200000, transfers = 16384, holds = 1000 }\n'
-  + 'security.hide-counts = true\nhttp.port = ';
+  + 'http.port = ';
 const BOTH = ['desktop-light', 'phone-dark'];
 const data = `${home}/node`;
 let node, reader, confined, stopLoad, sequenceBeforeActs;

@@ -15,6 +15,7 @@ public final class AccessKey {
     private final Role role;
     private final int rate;
     private final Bounds bounds;
+    private final int denied;
     private final RateLimit limit;
     private final LongAdder requests = new LongAdder();
     private final LongAdder refusals = new LongAdder();
@@ -27,6 +28,7 @@ public final class AccessKey {
         this.role = role;
         this.rate = rate;
         this.bounds = bounds;
+        this.denied = Reach.denied(bounds);
         this.limit = new RateLimit(rate, System.nanoTime());
         this.fault = fault;
     }
@@ -52,6 +54,11 @@ public final class AccessKey {
     /** Bounds within which the key may use its role. */
     public Bounds bounds() {
         return bounds;
+    }
+
+    /** Whether the {@link Reach} of this key includes operations, given as bits. */
+    boolean reaches(final int operations) {
+        return (operations & denied) == 0;
     }
 
     /** Most frames that a batch of this key can have, because its bounds follow them. */
@@ -126,7 +133,8 @@ public final class AccessKey {
         return switch (refusal) {
             case ROLE_TOO_LOW -> "the key " + name + " has the role " + role.text() + "; this needs " + Role.of(operations).text();
             case RATE_EXCEEDED -> "the key " + name + " may send " + rate + " commands a second; send this request again later";
-            case OUT_OF_BOUNDS -> "this is outside the restrictions of the key " + name + ": " + bounds;
+            case OUT_OF_BOUNDS -> reaches(operations) ? "this is outside the restrictions of the key " + name + ": " + bounds
+                : "the key " + name + " " + Reach.gap(role, bounds);
             case NO_ROOM_FOR_BOUNDS ->
                 "the key " + name + " has restrictions, so a request can have " + mostCommands() + " commands and references; split it";
             default -> refusal.detail();

@@ -215,11 +215,19 @@ public final class KeyFile {
             final KeyRow changed = change.apply(rows);
             final StringBuilder text = new StringBuilder(HEADING).append('\n');
             rows.forEach(row -> text.append(text(row)).append('\n'));
-            DurableFiles.publish(Files.writeString(next, text), path);
+            keepOwner(Files.writeString(next, text));
+            DurableFiles.publish(next, path);
             return changed;
         } catch (final IOException | RuntimeException e) {
             Files.deleteIfExists(next);
             throw e;
+        }
+    }
+
+    /** A file that root has written would hide each change from the node's user. */
+    private void keepOwner(final Path next) throws IOException {
+        if ((Integer) Files.getAttribute(next, "unix:uid") == 0) {
+            Files.setOwner(next, Files.getOwner(FileLookup.exists(path) ? path : path.toAbsolutePath().getParent()));
         }
     }
 

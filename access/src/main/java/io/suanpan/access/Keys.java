@@ -17,14 +17,16 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keys of a running node. Its ports and cluster sessions use the same object. A node whose file has no key at its start
- * needs none, until it starts again. Thread-safe, except {@link #look}.
+ * Keys of a running node. Its ports and cluster sessions use the same object. A node needs no key until its file has the
+ * first one, and from then on always. Thread-safe, except {@link #look}.
  */
 public final class Keys {
     private static final Logger LOG = LoggerFactory.getLogger(Keys.class);
@@ -32,7 +34,7 @@ public final class Keys {
     private static final int KEY_DIGITS = 2 * KeyFile.KEY_BYTES;
 
     private final KeyFile file;
-    private final boolean areNeeded;
+    private final CompletableFuture<Void> needed = new CompletableFuture<>();
     private final AccessKey anyone = new AccessKey(0, "anyone", Role.OPERATE, 0, Bounds.NONE, null);
     private final AccessKey missing = new AccessKey(0, "", Role.READ, 0, Bounds.NONE, Refusal.KEY_MISSING);
     private final AccessKey unknown = new AccessKey(0, "", Role.READ, 0, Bounds.NONE, Refusal.KEY_UNKNOWN);
@@ -40,6 +42,7 @@ public final class Keys {
     private final AtomicLongArray refusals = new AtomicLongArray(Refusal.values().length);
     private volatile Map<Long, Held> held = Map.of();
     private volatile Map<Integer, String> names = Map.of();
+    private final AtomicInteger withdrawals = new AtomicInteger();
     private String version = "";
 
     /** A key with its hash. */
@@ -48,7 +51,6 @@ public final class Keys {
     /** Creates the keys of a node that needs none. */
     public Keys() {
         file = null;
-        areNeeded = false;
     }
 
     /**
@@ -60,12 +62,21 @@ public final class Keys {
         this.file = file;
         version = version();
         replace(file.read());
-        areNeeded = !held.isEmpty();
     }
 
     /** Whether clients need a key. */
     public boolean areNeeded() {
-        return areNeeded;
+        return anyone.fault() != null;
+    }
+
+    /** Runs an action when clients begin to need a key, on the thread that {@linkplain #look looks}; at once if they do already. */
+    public void whenNeeded(final Runnable action) {
+        final var unused = needed.thenRun(action);
+    }
+
+    /** Number that changes whenever a client that was let in may have to go. */
+    public int withdrawals() {
+        return withdrawals.get();
     }
 
     /** All keys in the order of their numbers, also revoked ones. */
@@ -83,7 +94,7 @@ public final class Keys {
 
     /** Whether the key with this number may be used now. */
     public boolean isValid(final int number) {
-        return !areNeeded || held.values().stream().anyMatch(one -> one.key.number() == number && one.key.fault() == null);
+        return !areNeeded() || held.values().stream().anyMatch(one -> one.key.number() == number && one.key.fault() == null);
     }
 
     /** Number of refused requests and connections since the start. */
@@ -107,7 +118,7 @@ public final class Keys {
 
     /** As {@link #find(String)}, with the certificate that a client has shown; null = none. */
     public AccessKey find(final X509Certificate certificate) {
-        if (!areNeeded || certificate == null) {
+        if (!areNeeded() || certificate == null) {
             return find((byte[]) null);
         }
         final Instant now = Instant.now();
@@ -117,7 +128,7 @@ public final class Keys {
 
     /** As {@link #find(String)}, with the bytes of a key. */
     public AccessKey find(final byte[] key) {
-        if (!areNeeded) {
+        if (!areNeeded()) {
             return anyone;
         }
         if (key == null) {
@@ -142,8 +153,13 @@ public final class Keys {
      */
     public Refusal check(final AccessKey key, final int operations) {
         final Refusal fault = key.fault();
-        final Refusal refusal = fault != null ? fault : key.role().allows(operations) ? null : Refusal.ROLE_TOO_LOW;
-        return refusal == null ? null : refuse(key, refusal);
+        if (fault != null) {
+            return refuse(key, fault);
+        }
+        if (!key.role().allows(operations)) {
+            return refuse(key, Refusal.ROLE_TOO_LOW);
+        }
+        return key.reaches(operations) ? null : refuse(key, Refusal.OUT_OF_BOUNDS);
     }
 
     /** As {@link #check(AccessKey, int)}, for something that cannot be kept within bounds. */
@@ -155,8 +171,7 @@ public final class Keys {
     /** As {@link #check(AccessKey, int)}, for a ledger that follows some rules. */
     public Refusal check(final AccessKey key, final int operations, final RulesVersion rules) {
         final Refusal refusal = check(key, operations);
-        return refusal != null || key.bounds().isNone() || key.bounds().areKnown(rules) ? refusal
-            : refuse(key, Refusal.BOUNDS_NEED_UPGRADE);
+        return refusal != null || key.bounds().isNone() || key.bounds().areKnown(rules) ? refusal : refuse(key, Refusal.NOT_READY);
     }
 
     /**
@@ -198,14 +213,20 @@ public final class Keys {
     }
 
     /**
-     * Lets keys expire, and reads the file again if it has changed. If it is missing or invalid, the keys stay as they are. Call it
-     * several times a second, always on the same thread.
+     * Lets keys expire, and reads the file again if it has changed. If it is missing or invalid, the keys stay as they are. A first
+     * file that cannot be read locks everybody out. Call it several times a second, always on the same thread.
      */
     public void look() {
-        if (!areNeeded) {
+        if (file == null) {
             return;
         }
-        held.values().forEach(one -> one.key.follow(one.row, Instant.now()));
+        for (final Held one : held.values()) {
+            final Refusal before = one.key.fault();
+            one.key.follow(one.row, Instant.now());
+            if (one.key.fault() != before) {
+                withdrawals.incrementAndGet();
+            }
+        }
         try {
             final String now = version();
             if (now.equals(version)) {
@@ -219,8 +240,18 @@ public final class Keys {
                 LOG.info("The keys have changed; {} are valid", held.values().stream().filter(one -> one.key.fault() == null).count());
             }
         } catch (final IOException | UncheckedIOException e) {
-            LOG.warn("The keys stay as they were: {}", e.getMessage());
+            LOG.warn("Cannot read {}, so only the {} keys from before count: {}", file.path(), held.size(), e.getMessage());
+            if (!version.isEmpty()) {
+                requireKeys();
+            }
         }
+    }
+
+    /** Also ends what clients without a key have opened. */
+    private void requireKeys() {
+        anyone.fault(Refusal.KEY_MISSING);
+        withdrawals.incrementAndGet();
+        needed.complete(null);
     }
 
     /** Changes with each new file; empty = there is none. */
@@ -239,6 +270,10 @@ public final class Keys {
             final AccessKey key = isSame ? before.key : new AccessKey(row.number(), row.name(), row.role(), row.rate(), row.bounds(), null);
             key.follow(row, Instant.now());
             next.put(index, new Held(row, key));
+            final String gap = Reach.gap(row.role(), row.bounds());
+            if (!isSame && gap != null && key.fault() == null) {
+                LOG.warn("The key {} {}", row.name(), gap);
+            }
         }
         held.forEach((index, before) -> {
             if (!next.containsKey(index) || next.get(index).key != before.key) {
@@ -247,5 +282,8 @@ public final class Keys {
         });
         names = rows.stream().collect(Collectors.toUnmodifiableMap(KeyRow::number, KeyRow::name));
         held = next;
+        if (areNeeded() || !rows.isEmpty()) {
+            requireKeys();
+        }
     }
 }

@@ -27,7 +27,7 @@ public record OrderList(long accountId, OrderState state, int fromDate, int toDa
     /** Returns why a node cannot make such lists; null = it can. */
     public static String obstacle(final Node node) {
         return node.history() == null ? "a list of orders needs the history of a node, and this one has none"
-            : node.host().rules().knows(Operation.LOOKUP_ORDER) ? null : "a list of orders needs newer rules; run suanpan upgrade";
+            : node.host().rules().knows(Operation.LOOKUP_ORDER) ? null : Node.REPLAYING;
     }
 
     /** Makes the page. It fails with a {@link Refused}, or because the node has stopped. */

@@ -6,6 +6,8 @@ import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.host.BooksMark;
 import io.suanpan.engine.host.BooksVerdict;
+import io.suanpan.engine.keys.Bound;
+import io.suanpan.engine.keys.Bounds;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.state.Lineage;
 import io.suanpan.engine.wire.KeyFrames;
@@ -63,7 +65,7 @@ public final class Protocol {
         }
         key.onRequest();
         final Refusal refusal = keys.check(key, operations, isSearch ? key.searchAsCommand() : batch, node.host().rules());
-        if (refusal == Refusal.BOUNDS_NEED_UPGRADE && node.mayHaveOldRules()) {
+        if (refusal == Refusal.NOT_READY) {
             return new Denial(Wire.NOT_LEADER, Node.REPLAYING);
         }
         return refusal == null ? null : new Denial(refusal == Refusal.RATE_EXCEEDED ? Wire.OVERLOADED
@@ -91,10 +93,17 @@ public final class Protocol {
         reply.refuse(obstacle == null ? Wire.RESULTS : Wire.NOT_LEADER, obstacle == null ? node.role() : obstacle);
     }
 
-    /** Size and use of the tables that an import fills, the version of the rules, and whether a key can read postings in bulk. */
+    /**
+     * Size and use of the tables that an import fills, the version of the rules, and whether a key can read postings in bulk. A
+     * restricted key gets the counts only if it can import.
+     */
     private String room(final AccessKey key) {
         final LedgerProgress.Reading now = node.status().ledger();
-        return now.sizes().of(LedgerTable.ACCOUNTS) + " " + now.accounts() + " " + now.sizes().of(LedgerTable.HOLDS) + " " + now.holds()
-            + " " + node.host().accountNames() + " " + now.rules().number() + (PostingPages.allows(key) ? " 1" : " 0");
+        final Bounds bounds = key.bounds();
+        final boolean seesCounts = key.fault() == null
+            && (bounds.isNone() || (key.role() == Role.TRANSACT && !bounds.has(Bound.ACCOUNTS) && !bounds.has(Bound.SCOPES)));
+        final String counts = !seesCounts ? "0 0 0 0 0" : now.sizes().of(LedgerTable.ACCOUNTS) + " " + now.accounts() + " "
+            + now.sizes().of(LedgerTable.HOLDS) + " " + now.holds() + " " + node.host().accountNames();
+        return counts + " " + now.rules().number() + (PostingPages.allows(key) ? " 1" : " 0");
     }
 }

@@ -20,10 +20,8 @@ public enum Refusal {
     ROLE_TOO_LOW("the key has too low a role"),
     /** The key has bounds, and the request cannot be kept within them. */
     OUT_OF_BOUNDS("the key has restrictions that do not allow this"),
-    /** The key has bounds, and the ledger follows rules that do not know them all. */
-    BOUNDS_NEED_UPGRADE(
-        "the key has restrictions, which need version 3 of the rules; scopes need version 4, "
-            + "and the needs and rights of orders 5. Run: suanpan upgrade"),
+    /** The ledger replays commands from a time when it did not know all bounds of the key. */
+    NOT_READY("the node cannot check the restrictions of the key yet"),
     /** The bounds of the key have no room behind the commands. */
     NO_ROOM_FOR_BOUNDS("the request has too many commands for a restricted key"),
     /** The key has sent more commands than its rate limit allows. */

@@ -32,15 +32,31 @@ class KeysTest {
     }
 
     @Test
-    void shouldLetEverybodyInWithoutKeys() throws IOException {
+    void shouldLetEverybodyInOnlyUntilTheFirstKey() throws IOException {
         final Keys keys = new Keys(file);
         assertFalse(keys.areNeeded());
         final AccessKey anyone = keys.find((String) null);
         assertNull(keys.check(anyone, Role.OPERATE.operations()));
         file.create("first", Role.READ);
         keys.look();
-        assertNull(keys.check(anyone, Role.OPERATE.operations()), "clients get their keys before the node starts again");
+        assertEquals(Refusal.KEY_MISSING, keys.check(anyone, Role.READ.operations()), "a connection that was open before");
+        assertFalse(keys.isValid(anyone.number()), "a cluster ends its sessions");
+
+        file.revoke("first");
+        keys.look();
+        assertEquals(Refusal.KEY_MISSING, keys.find((String) null).fault());
         assertEquals(Refusal.KEY_MISSING, new Keys(file).find((String) null).fault());
+        Files.writeString(file.path(), "");
+        keys.look();
+        assertEquals(Refusal.KEY_MISSING, keys.find((String) null).fault());
+    }
+
+    @Test
+    void shouldLockEverybodyOutIfTheFirstFileIsInvalid() throws IOException {
+        final Keys keys = new Keys(new KeyFile(home.resolve("keys")));
+        Files.writeString(home.resolve("keys"), "1 first");
+        keys.look();
+        assertEquals(Refusal.KEY_MISSING, keys.find((String) null).fault());
     }
 
     @Test

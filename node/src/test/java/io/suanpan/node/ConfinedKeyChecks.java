@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.access.KeyFile;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Role;
+import io.suanpan.access.Wire;
 import io.suanpan.client.Account;
 import io.suanpan.client.Reason;
 import io.suanpan.client.SuanpanClient;
@@ -64,18 +65,18 @@ abstract class ConfinedKeyChecks {
         node { warn-free-bytes = 2 MiB, reserve-free-bytes = 1 MiB }
         """;
 
-    private static final String SHOP = "ledgers=156 accounts=100-199 max-amount=5000";
+    private static final String SHOP = "ledgers=156 account-codes=1-2 max-amount=5000";
     /** Name, role and bounds, in the order of their numbers. */
     private static final List<String> KEYS = List.of("alice operate ", "free transact ", "shop transact " + SHOP + " guarded-only",
         "next transact " + SHOP + " guarded-only", "till transact " + SHOP + " rules=standard guarded-only",
-        "rival transact accounts=200-299", "guarded transact guarded-only", "coded transact account-codes=1 codes=1",
+        "rival transact account-codes=3", "guarded transact guarded-only", "coded transact account-codes=1 codes=1",
         "auditor audit accounts=100-199", "yuan audit ledgers=156",
-        "many transact accounts=" + IntStream.range(1_000, 1_046).mapToObj(id -> id + ",").collect(Collectors.joining()) + "101,102",
-        "scoped transact scopes=a", "gateway transact ledgers=156 needs-scope needs-rule channel-facts",
-        "plain transact no-disputes");
-    /** Routes that show no account, payment or amount. */
-    private static final Pattern NEUTRAL = Pattern.compile(
-        "/health/.*|/metrics|/openapi.json|/v1/(trends|rules|sizes|snapshots|cluster|cluster/members|standby|stop-notice|books|nights)");
+        "many transact account-codes=" + IntStream.range(1_000, 1_046).mapToObj(id -> id + ",").collect(Collectors.joining()) + "1,5",
+        "scoped transact accounts=100-199 scopes=a", "gateway transact ledgers=156 needs-scope needs-rule channel-facts",
+        "plain transact no-disputes", "no-scopes transact accounts=100-199", "no-accounts transact scopes=a",
+        "blind audit scopes=a");
+    /** Routes that show no account, payment or count. */
+    private static final Pattern NEUTRAL = Pattern.compile("/health/.*|/metrics|/openapi.json|/v1/(rules|stop-notice)");
     private static final int BATCH = 5_000;
     /** In campaigns, enough to push the first records out of memory. */
     private static final int FILLERS = Campaign.size(BATCH, 350_000);
@@ -203,6 +204,36 @@ abstract class ConfinedKeyChecks {
                 ports.get(0).http(texts.get("yuan"), route, null).body().contains("suanpan:out_of_bounds"), route);
             assertEquals(route.startsWith("/v1/") || route.equals("/metrics") ? 403 : 405,
                 ports.get(0).http(texts.get("shop"), route, "{}").statusCode(), route);
+        }
+    }
+
+    @Test
+    @Order(3)
+    void shouldGiveAKeyWithOnlyAccountsOrOnlyScopesNothingElse() throws IOException {
+        for (final String[] row : table("bounds.table", "3").stream().filter(row -> !row[2].equals(KeyedPorts.REFUSED)).toList()) {
+            final boolean isRead = row[1].matches("(lookup_|account_|balances_|trial_).*");
+            for (final String key : isRead ? List.of("blind") : List.of("no-scopes", "no-accounts")) {
+                final String cure = key.equals("no-scopes") ? "but no --scopes" : "but no --accounts";
+                final String overTcp = overTcp(ports.get(0), new String[] {key, row[1]}, 0);
+                assertTrue(send(key, row[1]).contains(cure) && overTcp.startsWith("6 ") && overTcp.contains(cure), row[1] + ": " + overTcp);
+            }
+        }
+        for (final KeyedPorts each : ports) {
+            for (final String[] row : table("routes.table", "")) {
+                assertEquals(403, each.http(texts.get("blind"), row[1], null).statusCode(), row[1]);
+            }
+            assertEquals(403, each.http(texts.get("no-scopes"), "/v1/orders/N/cancel?scope=b", "{}").statusCode());
+        }
+        assertEquals("ok", send("no-scopes", "account_transfers account_id=101"));
+    }
+
+    @Test
+    @Order(3)
+    void shouldTellTheRoomOfTheTablesOnlyToKeysThatCanImport() {
+        final CommandBatch frame = KeyedPorts.batch(ShortCommands.json("lookup_account id=1"));
+        for (final String key : List.of("scoped", "no-scopes", "no-accounts", "yuan", "gateway", "free")) {
+            final String room = ports.get(0).overTcp(texts.get(key), frame, Wire.ROOM);
+            assertTrue(room.startsWith(key.equals("gateway") || key.equals("free") ? "0 100 " : "0 0 0 0 0 0 "), key + ": " + room);
         }
     }
 

@@ -44,9 +44,9 @@ class ConfinedKeyTest extends ConfinedKeyChecks {
         try (Suanpan engine = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(10).transfers(100).holds(10))
             .state(empty -> empty.rules(RulesVersion.V2)));
             KeyedPorts old = new KeyedPorts(new Node(engine, Durability.MEMORY), new Keys(new KeyFile(home.resolve("keys"))))) {
-            assertTrue(old.overHttp(texts.get("shop"), open).contains("suanpan:bounds_need_upgrade"));
-            assertEquals(403, old.http(texts.get("yuan"), "/v1/accounts?code=1", null).statusCode());
-            assertTrue(old.overTcp(texts.get("shop"), KeyedPorts.batch(open), 0).matches("6 .*suanpan upgrade"));
+            assertTrue(old.overHttp(texts.get("shop"), open).contains("suanpan:not_ready"));
+            assertEquals(503, old.http(texts.get("yuan"), "/v1/accounts?code=1", null).statusCode());
+            assertTrue(old.overTcp(texts.get("shop"), KeyedPorts.batch(open), 0).startsWith("3 "));
             assertEquals(0, engine.status().sequence());
             assertEquals("ok", old.overHttp(texts.get("free"), open));
             assertEquals(0, engine.execute(Command.of(Operation.LOOKUP_ACCOUNT).id(101).build()).account().key());
@@ -77,6 +77,6 @@ class ConfinedKeyTest extends ConfinedKeyChecks {
         assertTrue(changes.size() > 300, changes::toString);
         assertEquals(List.of(), changes.stream().filter(line -> !line.contains("\"key\":")).toList());
         assertTrue(changes.stream().anyMatch(line -> line.contains("\"op\":\"set_name\"")
-            && line.contains("\"key\":3,\"bounds\":\"ledgers=156 accounts=100-199 max-amount=5000 guarded-only\"")));
+            && line.contains("\"key\":3,\"bounds\":\"ledgers=156 account-codes=1-2 max-amount=5000 guarded-only\"")));
     }
 }

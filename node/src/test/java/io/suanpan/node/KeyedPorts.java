@@ -3,6 +3,7 @@ package io.suanpan.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.suanpan.access.Keys;
+import io.suanpan.access.Wire;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.command.CommandBatch;
@@ -111,7 +112,7 @@ final class KeyedPorts implements AutoCloseable {
             final byte[] body = in.readNBytes(header.getInt(GREETING_BYTES) - HEADER_BYTES);
             final int status = header.getShort(GREETING_BYTES + 4);
             final String text = new String(body, StandardCharsets.UTF_8);
-            if (status != 0) {
+            if (status != 0 || options == Wire.ROOM) {
                 return status == NOT_ALLOWED && text.contains("has the role") ? REFUSED : status + " " + text;
             }
             final int count = header.getShort(GREETING_BYTES + 6);

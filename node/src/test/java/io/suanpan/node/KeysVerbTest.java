@@ -50,8 +50,9 @@ class KeysVerbTest {
     @Test
     void shouldListTheBoundsOfAKey() {
         assertEquals(0, createWith("--role transact --ledgers 156 --accounts 100-199,7 --accounts 9 --account-codes 2004 --codes 1-3"
-            + " --rules standard --max-amount 5000 --guarded-only --expires 90d").exitCode());
-        final String bounds = "ledgers=156 accounts=100-199,7,9 account-codes=2004 codes=1-3 max-amount=5000 rules=standard guarded-only";
+            + " --rules standard --max-amount 5000 --guarded-only --scopes a --expires 90d").exitCode());
+        final String bounds = "ledgers=156 accounts=100-199,7,9 account-codes=2004 codes=1-3 max-amount=5000 rules=standard guarded-only"
+            + " scopes=a";
         assertTrue(Program.ask("keys", "list", "--data", home.toString()).out().contains("Z  " + bounds));
         assertTrue(Program.ask("keys", "list", "--format", "json", "--data", home.toString()).out().contains(bounds));
     }
@@ -67,6 +68,9 @@ class KeysVerbTest {
         "--role=transact --max-amount=50.00               | max-amount: must be one whole number in the smallest unit",
         "--role=transact --max-amount=0                   | max-amount: must be one whole number in the smallest unit",
         "--role=transact --rules=                         | rules: each name",
+        "--role=transact --accounts=1                     | has --accounts but no --scopes",
+        "--role=transact --scopes=a --ledgers=156         | has --scopes but no --accounts",
+        "--role=read --scopes=a                           | has --scopes but no --accounts",
         "--role=operate --accounts=1                      | accounts: needs the role read, audit or transact",
         "--role=read --guarded-only                       | guarded-only: needs the role transact"})
     void shouldRefuseBoundsThatWouldNotConfine(final String options, final String message) {

@@ -69,7 +69,7 @@ class OrderListTest {
     void trade(@TempDir final Path home) throws IOException {
         final KeyFile file = new KeyFile(home.resolve("keys"));
         keys.put("all", file.createWithin("all", Role.OPERATE, 0, null, Bounds.NONE));
-        keys.put("shop", file.createWithin("shop", Role.READ, 0, null, Bounds.parse("scopes=" + SHOP)));
+        keys.put("shop", file.createWithin("shop", Role.READ, 0, null, Bounds.parse("accounts=1-99 scopes=" + SHOP)));
         keys.put("other", file.createWithin("other", Role.READ, 0, null, Bounds.parse("accounts=4")));
         final NodeSettings settings = NodeSettings.parse(ConfinedKeyChecks.SETTINGS.replace("1000", "20000"));
         final Path data = home.resolve("data");

@@ -63,9 +63,9 @@ class OrderPortsTest {
 
     @Test
     void shouldShowAKeyWithScopesNoOtherOrder() throws IOException {
-        final String shop = key("shop", Role.TRANSACT, "scopes=a,%E5%BA%97+1%2C2");
-        final String reader = key("reader", Role.READ, "scopes=a");
-        final String other = key("other", Role.AUDIT, "scopes=b");
+        final String shop = key("shop", Role.TRANSACT, "accounts=1-99 scopes=a,%E5%BA%97+1%2C2");
+        final String reader = key("reader", Role.READ, "accounts=1-99 scopes=a");
+        final String other = key("other", Role.AUDIT, "accounts=1-99 scopes=b");
         final NodeSettings settings = NodeSettings.read(ServingNode.settings(home));
         final Path data = home.resolve("data");
         try (StandaloneNode node = new StandaloneNode(new EngineOpening(settings).keptIn(data, Durability.PROCESS).open(), settings, data);
@@ -89,8 +89,8 @@ class OrderPortsTest {
     }
 
     @Test
-    void shouldAskForAnUpgradeUnderVersion3() throws IOException {
-        final String shop = key("shop", Role.TRANSACT, "scopes=a");
+    void shouldRefuseOrdersUnderVersion3() throws IOException {
+        final String shop = key("shop", Role.TRANSACT, "accounts=1-99 scopes=a");
         final String rule = json("{'op':'set_rule','rule':'r','fees':[{'credit_account_id':2,'code':2,'kept':true}]}");
         try (Suanpan engine = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(10).transfers(1_000).holds(10))
             .state(empty -> empty.rules(RulesVersion.V3)));
@@ -100,14 +100,14 @@ class OrderPortsTest {
                     OutputStream.nullOutputStream()).on(ports.node, 0);
                 List.of(ports.overHttp(operator, command), ports.overTcp(operator, KeyedPorts.batch(command), 0),
                     assertThrows(BadLineException.class, script::run).getMessage())
-                    .forEach(answer -> assertSays(answer, FlatJson.of(command).get("op") + ": ", "suanpan upgrade"));
+                    .forEach(answer -> assertSays(answer, FlatJson.of(command).get("op") + ": ", "needs newer"));
             }
-            assertSays(ports.http(operator, ORDER, null).body(), "suanpan upgrade");
+            assertSays(ports.http(operator, ORDER, null).body(), "needs newer");
             assertSays(assertThrows(IllegalArgumentException.class, () -> engine.execute(OrderCall.cancel("1").build())).getMessage(),
-                "suanpan upgrade");
+                "needs newer");
             assertEquals(Submission.MALFORMED, ports.node.host().read(KeyedPorts.batch(LOOKUP), null), "as a follower reads");
-            assertSays(ports.http(shop, "/v1/names", null).body(), "bounds_need_upgrade", "version 4");
-            assertSays(ports.overTcp(shop, KeyedPorts.batch(ACCOUNTS), 0), "version 4", "suanpan upgrade");
+            assertSays(ports.http(shop, "/v1/names", null).body(), "not_ready");
+            assertSays(ports.overTcp(shop, KeyedPorts.batch(ACCOUNTS), 0), "3 ", "replays");
 
             engine.execute(Command.of(Operation.UPGRADE).id(RulesVersion.V4.number()).build());
             ports.overHttp(shop, ACCOUNTS);

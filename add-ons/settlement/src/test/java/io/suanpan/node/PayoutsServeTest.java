@@ -57,7 +57,7 @@ class PayoutsServeTest {
             assertEquals("true false 500", flags() + ' ' + settlement().get("failed"));
         }
         key = key("--accounts", "22");
-        final String ofScope = key("--scopes", "tea");
+        final String ofScope = key("--scopes=tea", "--accounts=21-23");
         final String unpaid = key("--accounts", "23");
         final String slow = key("--rate", "1");
         try (ServingNode opened = new ServingNode(home, home.resolve("data"))) {
@@ -136,8 +136,8 @@ class PayoutsServeTest {
     }
 
     private String key(final String bound, final String value) {
-        return Program.ask("keys", "create", "of-" + value, "--role", "read", bound, value, "--data", home.resolve("data").toString()).out()
-            .strip();
+        final String name = "of" + value.replace('=', '-');
+        return Program.ask("keys", "create", name, "--role", "read", bound, value, "--data", home.resolve("data").toString()).out().strip();
     }
 
     private long sequence() throws IOException {

@@ -1,7 +1,9 @@
 package io.suanpan.engine.file;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
@@ -38,8 +40,14 @@ public final class OwnerOnly {
 
     /** Creates an empty file unless it exists, and returns it. */
     public static Path createFile(final Path file) throws IOException {
-        Files.newByteChannel(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), attributes(file, "rw-")).close();
-        return file;
+        try {
+            Files.newByteChannel(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), attributes(file, "rw-")).close();
+            return file;
+        } catch (final NoSuchFileException e) { // the messages of these two have only the path
+            throw new NoSuchFileException(file.toString(), null, "its directory does not exist");
+        } catch (final AccessDeniedException e) {
+            throw new AccessDeniedException(file.toString(), null, "permission denied");
+        }
     }
 
     /** Closes a directory that a library has just created, and the directories in it. */

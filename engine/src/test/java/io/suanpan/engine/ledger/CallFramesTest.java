@@ -8,6 +8,7 @@ import io.suanpan.engine.check.BatchCheck;
 import io.suanpan.engine.check.FrameCheck;
 import io.suanpan.engine.check.FrameFault;
 import io.suanpan.engine.check.VersionCheck;
+import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
@@ -246,6 +247,25 @@ class CallFramesTest {
                 .of(OrderCall.pay("2", 1, 2, 100).rule("r"), OrderCall.read("1"), OrderCall.dispute("1", "D").amount(10),
                     OrderCall.refund("1", "R"))
                 .map(call -> send(bounds, call.scope("a").build())).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V7, not_found, ok cancelled, true", "V8, out_of_bounds, out_of_bounds, false"})
+    void shouldTellAKeyWithoutScopesNothingOfOtherNumbers(final RulesVersion rules, final String free, final String cancelled,
+        final boolean showsFigures) {
+        ledger.rules(rules);
+        final Command guarded = Command.of(Operation.OPEN_ACCOUNT).id(6).ledger(1).code(1)
+            .flags(AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS).build();
+        apply(batch(List.of(guarded, OrderCall.pay("own", 1, 2, 9).build(), OrderCall.pay("other", 3, 4, 9).build(),
+            OrderCall.cancel("cancelled").build(), OrderCall.pay("declined", 6, 2, 9).build())));
+
+        assertEquals(List.of("ok paid", "out_of_bounds", free, cancelled),
+            Stream.of("own", "other", "free", "cancelled").map(number -> send("accounts=1-2", OrderCall.read(number).build())).toList());
+        assertEquals(free, send("accounts=1-2", Command.of(Operation.LOOKUP_TRANSFER).id(99).build()));
+        assertEquals("not_found", send("accounts=1-2 scopes=a", OrderCall.read("free").scope("a").build()));
+        final CommandBatch read = batch(List.of(OrderCall.read("declined").build()));
+        Signatures.sign(read, 2, Bounds.parse("accounts=2,6"));
+        assertEquals(showsFigures, apply(read).get(0).figures() != null);
     }
 
     @Test

@@ -182,7 +182,6 @@ final class Commands {
             } else if (isResent(exchange) && !Resend.fits(bench.batch)) {
                 exchange.problem(Problem.badInput(new TextFault(-1, "", Resend.SIZE_RULE)));
             } else if (exchange.takeRows(bench.batch.mostRows())) {
-                keys.journalRelease(exchange.key(), bench.batch);
                 if (RESEND.equals(exchange.query())) {
                     Signatures.signForClients(bench.batch);
                 }

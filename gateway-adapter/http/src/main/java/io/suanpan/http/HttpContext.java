@@ -33,7 +33,6 @@ public final class HttpContext extends PortContext<HttpContext> {
     private Durations tcpDurations = new Durations();
     private Consumer<JsonBytes> health = json -> {};
     private PayoutSource payouts;
-    private boolean hidesCounts;
 
     /** Creates the defaults. */
     public HttpContext() {
@@ -112,16 +111,6 @@ public final class HttpContext extends PortContext<HttpContext> {
 
     public int requests() {
         return requests;
-    }
-
-    /** Sets whether the counts of the whole node are hidden from restricted API keys. */
-    public HttpContext hidesCounts(final boolean value) {
-        hidesCounts = value;
-        return this;
-    }
-
-    public boolean hidesCounts() {
-        return hidesCounts;
     }
 
     /** Sets the program's version for the metrics. */

@@ -24,7 +24,7 @@ public final class HttpDoor implements AutoCloseable {
         listener = new Listener(context);
         metrics = new HttpMetrics(context, node, listener.admission);
         final SequenceWait sequences = new SequenceWait(node.status()::sequence, context.sequenceTimeoutMs(), listener.timer);
-        final KeyCheck keys = new KeyCheck(context.keys(), node, new ActJournal(node), context.hidesCounts());
+        final KeyCheck keys = new KeyCheck(context.keys(), node, new ActJournal(node));
         final Commands commands = new Commands(context, keys, node, sequences, metrics);
         trends = new Trends(metrics::read);
         final ConsoleApi console = new ConsoleApi(new Summaries(node), trends, keys);

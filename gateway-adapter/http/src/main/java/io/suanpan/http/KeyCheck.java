@@ -9,8 +9,6 @@ import io.suanpan.access.Role;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.acts.Act;
 import io.suanpan.engine.command.CommandBatch;
-import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.RuleChange;
 import io.suanpan.text.RecordTexts;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -30,28 +28,23 @@ final class KeyCheck {
     private static final String SNAPSHOTS = "/v1/snapshots";
     private static final String HISTORY = "/v1/cluster/history";
 
-    /** Paths that keep a key within its bounds, or that show no account, payment or amount. Other paths refuse a key with bounds. */
+    /** Paths that keep a key within its bounds, or that show no account, payment or count. Other paths refuse a key with bounds. */
     private static final Set<String> FOR_BOUNDS = Set.of(Router.COMMANDS, ListPath.ACCOUNTS, ListPath.HOLDS, Summaries.LEDGERS,
         Summaries.LIMITS, NamePath.PATH, "/metrics", "/v1/key", "/v1/rules", "/v1/stop-notice", SearchPath.ATTEMPTS, SearchPath.OWNERS);
-    /** Paths with counts of the whole node. A key with bounds may use them too, unless the node hides its counts. */
-    private static final Set<String> COUNTS = Set.of("/v1/trends", "/v1/sizes", SNAPSHOTS, "/v1/cluster", "/v1/cluster/members",
-        "/v1/standby", "/v1/books", "/v1/nights");
 
     private final Keys keys;
     private final Node node;
     private final ActJournal acts;
-    private final boolean hidesCounts;
 
-    KeyCheck(final Keys keys, final Node node, final ActJournal acts, final boolean hidesCounts) {
+    KeyCheck(final Keys keys, final Node node, final ActJournal acts) {
         this.node = node;
         this.keys = keys;
         this.acts = acts;
-        this.hidesCounts = hidesCounts;
     }
 
     /** Whether a key may read the counts of the whole node. */
     boolean showsCounts(final AccessKey key) {
-        return !hidesCounts || key.bounds().isNone();
+        return key.bounds().isNone();
     }
 
     /** Finds the key of a request. Returns why it may not use a path; null = it may. */
@@ -67,8 +60,8 @@ final class KeyCheck {
         exchange.key(key);
         final Role role = path.equals(Router.COMMANDS) && !Commands.isResent(exchange) ? Role.READ : role(path, exchange.method());
         final Problem refusal = explain(key, key.bounds().isNone() || FOR_BOUNDS.contains(path) || ReadPath.of(path) != null
-            || PayoutPath.has(path) || (COUNTS.contains(path) && showsCounts(key))
-                ? keys.check(key, role.operations(), node.host().rules()) : keys.checkUnconfined(key, role.operations()),
+            || PayoutPath.has(path) ? keys.check(key, role.operations(), node.host().rules())
+                : keys.checkUnconfined(key, role.operations()),
             role.operations());
         if (refusal == null && (role.operations() & Role.ACTS) != 0 && key.number() > 0) {
             LOG.info("Key {} ({}) asks for {} {}", key.number(), key.name(), exchange.method(), exchange.target());
@@ -98,7 +91,9 @@ final class KeyCheck {
         if (act != null && key.number() > 0) {
             final CompletableFuture<Boolean> isJournaled = new CompletableFuture<>();
             acts.add(act, key, isJournaled::complete);
-            warnUnless(isJournaled.join(), key);
+            if (!isJournaled.join()) {
+                LOG.warn("The journal may not have the last request of key {} ({})", key.number(), key.name());
+            }
         }
     }
 
@@ -107,22 +102,8 @@ final class KeyCheck {
         return RecordTexts.of(node).withKeys(keys::name);
     }
 
-    /** Journals which operator asks for a release, if payments have no key yet. Call it before the batch is sent; it does not wait. */
-    void journalRelease(final AccessKey key, final CommandBatch batch) {
-        if (key.number() > 0 && key.role() == Role.OPERATE && (batch.operations() & (1 << Operation.RELEASE.number())) != 0
-            && !node.host().rules().has(RuleChange.KEYS_AND_BOUNDS)) {
-            acts.add(Act.RELEASE, key, isJournaled -> warnUnless(isJournaled, key));
-        }
-    }
-
-    private static void warnUnless(final boolean isJournaled, final AccessKey key) {
-        if (!isJournaled) {
-            LOG.warn("The journal may not have the last request of key {} ({})", key.number(), key.name());
-        }
-    }
-
     private Problem explain(final AccessKey key, final Refusal refusal, final int operations) {
-        if (refusal == Refusal.BOUNDS_NEED_UPGRADE && node.mayHaveOldRules()) {
+        if (refusal == Refusal.NOT_READY) {
             return Problem.replaying();
         }
         return refusal == null ? null : Problem.locked(refusal, key.explain(refusal, operations));

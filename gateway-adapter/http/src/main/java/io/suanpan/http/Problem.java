@@ -203,7 +203,7 @@ record Problem(
             return new Problem(429, refusal.text(), "The key has sent too many commands", detail, Applied.NO, null, 1, null);
         }
         final int status = switch (refusal) {
-            case ROLE_TOO_LOW, OUT_OF_BOUNDS, BOUNDS_NEED_UPGRADE -> 403;
+            case ROLE_TOO_LOW, OUT_OF_BOUNDS -> 403;
             case NO_ROOM_FOR_BOUNDS -> 413;
             default -> 401;
         };

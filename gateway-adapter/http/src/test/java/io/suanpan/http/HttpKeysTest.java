@@ -47,12 +47,8 @@ class HttpKeysTest {
         }
         keys = new Keys(file);
         engine = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(10).transfers(100).holds(10)));
-        openDoor(false);
-    }
-
-    private void openDoor(final boolean hidesCounts) throws IOException {
         final HttpResource resource = () -> new HttpAnswer(200, new byte[] {'{', '}'});
-        door = new HttpDoor(new HttpContext().port(0).keys(keys).hidesCounts(hidesCounts).resource("/v1/snapshots", resource)
+        door = new HttpDoor(new HttpContext().port(0).keys(keys).resource("/v1/snapshots", resource)
             .resource("/v1/cluster/history", resource), new Node(engine, Durability.MEMORY));
         door.open();
         client = new DoorClient(door.port());
@@ -133,14 +129,9 @@ class HttpKeysTest {
     }
 
     @Test
-    void shouldHideTheCountsOfTheWholeNodeFromRestrictedKeysOnlyIfAsked() throws IOException {
+    void shouldHideTheCountsOfTheWholeNodeFromRestrictedKeys() throws IOException {
         final String shop = file.createWithin("shop", Role.TRANSACT, 0, null, Bounds.parse("accounts=1"));
         keys.look();
-        assertTrue(send("GET", "/metrics", null, shop).body().contains("\nsuanpan_accounts "));
-        assertEquals(200, send("GET", "/v1/trends", null, shop).statusCode());
-
-        door.close();
-        openDoor(true);
 
         assertEquals(List.of("suanpan_book_date_timestamp_seconds", "suanpan_build_info", "suanpan_ready", "suanpan_rules_newest_version",
             "suanpan_rules_version", "suanpan_running", "suanpan_time_seconds"),

@@ -92,7 +92,7 @@ class SecuredClusterTest {
             AnnotationConfigApplicationContext spring = start(pool, all, key, certificate)) {
             assertAll(() -> assertNoStart("does not know this key. Set suanpan.key", all, "0f".repeat(32), certificate),
                 () -> assertNoStart("out_of_bounds. Set suanpan.key", all, guardedKey, certificate),
-                () -> assertNoStart("out_of_bounds. Set suanpan.key", all, scopedKey, certificate),
+                () -> assertNoStart("has --scopes but no --accounts", all, scopedKey, certificate),
                 () -> start(null, all, euroKey, certificate).close(),
                 () -> assertNoStart("needs a key", all, null, certificate),
                 () -> assertNoStart("has the role read; this needs transact. Set suanpan.key", all, readKey, certificate),

@@ -120,7 +120,7 @@ public final class NodeSettings extends StandaloneSettings {
         reader.intBytes("http.header-bytes", http::headerBytes);
         reader.integer("http.requests", http::requests);
         reader.time("http.sequence-timeout", TimeUnit.MILLISECONDS, http::sequenceTimeoutMs);
-        return http.hidesCounts(reader.bool("security.hide-counts"));
+        return http;
     }
 
     /**

@@ -56,6 +56,7 @@ final class OpenPorts implements AutoCloseable {
      * @param awayMs as {@link NodeRole#awayMs}
      */
     void open(final Supplier<Throwable> fault, final LongSupplier awayMs) throws IOException {
+        Protection.look(http); // the first key may have come during a long recovery
         notice = new StopNotice(http, fault, awayMs);
         watch = new EventWatch(events, node.host(), http.keys(), http.version());
         binary = tcp.open(node, http, port::get);

@@ -34,10 +34,12 @@ final class StartKeys {
         final KeyFile file = settings.keys(directory);
         final Keys keys = new Keys(file);
         final Path note = directory.resolve(NOTE);
-        if (keys.areNeeded()) {
+        keys.whenNeeded(() -> {
             if (settings.durability() != Durability.MEMORY || FileLookup.isDirectory(directory)) {
                 write(note);
             }
+        });
+        if (keys.areNeeded()) {
             return keys;
         }
         final boolean exists = FileLookup.exists(file.path());
@@ -51,7 +53,7 @@ final class StartKeys {
                 + "without a key, remove the setting", null);
         }
         if (settings.namesKeys()) {
-            LOG.warn("{}, so CLIENTS NEED NO KEY. Create one with suanpan keys create, then restart the node", fault);
+            LOG.warn("{}, so CLIENTS NEED NO KEY. Create one with suanpan keys create", fault);
         }
         return keys;
     }

@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
@@ -129,6 +130,9 @@ public final class MemberSeed {
     }
 
     private SeedReport make(final boolean powerFailed, final boolean links) throws IOException {
+        if (FileLookup.exists(to)) { // the new directory replaces this empty one, and keeps its group and mode
+            Files.copy(to, part, StandardCopyOption.COPY_ATTRIBUTES);
+        }
         copyLog(copy, from, part);
         final Path queue = from.resolve(JournalContext.QUEUE_DIRECTORY);
         if (FileLookup.isDirectory(queue)) {

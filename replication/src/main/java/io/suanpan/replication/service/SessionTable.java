@@ -21,6 +21,7 @@ final class SessionTable {
     private final List<SessionAnswers> waiting = new ArrayList<>();
     private final List<SessionAnswers> lost = new ArrayList<>();
     private Aeron aeron;
+    private int checkedWithdrawals;
 
     SessionTable(final EgressHeader header, final int queueBytes, final HistoryReader reader) {
         this.header = header;
@@ -103,9 +104,17 @@ final class SessionTable {
 
     /** Gives up the sessions whose keys are no longer valid. */
     void checkKeys(final Keys keys) {
+        checkedWithdrawals = keys.withdrawals();
         for (final SessionAnswers answers : byId.values()) {
             answers.checkKey(keys);
             note(answers);
+        }
+    }
+
+    /** The same, if a key has changed since the last check. Otherwise it costs one read. */
+    void checkChangedKeys(final Keys keys) {
+        if (keys.withdrawals() != checkedWithdrawals) {
+            checkKeys(keys);
         }
     }
 

@@ -46,9 +46,9 @@ public final class Lookups {
             account(commands, command, results, result);
         } else if (!walk.start(idLo, CommandFrame.idHi(commands, command), CommandFrame.timestamp(commands, command), history)
             || walk.records().kind(walk.at()) == RecordTable.NOTE) {
-            writer.plain(commands, command, results, result, ResultCode.NOT_FOUND);
-        } else if (!confinement.sees(walk.records(), walk.at())) {
-            writer.plain(commands, command, results, result, ResultCode.OUT_OF_BOUNDS);
+            writer.plain(commands, command, results, result, confinement.unseen(ResultCode.NOT_FOUND));
+        } else if (!confinement.looksUp(walk.records(), walk.at())) {
+            writer.plain(commands, command, results, result, confinement.unseen(ResultCode.OUT_OF_BOUNDS));
         } else if (walk.records().isBare(walk.at())) {
             writer.undone(commands, command, results, result, walk.records(), walk.record());
         } else {

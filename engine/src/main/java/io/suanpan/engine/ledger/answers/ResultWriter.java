@@ -191,8 +191,10 @@ public final class ResultWriter {
             return;
         }
         ruling.load(records, record);
-        transfer.resultCode(ResultCode.DECLINED.number()).reason(ruling.reason).leg((short) ruling.leg).available(ruling.available);
-        if (ruling.isByAmount()) {
+        final boolean showsFigures = ruling.leg <= 1 || !confinement.hasNoNumbers(); // a later leg can have other accounts
+        transfer.resultCode(ResultCode.DECLINED.number()).reason(ruling.reason).leg((short) ruling.leg)
+            .available(showsFigures ? ruling.available : ResultFrame.NONE);
+        if (showsFigures && ruling.isByAmount()) {
             transfer.amount(ruling.amount).ruleLimit(ruling.limit);
         }
         if (!Operations.isOnRecord(records.kind(at))) {

@@ -204,10 +204,10 @@ public final class Orders {
         call.read(frames, number);
         reader.read(history, history == null ? 0 : NumberFloors.ofNumber(history, frames, number));
         if (order.state() == null) {
-            return ResultCode.NOT_FOUND;
+            return confinement.unseen(ResultCode.NOT_FOUND);
         }
-        if (!order.isVisible) {
-            return ResultCode.OUT_OF_BOUNDS;
+        if (!order.isVisible || (order.payers.count == 0 && confinement.hasNoNumbers())) {
+            return confinement.unseen(ResultCode.OUT_OF_BOUNDS);
         }
         if (isGuessed() && !reader.adoptCapture()) {
             return ResultCode.ORDER_NEEDS_IDS;
@@ -215,8 +215,9 @@ public final class Orders {
         if (!answers.fits(rows)) {
             return ResultCode.PAGES_EXHAUSTED;
         }
-        answers.write(results, result, ResultCode.OK, order.opening == null ? call.step : order.opening)
-            .nextAttempt(nextAttempt(ResultCode.OK));
+        final Step opening = order.opening == null ? call.step : order.opening;
+        answers.write(results, result, ResultCode.OK, opening).nextAttempt(nextAttempt(ResultCode.OK))
+            .available(confinement.hasNoNumbers() ? ResultFrame.NONE : opening.available); // it can be that of any party or fee
         answers.addRows(rows);
         return ResultCode.OK;
     }

@@ -136,6 +136,28 @@ public final class Confinement {
         return key == 0 || !bounds.has(Bound.GUARDED_ONLY);
     }
 
+    /**
+     * Whether the key names accounts but no scopes. No id or order number is its own then, so it learns of one only by a record
+     * between its accounts.
+     */
+    public boolean hasNoNumbers() {
+        return key != 0 && bounds.has(Bound.ACCOUNTS) && !bounds.has(Bound.SCOPES) && books.rules().number() >= 8;
+    }
+
+    /** Result of a lookup that has nothing to show. A key without numbers cannot tell a missing record from that of another. */
+    public ResultCode unseen(final ResultCode code) {
+        if (!hasNoNumbers()) {
+            return code;
+        }
+        passed = Bound.ACCOUNTS;
+        return ResultCode.OUT_OF_BOUNDS;
+    }
+
+    /** Whether a lookup by id shows a record of any table. */
+    public boolean looksUp(final RecordTable table, final int at) {
+        return sees(table, at) && (!hasNoNumbers() || table.debitOrdinal(at) != 0 || table.isBurnt(at));
+    }
+
     /** Whether the key sees the figures of a decline between two accounts. */
     public boolean seesBoth(final long payer, final long payee) {
         return key == 0 || (hasId(payer) && hasId(payee));
@@ -219,7 +241,7 @@ public final class Confinement {
             return hasBoth(records.at(named));
         }
         final int reason = (int) words[at + RecordTable.REASON];
-        return reason == ResultCode.HOLD_NOT_FOUND.number() || reason == ResultCode.ORIGINAL_NOT_FOUND.number();
+        return !hasNoNumbers() && (reason == ResultCode.HOLD_NOT_FOUND.number() || reason == ResultCode.ORIGINAL_NOT_FOUND.number());
     }
 
     private boolean hasBoth(final int at) {

@@ -12,7 +12,8 @@ final class BoundOptions {
     @Option(names = "--ledgers", paramLabel = "LIST", description = "Restrict the key to these ledgers, such as 156,840.")
     private List<String> ledgers = new ArrayList<>();
 
-    @Option(names = "--accounts", paramLabel = "LIST", description = "Restrict the key to these accounts, such as 7,100-199.")
+    @Option(names = "--accounts", paramLabel = "LIST",
+        description = "Restrict the key to these accounts, such as 7,100-199. The role transact also needs --scopes.")
     private List<String> accounts = new ArrayList<>();
 
     @Option(names = "--account-codes", paramLabel = "LIST", description = "Restrict the key to accounts with these codes.")
@@ -27,7 +28,7 @@ final class BoundOptions {
     private List<String> rules = new ArrayList<>();
 
     @Option(names = "--scopes", paramLabel = "NAMES",
-        description = "Restrict the key to the orders of these scopes. It cannot use or read transfers by id.")
+        description = "Restrict the key to the orders of these scopes. It cannot use or read transfers by id. Needs --accounts.")
     private List<String> scopes = new ArrayList<>();
 
     @Option(names = "--max-amount", paramLabel = "N", description = "Maximum amount of one posting, in minor units.")

@@ -2,7 +2,9 @@ package io.suanpan.node.cli.keys;
 
 import io.suanpan.access.KeyRow;
 import io.suanpan.access.PemFile;
+import io.suanpan.access.Reach;
 import io.suanpan.access.Role;
+import io.suanpan.engine.keys.Bounds;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.OutputFormat;
 import io.suanpan.node.cli.Verb;
@@ -27,8 +29,7 @@ import picocli.CommandLine.Parameters;
 public final class KeysVerb extends Verb {
     /** {@code suanpan keys create}: creates a key. */
     @Command(name = "create", description = "Creates an API key and prints it. The node stores only its hash.",
-        footer = {"", "A node that started without any key requires keys after its next restart. A node that started with keys accepts the "
-            + "new one within a second."})
+        footer = {"", "A running node accepts the key within a second. From the first key on, it refuses all clients without one."})
     static final class Create extends Verb {
         @Parameters(paramLabel = "NAME", description = "Name of the client, for lists and metrics.")
         private String name;
@@ -64,16 +65,25 @@ public final class KeysVerb extends Verb {
             }
             if (certificate != null) {
                 file.change(keys -> {
-                    keys.create(name, role, rate, PemFile.certificates(certificate)[0], bounds.bounds());
+                    keys.create(name, role, rate, PemFile.certificates(certificate)[0], bounds());
                     return null;
                 });
                 return ExitCode.OK;
             }
             final Instant expiresAt = expires == null ? null : expiresAt();
-            final String key = file.change(keys -> keys.createWithin(name, role, rate, expiresAt, bounds.bounds()));
+            final String key = file.change(keys -> keys.createWithin(name, role, rate, expiresAt, bounds()));
             out().println(key);
             err().println("Nobody can read this key again: keep it in a safe place.");
             return ExitCode.OK;
+        }
+
+        private Bounds bounds() {
+            final Bounds named = bounds.bounds();
+            final String gap = Reach.gap(role, named);
+            if (gap != null && role != Role.OPERATE && role != Role.SCHEDULE) { // these can have no restrictions at all
+                throw VerbException.badInput("the key " + name + " " + gap);
+            }
+            return named;
         }
 
         private Instant expiresAt() {
