@@ -476,7 +476,7 @@ export interface Outcome {
     readonly reason: string | null;
     /** Explanation for people and logs. */
     readonly text: string;
-    /** Id of the command, also if the client has made it or the outcome is unknown. An order needs none. */
+    /** Id of the command, also if the outcome is unknown. An order needs none. */
     readonly id: string;
     /** Order as it is after a call on it, also a repeated or declined one. Missing = the ledger has shown none. */
     readonly order?: Order;

@@ -3,7 +3,7 @@
 import dns from "node:dns";
 import http from "node:http";
 import https from "node:https";
-import {createHash, randomBytes} from "node:crypto";
+import {createHash} from "node:crypto";
 import {json} from "node:stream/consumers";
 import {setTimeout as pause} from "node:timers/promises";
 
@@ -44,13 +44,14 @@ const INTEGERS = new Set(`
 
 // Results of a call on an order after which another call with its number may have moved money.
 const TAKEN = /^(exists_with_different_.*|order_needs_ids|previous_attempt_not_declined)$/;
-// Rules before version 6 answer exists to the repeat of such a call, although it holds no longer. The values are the reasons.
+// An order that needs ids answers exists to the repeat of such a call, although it holds no longer. The values are the reasons.
 const CHARGES = ["pay_order", "capture_order", "raise_order"];
 const ENDED = new Map([["expired", "hold_expired"], ["cancelled", "order_cancelled"], ["declined", "authorization_failed"]]);
 
 // Members that change the meaning of a command if they get lost.
-const DECISIVE = ["amount", "attempt", "dry_run", "fees", "final", "flags", "id", "previous_id", "reference", "rule", "whole"];
-const DECISIVE_OF_ORDERS = [...DECISIVE, "capture", "code", "fee", "fee_account", "metadata", "scope", "timeout_s", "payer", "payee",
+const DECISIVE = ["amount", "attempt", "dry_run", "fees", "final", "flags", "id", "previous_id", "reference", "rule", "timeout_s",
+    "whole"];
+const DECISIVE_OF_ORDERS = [...DECISIVE, "capture", "code", "fee", "fee_account", "metadata", "scope", "payer", "payee",
     "by_channel", "includes_fees", "despite_refunds", "return_fee", "round"];
 
 const SEEN = /^[0-9a-f]{1,16}-[0-9]{1,19}-[0-9]{1,19}$/;
@@ -426,8 +427,8 @@ export class Client {
     #reads;
 
     constructor(addresses, options = {}) {
+        requireOptions(options, "key", "deadlineMs", "seen");
         const {key, deadlineMs: wantedMs = 10_000, seen = "0-0-0"} = options;
-        unknownOptions(options, "key", "deadlineMs", "seen").forEach(([, fault]) => warn(fault));
         const all = [addresses].flat();
         for (const address of all.length ? all : [""]) {
             if (!/^https?:\/\/[^/?#@]+$/.test(address)) {
@@ -581,8 +582,14 @@ export class Client {
         if (op === "refund_order") {
             requireOwn(members, ["payees"]);
         }
-        const id = "id" in members || "reference" in members || !WITH_ID.has(op) ? {} : {id: newId()};
-        const text = JSON.stringify({op, ...id, ...members}, exactly);
+        const text = JSON.stringify({op, ...members}, exactly);
+        if (WITH_ID.has(op) && (members.id ?? null) === null && !members.reference) {
+            throw new TypeError(`reference: ${op} needs a reference or an id, or a retry would move the money twice; `
+                + "send the same one in every retry");
+        }
+        if (ON_ORDER.has(op) && !members.number) {
+            throw new TypeError(`number: ${op} needs a number; send the same one in every retry`);
+        }
         if (text.length > LONGEST_COMMAND) {
             throw new TypeError(`the command has more than ${LONGEST_COMMAND} characters`);
         }
@@ -617,35 +624,15 @@ function exactly(name, value) {
     return value;
 }
 
-const warnings = new Set();
-
-/** Warns once of each fault. */
-function warn(fault) {
-    if (!warnings.has(fault)) {
-        warnings.add(fault);
-        process.emitWarning(`suanpan: ${fault}`);
-    }
-}
-
-/** @type {(options: any, ...names: string[]) => string[][]} */
-function unknownOptions(options, ...names) {
-    const isPlain = typeof options === "object" && options !== null && !(Symbol.iterator in options);
-    return (isPlain ? Object.keys(options).filter(name => !names.includes(name)) : ["options"])
-        .map(name => [name, `${name}: is not understood; the options are {${names.join(", ")}}`]);
-}
-
 /**
- * Refuses an option whose loss would change the answer: a known one in another spelling or form. Warns of all others.
+ * Refuses an unknown option, because its loss would change the answer.
  * @type {(options: any, ...names: string[]) => void}
  */
 function requireOptions(options, ...names) {
-    const letters = name => name.toLowerCase().replace(/[^a-z]/g, "");
-    for (const [name, fault] of unknownOptions(options, ...names)) {
-        const isMisspelt = options[name] && names.some(known => letters(known) === letters(name) && options[known] === undefined);
-        if (isMisspelt || options === true || (typeof options === "string" && options) || (options instanceof Map && options.size)) {
-            throw new TypeError(fault);
-        }
-        warn(fault);
+    const isPlain = typeof options === "object" && options !== null && !(Symbol.iterator in options);
+    const unknown = isPlain ? Object.keys(options).find(name => !names.includes(name)) : "options";
+    if (unknown !== undefined) {
+        throw new TypeError(`${unknown}: is not understood; the options are {${names.join(", ")}}`);
     }
 }
 
@@ -655,9 +642,6 @@ function requireOwn(members, decisive = DECISIVE) {
     const hidden = decisive.find(isHidden);
     if (hidden) {
         throw new TypeError(`${hidden}: must be an own, enumerable property`);
-    }
-    if (isHidden("timeout_s") && members.timeout_s) {
-        warn("timeout_s: is not sent, so a hold never expires; it must be an own, enumerable property");
     }
 }
 
@@ -693,16 +677,7 @@ function exact(value) {
 
 /** @type {(op: string, reference: string, attempt?: number) => string} */
 export function paymentId(op, reference, attempt = 1) {
-    return uuid(createHash("sha256").update(`${op === "pay" ? "entry" : op}\n${attempt}\n${reference}`).digest("hex"), 8);
-}
-
-/** Makes a UUID of version 7. It begins with the time, so the ledger knows at once that it is new. */
-function newId() {
-    return uuid(Date.now().toString(16).padStart(12, "0") + randomBytes(10).toString("hex"), 7);
-}
-
-/** @type {(hex: string, version: number) => string} */
-function uuid(hex, version) {
+    const hex = createHash("sha256").update(`${op === "pay" ? "entry" : op}\n${attempt}\n${reference}`).digest("hex");
     const variant = (parseInt(hex[16], 16) & 3 | 8).toString(16);
-    return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-${version}${hex.slice(13, 16)}-${variant}${hex.slice(17, 20)}-${hex.slice(20, 32)}`;
+    return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-8${hex.slice(13, 16)}-${variant}${hex.slice(17, 20)}-${hex.slice(20, 32)}`;
 }

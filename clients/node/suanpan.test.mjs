@@ -5,6 +5,7 @@
 // RUN is a number. Its accounts and orders are new.
 
 import assert from "node:assert/strict";
+import {randomUUID} from "node:crypto";
 import dns from "node:dns";
 import {readFileSync} from "node:fs";
 import http from "node:http";
@@ -28,7 +29,8 @@ async function metric(name) {
 }
 
 function pay(from, members) {
-    return from.transfer({debit_account_id: CHANNEL, credit_account_id: MERCHANT, amount: 1, ledger: CNY, code: 1, ...members});
+    const key = members && "reference" in members ? {} : {id: randomUUID()};
+    return from.transfer({...key, debit_account_id: CHANNEL, credit_account_id: MERCHANT, amount: 1, ledger: CNY, code: 1, ...members});
 }
 
 async function all(rows) {
@@ -96,11 +98,9 @@ test("the life of an order", async () => {
     assert.deepEqual([read.captured, read.fee, read.payees, read.metadata, read.timeline[0].amount],
         [amount, 0n, [{account: String(shop), amount}], metadata, amount]);
     assert.equal(await client.order("1"), null);
-    const warned = new Promise(resolve => process.once("warning", resolve));
-    assert.equal((await client.order("1", {scope, traceId: 7})).captured, amount);
-    assert.match((await warned).message, /traceId: is not understood/);
-    assert.ok((await all(client.statement(shop, {limit: 5, newest_first: false}))).length);
-    assert.equal((await client.execute("lookup_account", {__proto__: {timeout_s: 5}, id: shop})).reason, "ok");
+    await assert.rejects(client.order("1", {shop: scope}), /shop: is not understood/);
+    await assert.rejects(client.hold({__proto__: {timeout_s: 5}, id: 1}), /timeout_s: must be an own/);
+    assert.throws(() => new Client(NODE, {Seen: "1-1-1"}), /Seen: is not understood/);
     await assert.rejects(client.order("1", {Scope: scope}), /Scope: is not understood/);
     await assert.rejects(all(client.orders(shop, {from_date: "2026-01-01"})), /from_date: .*fromDate/);
     await assert.rejects(all(client.orders(shop, "paid")), /options: /);
@@ -143,7 +143,7 @@ test("a decline is reported only if it is certain", async context => {
         const last = result === "bad_input" ? [400, {applied: "no"}] : [200, [{op, result, sequence: 1}]];
         answers.push(last, [502, {}], last);
         for (const status of statuses) {
-            assert.equal(await new Client(address, {deadlineMs}).execute(op, {}).then(one => one.status, () => "error"), status, row);
+            assert.equal(await new Client(address, {deadlineMs}).execute(op, {id: 1, number: "1"}).then(one => one.status, () => "error"), status, row);
         }
     }
 });
@@ -166,7 +166,7 @@ test("a long statement has each row once while payments arrive", async () => {
     await client.execute("open_account", {id: account, ledger: CNY, code: 1});
     while (count < 10_000) {
         const legs = upTo(250).map(() => ({debit_account_id: CHANNEL, credit_account_id: account, amount: ++count}));
-        await client.pay({ledger: CNY, code: 1, legs});
+        await client.pay({id: randomUUID(), ledger: CNY, code: 1, legs});
     }
     for (const newestFirst of [true, false]) {
         const amounts = [];
@@ -188,9 +188,9 @@ test("calls of operators and all reads", async () => {
     await client.unfreeze({account_id, side: "debit"});
     const hold = await client.hold({reference: order("TIP"), debit_account_id: account_id, credit_account_id: CHANNEL, amount: 10,
         ledger: CNY, code: 1});
-    await client.increment({hold_id: hold.id, amount: 5});
+    await client.increment({id: randomUUID(), hold_id: hold.id, amount: 5});
     assert.equal((await client.lookupTransfer({id: hold.id})).answer.remaining, 15n);
-    assert.equal((await client.reverse({original_id: hold.id})).answer.reversed, "hold");
+    assert.equal((await client.reverse({id: randomUUID(), original_id: hold.id})).answer.reversed, "hold");
     await client.setVelocity({account_id, max_debit_amount: 7});
     assert.equal((await pay(client, {debit_account_id: account_id, amount: 8})).reason, "exceeds_velocity_amount");
     assert.equal((await client.lookupAccount({id: account_id})).answer.available, 100n);
@@ -214,12 +214,12 @@ test("fees by rule", async () => {
     assert.deepEqual(dry.map(({reason, answer}) => [reason, answer.dry_run]), [["ok", true], ["ok", true]]);
     const {id, reason, answer} = await client.pay(members);
     assert.deepEqual([reason, answer.legs.map(leg => leg.amount)], ["ok", [10_000n, 60n]]);
-    await Promise.all([3333, 3333, 3334].map(amount => client.refund({original_id: id, amount, fees: "proportional"})));
+    await Promise.all([3333, 3333, 3334].map(amount => client.refund({id: randomUUID(), original_id: id, amount, fees: "proportional"})));
     assert.deepEqual((await client.lookupTransfer({id})).answer.legs.map(leg => leg.refunded), [10_000n, 60n]);
     assert.equal((await all(client.statement(account)))[0].reference, order("FEE"));
-    const holds = await client.pay({ledger: CNY, code: 1,
+    const holds = await client.pay({id: randomUUID(), ledger: CNY, code: 1,
         legs: [1, 2].map(amount => ({op: "hold", debit_account_id: CHANNEL, credit_account_id: MERCHANT, amount}))});
-    assert.deepEqual((await client.capture({hold_id: holds.id, whole: true})).answer.legs.map(leg => leg.amount), [1n, 2n]);
+    assert.deepEqual((await client.capture({id: randomUUID(), hold_id: holds.id, whole: true})).answer.legs.map(leg => leg.amount), [1n, 2n]);
     await client.setName({account_id: account, owner: "茶馆"});
     assert.equal((await client.lookupName({account_id: account})).answer.owner, "茶馆");
 });
@@ -243,7 +243,7 @@ test("an inexact value is not sent", async context => {
     const careful = new Client(address, {deadlineMs: Infinity});
     const withGetter = new class { original_id = 1; get amount() { return 5; } }();
     for (const members of [{amount: () => 5}, {reference: "A\ud800"}, {reference: Buffer.from("A")}, {op: "transfer"}, withGetter]) {
-        await assert.rejects(careful.refund(members), TypeError);
+        await assert.rejects(careful.refund(Object.assign(members, {id: 1})), TypeError);
     }
     for (const value of [2 ** 60, 1.5, undefined, [1], "1/balances?"]) {
         await assert.rejects(all(careful.statement(value)), TypeError);
@@ -253,6 +253,20 @@ test("an inexact value is not sent", async context => {
     }
     assert.deepEqual(requests, []);
     assert.equal((await pay(careful)).status, "succeeded");
+});
+
+test("a call without an idempotency key is not sent", async context => {
+    const {address, requests} = await proxy(context, response => response.end(RESULT));
+    const careful = new Client(address, {deadlineMs});
+    for (const op of "transfer hold capture release increment refund reverse pay entry".split(" ")) {
+        for (const members of [{}, {reference: ""}, {id: null}, {attempt: 2}, {dry_run: true}]) {
+            await assert.rejects(careful.execute(op, {amount: 1, ...members}), /^TypeError: .* needs a reference or an id/);
+        }
+    }
+    for (const op of "pay_order capture_order refund_order raise_order cancel_order dispute_order close_dispute fail_order fail_refund".split(" ")) {
+        await assert.rejects(careful.execute(op, {order_number: "1"}), /^TypeError: .* needs a number/);
+    }
+    assert.deepEqual(requests, []);
 });
 
 test("an answer that never ends is given up, and a long head is read", async context => {
@@ -397,7 +411,7 @@ test("a key that must not freeze still pays", async () => {
     });
     await new Promise(resolve => node.listen(0, "127.0.0.1", resolve));
     const keyed = new Client(`http://127.0.0.1:${node.address().port}`, {key: "K", deadlineMs});
-    const outcomes = await Promise.all(Array.from({length: 20}, (_, n) => keyed.execute(n === 7 ? "freeze" : "transfer", {})));
+    const outcomes = await Promise.all(Array.from({length: 20}, (_, n) => keyed.execute(n === 7 ? "freeze" : "transfer", {id: 1})));
     assert.deepEqual(outcomes.flatMap(({status}, n) => status === "succeeded" ? [] : [n]), [7]);
     assert.deepEqual([outcomes[7].status, outcomes[7].text], ["not_applied", "the key has too low a role"]);
     node.close();
@@ -413,7 +427,7 @@ test("a retry at a read-only node stays unknown", async () => {
     await new Promise(resolve => node.listen(0, "127.0.0.1", resolve));
     let outcome;
     for (let ms = 100; ms < deadlineMs && !outcome?.text.includes("read-only"); ms *= 2) {
-        outcome = await new Client(`http://127.0.0.1:${node.address().port}`, {deadlineMs: ms}).execute("transfer", {});
+        outcome = await new Client(`http://127.0.0.1:${node.address().port}`, {deadlineMs: ms}).execute("transfer", {id: 1});
     }
     node.close();
     node.closeAllConnections();

@@ -67,7 +67,7 @@ class Outcome:
     text: str
     """Explanation for people and logs."""
     id: str
-    """Id of the command, also if the client has made it or the outcome is unknown. An order needs none."""
+    """Id of the command, also if the outcome is unknown. An order needs none."""
     answer: Dict[str, Any] = field(default_factory=dict)
     """Answer of the ledger with all figures, as in docs/reference/commands.md. Empty = the ledger has not answered."""
 
@@ -665,7 +665,7 @@ _INTEGERS = _ORDER_INTEGERS | frozenset("""
 
 # Results of a call on an order after which another call with its number may have moved money.
 _TAKEN = re.compile("exists_with_different_.*|order_needs_ids|previous_attempt_not_declined")
-# Rules before version 6 answer exists to the repeat of such a call, although it holds no longer. The values are the reasons.
+# An order that needs ids answers exists to the repeat of such a call, although it holds no longer. The values are the reasons.
 _CHARGES = ("pay_order", "capture_order", "raise_order")
 _ENDED = {"expired": "hold_expired", "cancelled": "order_cancelled", "declined": "authorization_failed"}
 
@@ -967,16 +967,8 @@ def _exact(value: Any, name: str = "") -> Any:
 def payment_id(op: str, reference: str, attempt: int = 1) -> str:
     """Id of a command that is sent with a reference and without an id."""
     lines = f"{'entry' if op == 'pay' else op}\n{attempt}\n{reference}"
-    return str(_uuid(int.from_bytes(hashlib.sha256(lines.encode()).digest()[:16], "big"), 8))
-
-
-def _uuid(bits: int, version: int) -> UUID:
-    return UUID(int=bits & ~(15 << 76 | 3 << 62) | version << 76 | 2 << 62)
-
-
-def _new_id() -> UUID:
-    """Makes a UUID of version 7. It begins with the time, so the ledger knows at once that it is new."""
-    return _uuid(int(time.time() * 1000) << 80 | random.SystemRandom().getrandbits(80), 7)
+    bits = int.from_bytes(hashlib.sha256(lines.encode()).digest()[:16], "big")
+    return str(UUID(int=bits & ~(15 << 76 | 3 << 62) | 8 << 76 | 2 << 62))
 
 
 class _Sender:
@@ -1393,9 +1385,12 @@ class Client:
         members = {"from" if name == "from_" else name: value for name, value in members.items()}
         if "linked" in (members.get("flags") or ()):
             raise ValueError("flags: linked is not possible, because calls travel together; use pay")
-        if op in _WITH_ID and "id" not in members and "reference" not in members:
-            members["id"] = _new_id()
         sent = _sendable("op", {"op": op, **members})
+        if op in _WITH_ID and "id" not in sent and not sent.get("reference"):
+            raise ValueError(f"reference: {op} needs a reference or an id, or a retry would move the money twice; "
+                             "send the same one in every retry")
+        if op in _ON_ORDER and not sent.get("number"):
+            raise ValueError(f"number: {op} needs a number; send the same one in every retry")
         text = json.dumps(sent, separators=(",", ":"))
         if len(text) > _LONGEST_COMMAND:
             raise ValueError(f"the command has more than {_LONGEST_COMMAND:,} characters")

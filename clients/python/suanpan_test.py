@@ -19,6 +19,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from unittest import mock
 from urllib.request import urlopen
+from uuid import uuid4
 
 from suanpan import Client, Status
 
@@ -38,7 +39,8 @@ def metric(name):
 
 
 def pay(client, **members):
-    return client.transfer(**{"debit_account_id": CHANNEL, "credit_account_id": MERCHANT, "amount": 1, "ledger": CNY, "code": 1, **members})
+    key = {} if "reference" in members else {"id": uuid4()}
+    return client.transfer(**{**key, "debit_account_id": CHANNEL, "credit_account_id": MERCHANT, "amount": 1, "ledger": CNY, "code": 1, **members})
 
 
 class ClientTest(unittest.TestCase):
@@ -118,7 +120,7 @@ class ClientTest(unittest.TestCase):
                 last = (400, {"applied": "no"}) if result == "bad_input" else (200, [{"op": op, "result": result, "sequence": 1}])
                 answers = [last, (502, {}), last]
                 for status in statuses:
-                    call = client.submit(op)
+                    call = client.submit(op, id=1, number="1")
                     self.assertEqual("error" if call.exception() else call.result().status.value, status, row)
             node.shutdown()
 
@@ -136,7 +138,7 @@ class ClientTest(unittest.TestCase):
         account, count = CHANNEL + 60, 10_000  # the amount of a payment is its number
         self.client.execute("open_account", id=account, ledger=CNY, code=1)
         for first in range(1, count, 250):
-            self.client.pay(ledger=CNY, code=1, legs=[
+            self.client.pay(id=uuid4(), ledger=CNY, code=1, legs=[
                 {"debit_account_id": CHANNEL, "credit_account_id": account, "amount": first + n} for n in range(250)])
         for newest_first in (True, False):
             amounts = []
@@ -155,9 +157,9 @@ class ClientTest(unittest.TestCase):
         self.assertEqual(pay(client, debit_account_id=account).reason, "debit_account_frozen")
         client.unfreeze(account_id=account, side="debit")
         hold = client.hold(reference=order("TIP"), debit_account_id=account, credit_account_id=CHANNEL, amount=10, ledger=CNY, code=1)
-        client.increment(hold_id=hold.id, amount=5)
+        client.increment(id=uuid4(), hold_id=hold.id, amount=5)
         self.assertEqual(client.lookup_transfer(id=hold.id).answer["remaining"], 15)
-        self.assertEqual(client.reverse(original_id=hold.id).answer["reversed"], "hold")
+        self.assertEqual(client.reverse(id=uuid4(), original_id=hold.id).answer["reversed"], "hold")
         client.set_velocity(account_id=account, max_debit_amount=7)
         self.assertEqual(pay(client, debit_account_id=account, amount=8).reason, "exceeds_velocity_amount")
         self.assertEqual(client.lookup_account(id=account).answer["available"], 100)
@@ -182,12 +184,12 @@ class ClientTest(unittest.TestCase):
         paid = client.pay(reference=order("FEE"), **members)
         self.assertEqual((paid.reason, [leg["amount"] for leg in paid.answer["legs"]]), ("ok", [10_000, 60]))
         for amount in (3333, 3333, 3334):
-            client.refund(original_id=paid.id, amount=amount, fees="proportional")
+            client.refund(id=uuid4(), original_id=paid.id, amount=amount, fees="proportional")
         self.assertEqual([leg["refunded"] for leg in client.lookup_transfer(id=paid.id).answer["legs"]], [10_000, 60])
         self.assertEqual(next(client.statement(CHANNEL + 80))["reference"], order("FEE"))
-        holds = client.pay(ledger=CNY, code=1, legs=[
+        holds = client.pay(id=uuid4(), ledger=CNY, code=1, legs=[
             {"op": "hold", "debit_account_id": CHANNEL, "credit_account_id": MERCHANT, "amount": amount} for amount in (1, 2)])
-        self.assertEqual([leg["amount"] for leg in client.capture(hold_id=holds.id, whole=True).answer["legs"]], [1, 2])
+        self.assertEqual([leg["amount"] for leg in client.capture(id=uuid4(), hold_id=holds.id, whole=True).answer["legs"]], [1, 2])
         client.set_name(account_id=CHANNEL + 80, owner="茶馆")
         self.assertEqual(client.lookup_name(account_id=CHANNEL + 80).answer["owner"], "茶馆")
 
@@ -216,7 +218,7 @@ class ClientTest(unittest.TestCase):
     def test_concurrent_calls_travel_together(self):
         responses = 'suanpan_http_responses_total{status="200"}'
         before = metric(responses)
-        calls = [self.client.submit("transfer", debit_account_id=CHANNEL, credit_account_id=MERCHANT, amount=1, ledger=CNY, code=1)
+        calls = [self.client.submit("transfer", id=uuid4(), debit_account_id=CHANNEL, credit_account_id=MERCHANT, amount=1, ledger=CNY, code=1)
                  for _ in range(1_000)]
         self.assertEqual({call.result().reason for call in calls}, {"ok"})
         self.assertLess(metric(responses) - before, 500)
@@ -262,7 +264,7 @@ class ClientTest(unittest.TestCase):
         with ThreadingHTTPServer(("127.0.0.1", 0), Node) as node:
             threading.Thread(target=node.serve_forever, daemon=True).start()
             client = Client(f"http://127.0.0.1:{node.server_port}", key="K", deadline_s=PATIENT_S)
-            calls = [client.submit("freeze" if n == 7 else "transfer") for n in range(20)]
+            calls = [client.submit("freeze" if n == 7 else "transfer", id=n + 1) for n in range(20)]
             self.assertEqual([n for n, call in enumerate(calls) if call.result().status is not Status.SUCCEEDED], [7])
             self.assertEqual((calls[7].result().status, calls[7].result().text), (Status.NOT_APPLIED, "the key has too low a role"))
             node.shutdown()
@@ -365,6 +367,16 @@ class ProxyTest(unittest.TestCase):
         self.assertRaises(ValueError, Client, address, key="K\n")
         self.assertEqual(requests, [])
 
+    def test_call_without_idempotency_key_is_not_sent(self) -> None:
+        address, requests = self.proxy(b"HTTP/1.1 200 OK\r\nContent-Length: 30\r\n\r\n" + self.RESULT)
+        client = Client(address, deadline_s=PATIENT_S)
+        for op in "transfer hold capture release increment refund reverse pay entry".split():
+            for members in ({}, {"reference": ""}, {"attempt": 2}, {"dry_run": True}):
+                self.assertRaisesRegex(ValueError, "needs a reference or an id", client.submit, op, amount=1, **members)
+        for op in "pay_order capture_order refund_order raise_order cancel_order dispute_order close_dispute fail_order fail_refund".split():
+            self.assertRaisesRegex(ValueError, "needs a number", client.submit, op, order_number="1")
+        self.assertEqual(requests, [])
+
     def test_slow_names_delay_no_other_client(self):
         address, _ = self.proxy(b"HTTP/1.1 200 OK\r\nContent-Length: 30\r\n\r\n" + self.RESULT)
         has_ended, real = threading.Event(), socket.getaddrinfo
@@ -377,7 +389,7 @@ class ProxyTest(unittest.TestCase):
             return real("127.0.0.1", *others, **named)
 
         with mock.patch("socket.getaddrinfo", look_up):
-            calls = [Client(f"http://slow{n}.invalid:1", deadline_s=0.1).submit("transfer") for n in range(40)]
+            calls = [Client(f"http://slow{n}.invalid:1", deadline_s=0.1).submit("transfer", id=1) for n in range(40)]
             self.assertEqual({call.result().status for call in calls}, {Status.NOT_APPLIED})
             self.assertIs(pay(Client(address.replace("127.0.0.1", "fast.invalid"), deadline_s=PATIENT_S)).status, Status.SUCCEEDED)
 
