@@ -32,16 +32,18 @@ class ImportServeTest {
     @TempDir
     private Path home;
     private String url;
+    /** Null = the option is left out. */
+    private Long total;
 
     @Test
     void shouldImportOnceThroughKills() throws IOException, InterruptedException {
-        final long total = LongStream.range(0, WALLETS).sum();
         final long before;
         try (ServingNode node = new ServingNode(home, home.resolve("data"), SETTINGS);
             SuanpanClient client = SuanpanClient.connect(tcp(node)).within(Duration.ofMinutes(1))) {
             url = "http://127.0.0.1:" + node.port();
             importThePage(node);
             before = given(client);
+            total = LongStream.range(0, WALLETS).sum();
             write(LongStream.range(0, WALLETS));
             final Process killed = Program.process(arguments()).redirectErrorStream(true).redirectOutput(home.resolve("out").toFile())
                 .start();
@@ -63,7 +65,7 @@ class ImportServeTest {
             write(LongStream.range(0, WALLETS).map(i -> WALLETS - 1 - i));
             final CompletableFuture<String> twin = CompletableFuture.supplyAsync(() -> run("--format", "json"));
             final String all = "\"equal\":" + WALLETS + ",\"moved\":0,\"kept\":0,\"differences\":0";
-            assertSays(0, all, "--format", "json", "--total", Long.toString(total));
+            assertSays(0, all, "--format", "json");
             assertTrue(twin.join().startsWith("0 ") && twin.join().contains(all), twin.join());
             assertEquals(before + total, given(client));
         }
@@ -71,6 +73,10 @@ class ImportServeTest {
 
     private void importThePage(final ServingNode node) throws IOException {
         final String[] blocks = Files.readString(Path.of("../docs/operate/import.md")).split("```\n", -1);
+        Files.writeString(home.resolve("wallets.csv"), blocks[1]);
+        assertSays(2, "--total: is missing");
+        assertSays(0, "would book 3", "--dry-run");
+        total = 164_940L;
         Files.writeString(home.resolve("wallets.csv"), blocks[1] + "20040001,1,0,\n20040009,12.50,0,\n");
         assertEquals("2 " + blocks[5], run().replace(home + "/", ""));
         assertSays(2, "{\"line\":5,\"fault\":\"account 20040001 is also in line 2", "--format", "json");
@@ -109,8 +115,9 @@ class ImportServeTest {
     }
 
     private String[] arguments(final String... options) {
+        final Stream<String> stated = total == null ? Stream.of(options) : Stream.concat(Stream.of("--total=" + total), Stream.of(options));
         return Stream.concat(Stream.of("import", "--node", url, "--ledger", "156", "--code", "2004", "--against", "1",
-            home.resolve("wallets.csv").toString()), Stream.of(options)).toArray(String[]::new);
+            home.resolve("wallets.csv").toString()), stated).toArray(String[]::new);
     }
 
     /** Exit code and all output, without the lines about waiting. */

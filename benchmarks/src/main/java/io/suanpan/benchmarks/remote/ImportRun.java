@@ -41,13 +41,14 @@ public final class ImportRun extends PartRun {
     private Report round(final int round) throws IOException {
         final long against = 1 + round * (wallets + 1L);
         final Path file = write(against + 1);
+        final long total = LongStream.range(0, wallets).map(ImportRun::balance).sum();
         final Steps steps = new Steps(round);
         final Effort effort = new Effort();
         final ImportReport imported;
         final double checkSeconds;
         try (WalletImport run = new WalletImport(client, LEDGER, against, steps)) {
             WalletFile.plain(LEDGER, CODE).read(file, run, (rows, bytes, all) -> progress.onProgress("checking", (double) bytes / all, ""));
-            run.check();
+            run.expectTotal(total).check();
             checkSeconds = effort.seconds();
             imported = run.run();
         }
@@ -59,7 +60,6 @@ public final class ImportRun extends PartRun {
             .put("book_seconds", seconds - checkSeconds - compareSeconds).put("compare_seconds", compareSeconds)
             .put("heap_mib", heapBytes >> 20).put("node_cpu_ns_per_wallet", effort.nodeCpuNs() / wallets)
             .put("import_cpu_ns_per_wallet", effort.ownCpuNs() / wallets);
-        final long total = LongStream.range(0, wallets).map(ImportRun::balance).sum();
         final long given = client.execute(Account.read(against)).debitsPosted();
         report.check("every wallet has its balance", imported.booked() == wallets && imported.equal() == wallets && given == total,
             imported.equal() + " wallets with " + given + " = " + wallets + " with " + total);

@@ -52,7 +52,6 @@ final class Bridges {
             if (places.get(number - 1) != null) {
                 check(places.get(number - 1), number, places.size(), setId);
             }
-            requireRules(clients.get(number - 1), number);
         }
         requireDistinct(clients);
         for (int number = 1; number <= places.size(); number++) {
@@ -138,15 +137,6 @@ final class Bridges {
         if (!place.userData128().equals(setId)) {
             throw new IllegalStateException("clusters: entry " + number + " of the list belongs to another set of clusters than entry 1; "
                 + "check the addresses");
-        }
-    }
-
-    private static void requireRules(final SuanpanClient client, final int number) {
-        try {
-            Records.answered(client.execute(Command.release(Records.NO_HOLD).id(UUID.randomUUID()).dryRun()));
-        } catch (final IllegalArgumentException e) {
-            throw new IllegalStateException("clusters: entry " + number + " of the list needs version 3 of the rules; run suanpan upgrade",
-                e);
         }
     }
 

@@ -1,11 +1,13 @@
 package io.suanpan.client;
 
+import io.suanpan.client.api.Internal;
 import io.suanpan.client.wire.Layout;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.ObjIntConsumer;
+import java.util.function.Predicate;
 
 /**
  * Set of clusters that share the owners among them. Thread-safe. {@code docs/integrate/several-clusters.md} is the guide.
@@ -86,18 +88,30 @@ public final class Clusters {
      * @throws IllegalStateException if the cluster belongs to a set
      */
     public static void requireAlone(final SuanpanClient client) {
-        final Account place;
-        try {
-            place = client.execute(Account.read(Bridges.PLACE));
-        } catch (final UnansweredException e) {
-            if (Reason.OUT_OF_BOUNDS.text().equals(e.getMessage())) {
-                return;
-            }
-            throw e;
-        }
-        if (place != null && place.ledger() == Bridges.NO_CURRENCY && place.code() == Bridges.CODE) {
+        final Account place = place(client);
+        if (place != null) {
             throw new IllegalStateException("clusters: this is cluster " + place.userData64() + " of " + place.userData32()
                 + ", and has only some of the owners; list all clusters, in their order");
+        }
+    }
+
+    /** Test for the owners that belong to a cluster. All do if it belongs to no set. */
+    @Internal
+    public static Predicate<String> owners(final SuanpanClient client) {
+        final Account place = place(client);
+        return owner -> place == null || route(owner, place.userData32()) == place.userData64();
+    }
+
+    /** Null = the cluster belongs to no set, or the key cannot see that. */
+    private static Account place(final SuanpanClient client) {
+        try {
+            final Account place = client.execute(Account.read(Bridges.PLACE));
+            return place != null && place.ledger() == Bridges.NO_CURRENCY && place.code() == Bridges.CODE ? place : null;
+        } catch (final UnansweredException e) {
+            if (Reason.OUT_OF_BOUNDS.text().equals(e.getMessage())) {
+                return null;
+            }
+            throw e;
         }
     }
 
@@ -142,7 +156,7 @@ public final class Clusters {
 
     /**
      * Gives back all that is left of a payment, with all fees, and declines its number for ever, also if it has not arrived. It waits for a
-     * payment that is under way. A number that no global transaction has tried needs version 4 of the rules.
+     * payment that is under way.
      *
      * @param cluster number of the payer's cluster
      * @return as {@link #execute}. After a decline nothing is cancelled

@@ -1,5 +1,7 @@
 package io.suanpan.client;
 
+import io.suanpan.client.api.Internal;
+
 /**
  * Coordinator of global transactions, in the manner try, confirm, cancel. The module {@code suanpan-seata} has one for Seata.
  *
@@ -25,6 +27,15 @@ public interface Coordinator {
 
     /** Rolls a global transaction back, unless it is decided already. Any of its participants may do that. */
     void rollBack(String transaction);
+
+    /**
+     * Makes a commit of a global transaction in this process roll back and throw, until the returned task has run. A participant calls
+     * it for a database transaction that can still roll back.
+     */
+    @Internal
+    default Runnable forbidCommit(final String transaction) {
+        return () -> {};
+    }
 
     /** Lets this process do the second phase of a resource, also for the branches of other processes. */
     void serve(String resource, Participant participant);

@@ -92,7 +92,7 @@ final class Crossing {
         Stream.of(rows).skip(1).map(row -> row.split("\t", -1)).forEach(cells -> {
             final Refund.Line line = new Refund.Line(Integer.parseInt(cells[0]), UUID.fromString(cells[1]), Long.parseLong(cells[2]),
                 cells[3].equals("1"));
-            Stream.of(cells).skip(4).map(Refund.Cover::new).forEach(line.covers::add); // older clients pass over these
+            Stream.of(cells).skip(4).map(Refund.Cover::new).forEach(line.covers::add);
             crossing.lines.add(line);
         });
         return crossing;

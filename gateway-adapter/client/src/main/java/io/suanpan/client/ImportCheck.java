@@ -18,7 +18,7 @@ final class ImportCheck {
     final BitSet due = new BitSet();
     /** Those of them that have no account yet. */
     final BitSet unopened = new BitSet();
-    /** Null = the node does not say. Read before the accounts, so that another run of the same import seems to take no room. */
+    /** Read before the accounts, so that another run of the same import seems to take no room. */
     private final Room room;
     private final ImportTarget target;
     private final ImportReport report;
@@ -42,13 +42,8 @@ final class ImportCheck {
         this.report = report;
         this.listener = listener;
         this.spool = spool;
-        this.room = Room.of(target.client);
-        target.hasLocalReads = room != null;
+        this.room = target.client.execute(Room.read(all -> all));
         this.reader = target.reader();
-    }
-
-    boolean takesNames() {
-        return room != null && room.hasNewRules;
     }
 
     void add(final OpeningBalance wallet) throws IOException {
@@ -85,7 +80,7 @@ final class ImportCheck {
         }
         accounts += against == null && !due.isEmpty() ? 1 : 0;
         checkRoom();
-        if (report.faults == 0 && takesNames() && !samples.isEmpty()) {
+        if (report.faults == 0 && !samples.isEmpty()) {
             tryOut(against == null ? target.againstOpening() : null);
         }
     }
@@ -151,7 +146,7 @@ final class ImportCheck {
             final OpeningBalance wallet = state.wallet;
             for (int text = wallet.name == null ? 0 : -1; text < (wallet.owner == null ? 0 : wallet.accounts()); text++) {
                 final int account = Math.max(0, text); // the name comes first, then the owner of each account
-                if ((state.missing() & 1 << account) != 0 || !takesNames()) {
+                if ((state.missing() & 1 << account) != 0) {
                     names++;
                 } else {
                     lookups.add(Operation.LOOKUP_NAME.frame().putLong(Layout.ID_LO, wallet.accountId(account)));
@@ -174,15 +169,10 @@ final class ImportCheck {
     }
 
     private void checkRoom() {
-        if (names > 0 && !takesNames()) {
-            fault(0, "names and owners need version 3 of the rules. Run suanpan upgrade, or leave them out");
-        }
-        if (room != null) {
-            final long size = Math.max(room.accountsUsed + accounts, room.namesUsed + names);
-            requireRoom("accounts", accounts, room.accounts - room.accountsUsed, "--accounts " + size);
-            requireRoom("names and owners", names, room.accounts - room.namesUsed, "--accounts " + size);
-            requireRoom("holds", holds, room.holds - room.holdsUsed, "--holds " + (room.holdsUsed + holds));
-        }
+        final long size = Math.max(room.accountsUsed + accounts, room.namesUsed + names);
+        requireRoom("accounts", accounts, room.accounts - room.accountsUsed, "--accounts " + size);
+        requireRoom("names and owners", names, room.accounts - room.namesUsed, "--accounts " + size);
+        requireRoom("holds", holds, room.holds - room.holdsUsed, "--holds " + (room.holdsUsed + holds));
     }
 
     private void requireRoom(final String table, final long needed, final long free, final String growth) {

@@ -14,8 +14,6 @@ final class ImportTarget {
     /** Null = the account has none. */
     UUID againstUserData;
     boolean keepsUsed;
-    /** False for a node whose build knows no options of requests. */
-    boolean hasLocalReads;
 
     ImportTarget(final SuanpanClient client, final int ledger, final long against) {
         this.client = client;
@@ -23,10 +21,10 @@ final class ImportTarget {
         this.against = Layout.inRange("against", against, 1, Long.MAX_VALUE);
     }
 
-    /** Client whose reads include all that the ledger has done so far. If they are local, they take no room in the journal. */
+    /** Client whose reads include all that the ledger has done so far. They are local, so they take no room in the journal. */
     SuanpanClient reader() {
         final Read<Long> now = new Read<>(0, answer -> answer.sequence(0), Operation.LOOKUP_ACCOUNT.frame().putLong(Layout.ID_LO, against));
-        return hasLocalReads ? client.local(client.execute(now)) : client;
+        return client.local(client.execute(now));
     }
 
     OpeningChains chains(final int capacity) {

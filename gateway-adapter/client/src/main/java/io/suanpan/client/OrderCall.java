@@ -20,7 +20,6 @@ final class OrderCall {
     /** Operation in the ids of the attempts to cancel a crossing. Ledgers store them. */
     static final String CANCELLATION = "crossing cancellation";
 
-    private static final int RULES_WITH_ORDERS = 4;
     private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
     /** Result of a step after which the ledger must be asked again. */
@@ -122,8 +121,7 @@ final class OrderCall {
 
     private boolean isCancelled() {
         return CrossingRecord.read(client, home, order.number).map(CrossingRecord::state).orElseGet(() -> {
-            final OrderRecord known = client.rulesVersion() < RULES_WITH_ORDERS ? null
-                : client.execute(OrderRecord.readIfShown(null, order.number));
+            final OrderRecord known = client.execute(OrderRecord.readIfShown(null, order.number));
             return known == null ? null : known.state();
         }) == OrderState.CANCELLED;
     }

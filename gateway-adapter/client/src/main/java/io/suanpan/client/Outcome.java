@@ -109,7 +109,7 @@ public final class Outcome {
         return refusal.withCure(code == Reason.PREVIOUS_ATTEMPT_NOT_DECLINED || refusal.isReplayed());
     }
 
-    /** Rules before version 6 answer {@code exists} to the repeat of a payment, a capture or a raise that holds no longer. */
+    /** An order that needs ids answers {@code exists} to the repeat of a payment, a capture or a raise that holds no longer. */
     private static Outcome ofDone(final Reason code, final byte[] result, final boolean charges) {
         final OrderRecord order = new OrderRecord(Layout.wrap(result), Collections.emptyList());
         final Reason ended = !charges ? null : order.state() == OrderState.EXPIRED ? Reason.HOLD_EXPIRED

@@ -6,38 +6,22 @@ import io.suanpan.client.wire.Operation;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Size and use of a node's tables, and the version of its rules. Immutable. */
+/** Size and use of a node's tables. Immutable. */
 final class Room {
-    private static final int RULES_WITH_NAMES = 3;
-
     final long accounts;
     final long accountsUsed;
     final long holds;
     final long holdsUsed;
     final long namesUsed;
-    final long rules;
-    /** Whether the rules have names and dry runs. */
-    final boolean hasNewRules;
     final boolean servesPostings;
 
     private Room(final long... numbers) {
-        rules = numbers[5];
         accounts = numbers[0];
         accountsUsed = numbers[1];
         holds = numbers[2];
         holdsUsed = numbers[3];
         namesUsed = numbers[4];
-        hasNewRules = numbers[5] >= RULES_WITH_NAMES;
-        servesPostings = numbers.length > 6 && numbers[6] == 1;
-    }
-
-    /** Asks the connected node; null = its build is too old to say. */
-    static Room of(final SuanpanClient client) {
-        try {
-            return client.execute(read(room -> room));
-        } catch (final IllegalArgumentException e) {
-            return null;
-        }
+        servesPostings = numbers[6] == 1;
     }
 
     static <T> Request<T> read(final Function<Room, T> part) {

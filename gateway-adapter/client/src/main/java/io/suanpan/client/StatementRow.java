@@ -33,7 +33,7 @@ public final class StatementRow extends Transfer {
         return new StatementRow(Layout.wrap(bytes), reference);
     }
 
-    /** Asks whether the node takes the next two reads from this key. An earlier release would end the connection. */
+    /** Asks whether the node takes the next two reads from this key. */
     @Internal
     public static Request<Boolean> areServedInBulk() {
         return Room.read(room -> room.servesPostings);
@@ -52,7 +52,7 @@ public final class StatementRow extends Transfer {
         return new Read<>(IN_BULK, Answer::body, Layout.wrap(new byte[Layout.COMMAND_BYTES]).putLong(0, first).putInt(COUNT, count));
     }
 
-    /** Number of its role, such as sale or fee; 0 = it has none, or the node is too old to say. */
+    /** Number of its role, such as sale or fee; 0 = it has none. */
     @Internal
     public int role() {
         return role;

@@ -157,13 +157,6 @@ public final class SuanpanClient implements AutoCloseable {
         return execute(new BatchWithAccounts(batch, shown, accountIds));
     }
 
-    /** Asks the connected node for the version of its rules; 0 = its build is too old to say. */
-    @Internal
-    public long rulesVersion() {
-        final Room room = Room.of(this);
-        return room == null ? 0 : room.rules;
-    }
-
     /**
      * Identity of the ledger and the newest answer, as a short text. Store it, and pass it to {@link #expect} after your next start. Until
      * a node has confirmed an expected state, it is that state, so that a stopped client does not replace what you have stored.

@@ -10,7 +10,7 @@ import java.util.UUID;
  * <pre>{@code
  * try (WalletImport wallets = new WalletImport(client, 156, 1, (row, text) -> System.err.println(row + ": " + text))) {
  *     wallets.add(new OpeningBalance(1, 20040001, 2004, 9_940).owner("alice"));
- *     ImportReport report = wallets.run();
+ *     ImportReport report = wallets.expectTotal(9_940).run();
  * }
  * }</pre>
  *
@@ -28,6 +28,8 @@ public final class WalletImport implements Closeable {
     private OpeningSpool spool;
     private ImportCheck check;
     private boolean isChecked;
+    /** Null = nobody has stated it. */
+    private Long expected;
 
     /**
      * Prepares an import. The client stays open.
@@ -55,13 +57,14 @@ public final class WalletImport implements Closeable {
         return this;
     }
 
-    /** Whether the ledger can store names and owners: it follows version 3 of the rules, or a later one. */
-    public boolean takesNames() throws IOException {
-        try {
-            return started().takesNames();
-        } catch (final UnansweredException e) {
-            throw unanswered(e);
-        }
+    /**
+     * States the sum of all balances and frozen amounts, before the check ends. Any other sum is a fault. Take it from the old system, not
+     * from the rows that you add: only then does it show a source that has lost its end.
+     */
+    public WalletImport expectTotal(final long minorUnits) {
+        requireUnchecked();
+        expected = minorUnits;
+        return this;
     }
 
     /** Adds a wallet. Do not change it afterwards. */
@@ -88,6 +91,10 @@ public final class WalletImport implements Closeable {
     public ImportReport check() throws IOException {
         try {
             if (!isChecked) {
+                if (expected != null && report.faults == 0 && expected != report.total) {
+                    fault(0, "the amounts add up to " + report.total + " minor units, but the stated total is " + expected
+                        + ". Check that the source is complete, and in the right unit");
+                }
                 started().finish();
                 isChecked = true;
             }
@@ -97,8 +104,16 @@ public final class WalletImport implements Closeable {
         }
     }
 
-    /** Ends the check. If it has found no fault, books the wallets that are due, and compares all. */
+    /**
+     * Ends the check. If it has found no fault, books the wallets that are due, and compares all.
+     *
+     * @throws IllegalStateException without {@link #expectTotal}
+     */
     public ImportReport run() throws IOException {
+        if (expected == null) {
+            throw new IllegalStateException("total: is missing, so a source that has lost its end would book wrong balances; "
+                + "call expectTotal with the sum from the old system");
+        }
         if (check().faults == 0 && !report.isCompared) {
             try {
                 final ImportBooking booking = new ImportBooking(target, report, listener);
@@ -112,18 +127,13 @@ public final class WalletImport implements Closeable {
     }
 
     /**
-     * Books one wallet at once, in the place of {@link #add} and {@link #run}. It does nothing if the wallet has a posting. Under rules
-     * that have no names, it leaves name and owner out.
+     * Books one wallet at once, in the place of {@link #add} and {@link #run}. It does nothing if the wallet has a posting.
      *
      * @return whether this call has booked it; also false if the first answer was lost with a connection
      */
     public boolean bookOne(final OpeningBalance wallet) {
         try {
-            try {
-                return new ImportBooking(target, report, listener).bookOne(wallet);
-            } catch (final IllegalArgumentException e) { // nothing was applied
-                return new ImportBooking(target, report, listener).bookOne(wallet.owner("").name(""));
-            }
+            return new ImportBooking(target, report, listener).bookOne(wallet);
         } catch (final UnansweredException e) {
             throw unanswered(e);
         }
@@ -137,10 +147,14 @@ public final class WalletImport implements Closeable {
         }
     }
 
-    private ImportCheck started() throws IOException {
+    private void requireUnchecked() {
         if (isChecked) {
             throw new IllegalStateException("the check has ended; create another import");
         }
+    }
+
+    private ImportCheck started() throws IOException {
+        requireUnchecked();
         if (check == null) {
             spool = spool == null ? new OpeningSpool() : spool;
             check = new ImportCheck(target, report, listener, spool);

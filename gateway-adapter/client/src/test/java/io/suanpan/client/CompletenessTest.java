@@ -99,7 +99,7 @@ class CompletenessTest {
     void shouldSendEverythingFromJava() {
         final Set<String> lacking = needed();
         for (final Request<?> request : fullRequests()) {
-            final byte[] bytes = (request instanceof Command command ? command.dryRun() : request).encode(-1).bytes(1, true);
+            final byte[] bytes = (request instanceof Command command ? command.dryRun() : request).encode(-1).bytes(1);
             final UnsafeBuffer frame = new UnsafeBuffer(bytes, Message.HEADER_BYTES, bytes.length - Message.HEADER_BYTES);
             final Operation operation = Operation.ofNumber(CommandFrame.operation(frame, 0));
             assertNull(FrameCheck.fault(frame, 0, CommandFrame.BYTES), operation.text());

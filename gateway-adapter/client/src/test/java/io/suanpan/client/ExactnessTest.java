@@ -36,7 +36,7 @@ class ExactnessTest {
     @ParameterizedTest
     @ValueSource(strings = {"0123456789 abcdefghijklmnopqrst~", "shop-茶馆茶馆茶馆茶馆茶", "éééééééééééééé😀"})
     void shouldSendTheTextsOfAnOrderInUtf8(final String text) {
-        final ByteBuffer sent = ByteBuffer.wrap(OrderCommand.refund(text, text + 1).scope(text).encode(-1).bytes(1, true));
+        final ByteBuffer sent = ByteBuffer.wrap(OrderCommand.refund(text, text + 1).scope(text).encode(-1).bytes(1));
         final int number = Message.HEADER_BYTES + Layout.COMMAND_BYTES + Layout.REFERENCE_TEXT;
         assertEquals(text, Layout.text(sent, Message.HEADER_BYTES + Layout.CALL_SCOPE, Layout.SCOPE_BYTES + 1));
         assertEquals(text, Layout.text(sent, number, Layout.REFERENCE_BYTES));

@@ -1,7 +1,9 @@
 package io.suanpan.seata;
 
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.seata.core.exception.TransactionException;
 import org.apache.seata.core.model.GlobalStatus;
 import org.apache.seata.core.model.TransactionManager;
@@ -13,6 +15,8 @@ import org.apache.seata.tm.TransactionManagerHolder;
  */
 final class CheckedCommits implements TransactionManager {
     private static final int MAX_DOOMED = 100_000;
+    /** Wallet calls in this JVM whose database transactions are open, by their global transaction. */
+    private static final Map<String, Integer> OPEN_CALLS = new ConcurrentHashMap<>();
 
     private final TransactionManager real;
     /** Transactions whose rollback has not reached the server, the oldest first. Guarded by this object. */
@@ -29,6 +33,12 @@ final class CheckedCommits implements TransactionManager {
         }
     }
 
+    /** Refuses the commit of a transaction until the returned task has run once. */
+    static Runnable forbid(final String xid) {
+        OPEN_CALLS.merge(xid, 1, Integer::sum);
+        return () -> OPEN_CALLS.computeIfPresent(xid, (key, calls) -> calls == 1 ? null : calls - 1);
+    }
+
     @Override
     public String begin(final String applicationId, final String group, final String name, final int timeoutMs)
         throws TransactionException {
@@ -37,6 +47,11 @@ final class CheckedCommits implements TransactionManager {
 
     @Override
     public GlobalStatus commit(final String xid) throws TransactionException {
+        if (OPEN_CALLS.containsKey(xid)) {
+            rollback(xid);
+            throw new TransactionException("the global transaction " + xid + " is rolled back, because the database transaction of a "
+                + "wallet call is still open, and could not undo the money; let the global transaction enclose the database transaction");
+        }
         final GlobalStatus status = isDoomed(xid) ? real.rollback(xid) : real.commit(xid);
         // Each release of Seata has more of these. It throws itself after a timeout, and for a transaction that it has forgotten.
         if (status.name().contains("Rollback") && !GlobalStatus.isOnePhaseTimeout(status)) {

@@ -117,6 +117,11 @@ public final class SeataCoordinator implements Coordinator {
         ask("rolled " + transaction + " back", () -> TransactionManagerHolder.get().rollback(transaction));
     }
 
+    @Override
+    public Runnable forbidCommit(final String transaction) {
+        return CheckedCommits.forbid(transaction);
+    }
+
     /** {@inheritDoc} A later participant of a resource replaces the earlier one. */
     @Override
     public void serve(final String resource, final Participant participant) {

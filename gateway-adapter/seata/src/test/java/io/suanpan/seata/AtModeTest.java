@@ -103,7 +103,7 @@ class AtModeTest {
     void shouldCopyTheBalanceIntoTheTableAfterTheCommit() {
         final Wallet bob = customer("bob");
         jdbc.update("INSERT INTO wallet VALUES ('bob', 0, 0, 0)");
-        transactions.global(() -> transactions.local(() -> wallets.freeze(bob, Amount.minor(30))));
+        transactions.global(() -> transactions.local(() -> wallets.freeze("W-1", bob, Amount.minor(30))));
         Await.until("the row has the balance",
             () -> jdbc.queryForList("SELECT 1 FROM wallet WHERE balance = 70 AND frozen = 30").size() == 1);
     }
@@ -116,6 +116,13 @@ class AtModeTest {
             throw new CancellationException();
         })));
         awaitState(carol, "2", 100, 0);
+    }
+
+    @Test
+    void shouldNotCommitInsideAnOpenDatabaseTransaction() {
+        final Wallet heidi = customer("heidi");
+        assertThrows(RuntimeException.class, () -> transactions.local(() -> transactions.global(() -> order("inside", heidi))));
+        awaitState(heidi, "inside", 100, 0);
     }
 
     @Test

@@ -59,6 +59,28 @@ class BrokenConnectionTest {
         }
     }
 
+    @Test
+    void shouldRollBackWhileACommitIsForbidden() throws TransactionException {
+        final TransactionManager real = TransactionManagerHolder.get();
+        final List<String> requests = new ArrayList<>();
+        TransactionManagerHolder.set((TransactionManager) Proxy.newProxyInstance(Thread.currentThread().getContextClassLoader(),
+            new Class<?>[] {TransactionManager.class}, (proxy, method, arguments) -> {
+                requests.add(method.getName());
+                return GlobalStatus.Finished;
+            }));
+        try {
+            final Runnable first = new SeataCoordinator().forbidCommit("2");
+            final Runnable second = coordinator.forbidCommit("2");
+            first.run();
+            assertThrows(TransactionException.class, () -> TransactionManagerHolder.get().commit("2"));
+            second.run();
+            TransactionManagerHolder.get().commit("2");
+            assertEquals(List.of("rollback", "commit"), requests);
+        } finally {
+            TransactionManagerHolder.set(real);
+        }
+    }
+
     private void assertFails(final Runnable call) {
         final TransactionManager real = TransactionManagerHolder.get();
         TransactionManagerHolder.set((TransactionManager) Proxy.newProxyInstance(Thread.currentThread().getContextClassLoader(),

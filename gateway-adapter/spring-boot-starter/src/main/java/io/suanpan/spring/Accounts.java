@@ -7,6 +7,7 @@ import io.suanpan.client.Command;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Request;
+import io.suanpan.client.Statement;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.client.Subject;
 import io.suanpan.client.UnansweredException;
@@ -17,33 +18,33 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Opens and reads the accounts of wallets. Thread-safe. */
 final class Accounts {
     private static final int MAX_LABELLED = 100_000;
-    private static final int RULES_WITH_ORDERS = 4;
-    private static final int RULES_WITH_CHAINED_CALLS = 6;
-    private static final long ASK_RULES_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int PAGE = 500;
     private static final Logger LOG = LoggerFactory.getLogger(Accounts.class);
 
     private final SuanpanClient client;
     /** Accounts whose owner this process has looked at. */
     private final Set<Long> labelled = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
-    private final AtomicLong rules = new AtomicLong();
-    private volatile long askRulesNs = System.nanoTime();
 
     Accounts(final SuanpanClient client) {
         this.client = client;
     }
 
-    /** Reads before it opens, because the ledger refuses to open an account again that an operator has frozen. */
-    void open(final Wallet wallet) {
+    /**
+     * Reads before it opens, because the ledger refuses to open an account again that an operator has frozen.
+     *
+     * @return whether the wallet has any posting
+     */
+    boolean open(final Wallet wallet) {
         final Wallet[] owners = {wallet, wallet, wallet.outside()};
         final long[] ids = {wallet.accountId(), wallet.frozenAccountId(), owners[2].accountId()};
         final List<Account> found = read(Account.readAll(ids));
@@ -67,6 +68,7 @@ final class Accounts {
             }
         }
         label(owners, ids, found);
+        return found.subList(0, 2).stream().anyMatch(account -> account != null && account.version() > 0);
     }
 
     /** Wallet of an account, by its owner in the ledger; empty if it has none. */
@@ -82,46 +84,14 @@ final class Accounts {
             : new Wallet(named.owner(), named.kind(), named.currency(), read(Account.readAll(accountId)).get(0).userData128());
     }
 
-    /** Owner of an account; null = it has none, or the rules of the ledger know no owners. */
+    /** Owner of an account; null = it has none. */
     String owner(final long accountId) {
-        try {
-            return read(Subject.account(accountId).readOwner());
-        } catch (final IllegalArgumentException e) {
-            return null;
-        } catch (final OutcomeUnknownException e) {
-            if (e.getMessage().contains("; this needs operate")) { // a node of 0a681893 says so of operations that it does not know
-                return null;
-            }
-            throw e;
-        }
-    }
-
-    /** Whether the rules of the ledger know orders. */
-    boolean hasOrders() {
-        return hasRules(RULES_WITH_ORDERS);
-    }
-
-    /** Whether they let a call on an order end a chain. */
-    boolean hasChainedCalls() {
-        return hasRules(RULES_WITH_CHAINED_CALLS);
-    }
-
-    /** An upgrade can come at any time, and is never undone. */
-    private boolean hasRules(final int version) {
-        try {
-            if (System.nanoTime() - askRulesNs >= 0 && rules.get() < version) {
-                rules.accumulateAndGet(client.rulesVersion(), Math::max);
-                askRulesNs = System.nanoTime() + ASK_RULES_NS;
-            }
-            return rules.get() >= version;
-        } catch (final UnansweredException e) {
-            throw new OutcomeUnknownException(e.getMessage(), e);
-        }
+        return read(Subject.account(accountId).readOwner());
     }
 
     /** Order of a number, as every sender sees it; null = there is none. */
     OrderRecord order(final String scope, final String number) {
-        return hasOrders() ? read(OrderRecord.readIfShown(scope, number)) : null;
+        return read(OrderRecord.readIfShown(scope, number));
     }
 
     /** Order without a scope; null also if the key needs one. A withdrawal has none, and must work with such a key. */
@@ -150,6 +120,29 @@ final class Accounts {
         final Account frozen = both.get(1);
         return new WalletBalance(main.creditsPosted() - main.debitsPosted(), main.available().orElse(Long.MAX_VALUE),
             frozen.creditsPosted() - frozen.debitsPosted(), main.version() + frozen.version());
+    }
+
+    /** Reads both accounts of each wallet; null = it is not open. */
+    List<Account> both(final List<Wallet> wallets) {
+        return read(Account
+            .readAll(wallets.stream().flatMapToLong(wallet -> LongStream.of(wallet.accountId(), wallet.frozenAccountId())).toArray()));
+    }
+
+    /** Balance of an account, which can be null. */
+    static long posted(final Account account) {
+        return account == null ? 0 : account.creditsPosted() - account.debitsPosted();
+    }
+
+    /** Whether an account has had a balance after any posting that the node knows. */
+    boolean hasHad(final long accountId, final LongPredicate isBalance) {
+        for (Statement next = Statement.of(accountId).newestFirst().limit(PAGE); next != null;) {
+            final Statement.Page page = read(next);
+            if (page != null && page.rows().stream().anyMatch(row -> isBalance.test(row.creditsPosted() - row.debitsPosted()))) {
+                return true;
+            }
+            next = page == null ? null : page.next();
+        }
+        return false;
     }
 
     /** Refuses one cluster of a set. */
@@ -182,13 +175,8 @@ final class Accounts {
                 hasAny = true;
             }
         }
-        String fault;
-        try {
-            fault = !hasAny ? null : client.execute(batch).stream().filter(set -> set.status() != Outcome.Status.SUCCEEDED)
-                .map(Outcome::text).findFirst().orElse(null);
-        } catch (final IllegalArgumentException e) {
-            fault = e.getMessage();
-        }
+        final String fault = !hasAny ? null : client.execute(batch).stream().filter(set -> set.status() != Outcome.Status.SUCCEEDED)
+            .map(Outcome::text).findFirst().orElse(null);
         if (fault != null && !hasWarned.getAndSet(true)) {
             LOG.warn("The ledger does not store the owners of wallets, so exports and statements lack them: {}", fault);
         }

@@ -68,6 +68,13 @@ final class ClusterSet implements AutoCloseable {
         }
     }
 
+    /** Checks the wallet tables, which all clusters share. */
+    void requireImported() {
+        if (!outboxes.isEmpty()) {
+            outboxes.get(0).rows.requireImported(wallet -> outboxes.get(number(wallet) - 1).rows.accounts);
+        }
+    }
+
     @Override
     public void close() {
         outboxes.forEach(Outbox::close);

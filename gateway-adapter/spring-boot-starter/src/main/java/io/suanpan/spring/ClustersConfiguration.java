@@ -12,6 +12,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
@@ -44,6 +45,12 @@ class ClustersConfiguration {
         });
         final boolean hasJdbc = ClassUtils.isPresent("org.springframework.jdbc.core.JdbcTemplate", getClass().getClassLoader());
         return new ClusterSet(properties, coordinator, hasJdbc ? dataSources.getIfUnique() : null, counters);
+    }
+
+    @Bean
+    @Lazy(false)
+    SwitchAfterStart suanpanClusterRowsCheck(final ApplicationContext context, final ClusterSet set) {
+        return new SwitchAfterStart(context, set::requireImported);
     }
 
     @Bean

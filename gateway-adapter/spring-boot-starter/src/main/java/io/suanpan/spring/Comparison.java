@@ -16,7 +16,6 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -105,11 +104,11 @@ final class Comparison {
 
     /** Equal amounts clear only a wallet that is at rest: a call under way could hide a difference of its own size. */
     private List<Wallet> suspects(final WalletTable table, final List<Wallet> page) {
-        final List<Account> before = accounts(page);
+        final List<Account> before = sides.accounts.both(page);
         final Map<Wallet, Funds> busy = sides.changes.sums();
         final Map<Wallet, Funds> rows = table.readWithQueue(page, seq -> {});
         sides.bookings.forEach(booking -> Funds.add(busy, booking.movement));
-        final List<Account> after = accounts(page);
+        final List<Account> after = sides.accounts.both(page);
         final List<Wallet> suspects = new ArrayList<>();
         for (int i = 0; i < page.size(); i++) {
             final Wallet wallet = page.get(i);
@@ -172,19 +171,8 @@ final class Comparison {
         }
     }
 
-    /** Reads both accounts of each wallet; null = it is not open. */
-    private List<Account> accounts(final List<Wallet> wallets) {
-        return sides.accounts.read(
-            Account
-                .readAll(wallets.stream().flatMapToLong(wallet -> LongStream.of(wallet.accountId(), wallet.frozenAccountId())).toArray()));
-    }
-
     private static Funds posted(final List<Account> accounts, final int wallet) {
-        return new Funds(posted(accounts.get(2 * wallet)), posted(accounts.get(2 * wallet + 1)));
-    }
-
-    private static long posted(final Account account) {
-        return account == null ? 0 : account.creditsPosted() - account.debitsPosted();
+        return new Funds(Accounts.posted(accounts.get(2 * wallet)), Accounts.posted(accounts.get(2 * wallet + 1)));
     }
 
     /** Both sides of some wallets after the same calls. Needs the turn. */
@@ -210,7 +198,7 @@ final class Comparison {
             rows.keySet().retainAll(new HashSet<>(wallets));
             sides.bookings.book(queued).forEach(booking -> addStuck(booking.movement));
             sides.changes.sums().forEach((wallet, change) -> rows.computeIfPresent(wallet, (key, row) -> row.plus(change)));
-            final List<Account> accounts = accounts(wallets);
+            final List<Account> accounts = sides.accounts.both(wallets);
             for (int i = 0; i < wallets.size(); i++) {
                 booked.put(wallets.get(i), posted(accounts, i));
             }

@@ -262,6 +262,9 @@ public final class GoLive implements AutoCloseable {
         if (!stuck.isEmpty()) {
             throw new IllegalStateException("the ledger declines a call: " + stuck.get(0).problem);
         }
+        if (wanted == WalletMode.DONE) { // a row gets its first copy only if the ledger has had its amounts
+            sides.outbox.deliverAll();
+        }
         sides.changes.sums().keySet().forEach(sides.changes::apply);
         sides.modes.mode(wanted);
         return wanted;

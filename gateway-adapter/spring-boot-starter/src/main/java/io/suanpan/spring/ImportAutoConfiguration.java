@@ -43,7 +43,7 @@ public class ImportAutoConfiguration {
         final String currency = LedgerWallets.currency("suanpan.import.currency", properties.getCurrency()).getCurrencyCode();
         final ImportReport report = new QueryImport(client, dataSource, currency, properties.getQuery()).kind(properties.getKind())
             .decimal(properties.isDecimal()).keepUsed(properties.isKeepUsed()).dryRun(properties.isDryRun()).run();
-        if (properties.isDryRun()) { // an application with empty wallets would decline payments, and overwrite its wallet table
+        if (properties.isDryRun()) { // an application with empty wallets would decline payments
             throw new ImportException("suanpan.import.dry-run: " + report + ". Remove this setting to import them", null);
         }
         return report;

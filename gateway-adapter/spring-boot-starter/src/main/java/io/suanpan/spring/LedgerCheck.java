@@ -10,6 +10,7 @@ import io.suanpan.client.Rule;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.client.Transfer;
 import io.suanpan.client.UnansweredException;
+import io.suanpan.client.link.Dispatcher;
 import java.time.Duration;
 import java.util.Currency;
 import java.util.HashSet;
@@ -24,7 +25,6 @@ import org.slf4j.LoggerFactory;
 /** Checks that the ledger lets this application move money. A wrong setting stops the start; a ledger that is down does not. */
 final class LedgerCheck {
     static final String NEEDS_SCOPE = "the bound needs-scope";
-    static final String OLD_RULES = "suanpan.scope needs version 6 of the ledger's rules";
 
     private static final String NO_RULE = "the ledger lacks the rule of suanpan.rule";
     private static final String PROBE = "suanpan starter";
@@ -40,7 +40,7 @@ final class LedgerCheck {
         {NEEDS_SCOPE, "Set suanpan.scope and suanpan.rule. Orders without a scope need a key without --needs-scope"},
         {"the bound needs-rule", "Set suanpan.rule to a rule without fees"},
         {"the bound rules", "Use a rule that the key has in --rules"},
-        {NO_RULE, "Let an operator send set_rule"}, {OLD_RULES, "Run suanpan upgrade"}, {"out_of_bounds", BOUNDS},
+        {NO_RULE, "Let an operator send set_rule"}, {Dispatcher.TOO_OLD, "Then start the application again"}, {"out_of_bounds", BOUNDS},
         {"certificate has expired", "Renew the client's certificate"}};
 
     private LedgerCheck() {}
@@ -85,7 +85,7 @@ final class LedgerCheck {
             }
             client.execute(Transfer.search(PROBE));
         } catch (final IllegalArgumentException | UnansweredException e) {
-            LOG.warn("The node cannot search order numbers ({}). Upgrade it, and set history.enabled = true: without a history it forgets"
+            LOG.warn("The node cannot search order numbers ({}). Give it a history: without one it forgets"
                 + " old numbers, and pays them again", e.getMessage());
         }
     }
@@ -103,9 +103,6 @@ final class LedgerCheck {
             return fault;
         }
         try {
-            if (scope.name != null && !new Accounts(client).hasChainedCalls()) {
-                return OLD_RULES;
-            }
             if (scope.rule != null && client.execute(Rule.read(scope.rule, 0)) == null) {
                 return NO_RULE;
             }
@@ -124,17 +121,13 @@ final class LedgerCheck {
             .reduce((one, other) -> one + ". " + other).orElse(null);
     }
 
-    /** Null = the key may send a call, or the rules do not know it. */
+    /** Null = the key may send a call. */
     private static String refusal(final SuanpanClient client, final OrderCommand call) {
-        try {
-            final Outcome dry = client.execute(call.dryRun());
-            if (dry.reason() == Reason.OUT_OF_BOUNDS) {
-                return call.toString().split(" ", -1)[0] + " is " + dry.text();
-            }
-            return dry.reason() == null && !dry.text().contains("; this needs operate") ? dry.text() : null;
-        } catch (final IllegalArgumentException e) {
-            return null;
+        final Outcome dry = client.execute(call.dryRun());
+        if (dry.reason() == Reason.OUT_OF_BOUNDS) {
+            return call.toString().split(" ", -1)[0] + " is " + dry.text();
         }
+        return dry.reason() == null ? dry.text() : null;
     }
 
     /** Null = the key can use numbers, and the outside account of any currency. */
@@ -143,16 +136,12 @@ final class LedgerCheck {
             Currency.getAvailableCurrencies().stream().filter(currency -> currency.getDefaultFractionDigits() >= 0))
             .map(currency -> Command.openAccount(new Wallet("any", Wallet.USER, currency).outside().accountId())
                 .ledger(currency.getNumericCode()).code(Wallet.OUTSIDE).dryRun());
-        try {
-            Outcome outcome = client.execute(Command.release(UUID.randomUUID()).id(UUID.randomUUID()).dryRun());
-            if (outcome.reason() != null && outcome.reason() != Reason.OUT_OF_BOUNDS) {
-                outcome = openings.map(client::execute).filter(opened -> opened.reason() != Reason.OUT_OF_BOUNDS).findFirst().orElse(null);
-            }
-            return outcome == null || outcome.reason() == Reason.OUT_OF_BOUNDS ? "each wallet is out_of_bounds"
-                : outcome.reason() == null ? outcome.text() : null;
-        } catch (final IllegalArgumentException e) {
-            return null; // rules without dry runs have no bounds
+        Outcome outcome = client.execute(Command.release(UUID.randomUUID()).id(UUID.randomUUID()).dryRun());
+        if (outcome.reason() != null && outcome.reason() != Reason.OUT_OF_BOUNDS) {
+            outcome = openings.map(client::execute).filter(opened -> opened.reason() != Reason.OUT_OF_BOUNDS).findFirst().orElse(null);
         }
+        return outcome == null || outcome.reason() == Reason.OUT_OF_BOUNDS ? "each wallet is out_of_bounds"
+            : outcome.reason() == null ? outcome.text() : null;
     }
 
     /** Cure for a text of the client; empty if waiting may help. */

@@ -78,7 +78,9 @@ class LedgerWallets implements WalletOperations {
             accounts.requireAlone();
             isPlaceChecked = true;
         }
-        accounts.open(wallet);
+        if (!accounts.open(wallet) && outbox != null) {
+            outbox.rows.requireNoMoney(wallet);
+        }
         return wallet;
     }
 
@@ -136,18 +138,8 @@ class LedgerWallets implements WalletOperations {
     }
 
     @Override
-    public Receipt freeze(final Wallet wallet, final Amount amount) {
-        return freeze(newNumber(), wallet, amount);
-    }
-
-    @Override
     public Receipt unfreeze(final String number, final Wallet wallet, final Amount amount) {
         return make(new Movement(Kind.UNFREEZE, number, number, wallet, Share.of(wallet, amount)));
-    }
-
-    @Override
-    public Receipt unfreeze(final Wallet wallet, final Amount amount) {
-        return unfreeze(newNumber(), wallet, amount);
     }
 
     @Override
@@ -184,8 +176,7 @@ class LedgerWallets implements WalletOperations {
 
     @Override
     public OrderRecord execute(final OrderCommand call) {
-        final boolean isLocal = isInTransaction() && outbox != null && !isInBranch() && GlobalTransactions.xid() == null
-            && accounts.hasChainedCalls();
+        final boolean isLocal = isInTransaction() && outbox != null && !isInBranch() && GlobalTransactions.xid() == null;
         if (!isLocal) {
             requireNoTransaction(call);
         }
@@ -320,13 +311,6 @@ class LedgerWallets implements WalletOperations {
                 outbox.rows.mark(movement);
             }
         }
-    }
-
-    private static String newNumber() {
-        if (!isInTransaction() && GlobalTransactions.xid() == null) {
-            throw new IllegalStateException("number: is needed outside a database transaction, or a retry would move the money twice");
-        }
-        return UUID.randomUUID().toString();
     }
 
     /** Spring still calls a transaction active while it tells the listeners of its end, but without synchronization. */

@@ -20,6 +20,7 @@ final class LocalEnd implements TransactionSynchronization {
     private final Coordinator coordinator;
     private final String xid;
     private final Runnable undo;
+    private final Runnable allowCommit;
     /** Null = savepoints cannot be seen. */
     private final OutboxTable table;
     private boolean isUndone;
@@ -30,6 +31,7 @@ final class LocalEnd implements TransactionSynchronization {
         this.xid = coordinator.current();
         this.table = table;
         this.undo = undo;
+        this.allowCommit = coordinator.forbidCommit(xid);
     }
 
     /** Ties a call to the database transaction of this thread, if it has one. The outbox may be null. */
@@ -59,6 +61,14 @@ final class LocalEnd implements TransactionSynchronization {
 
     @Override
     public void afterCompletion(final int status) {
+        try {
+            follow(status);
+        } finally {
+            allowCommit.run();
+        }
+    }
+
+    private void follow(final int status) {
         try {
             if (status == STATUS_ROLLED_BACK && !isUndone) {
                 undo.run();

@@ -52,9 +52,9 @@ final class Outbox implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
 
     final RowWriter rows;
+    final BooksTable books;
     private final SuanpanClient client;
     private final OutboxTable table;
-    private final BooksTable books;
     private final Reservations reservations;
     private final DeferredCalls calls;
     private final WalletPostings postings;

@@ -1,10 +1,12 @@
 package io.suanpan.spring;
 
+import io.suanpan.client.Clusters;
 import io.suanpan.client.ImportException;
 import io.suanpan.client.ImportListener;
 import io.suanpan.client.ImportReport;
 import io.suanpan.client.OpeningBalance;
 import io.suanpan.client.SuanpanClient;
+import io.suanpan.client.UnansweredException;
 import io.suanpan.client.WalletImport;
 import io.suanpan.spring.tables.Tables;
 import java.io.IOException;
@@ -20,6 +22,7 @@ import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -103,6 +106,7 @@ public final class QueryImport {
         final ImportReport report;
         try (WalletImport wallets = open(client, new Wallet("any", kind, currency), log).keepUsed(keepsUsed)) {
             read(wallets, log);
+            wallets.expectTotal(wallets.total()); // unlike a file, the result of a query cannot end early without an error
             report = isDry ? wallets.check() : wallets.run();
         } catch (final SQLException e) {
             throw new ImportException("the query of the import fails, and nothing was booked: " + e.getMessage(), e);
@@ -134,7 +138,7 @@ public final class QueryImport {
 
     /** PostgreSQL streams rows only inside a transaction, and the driver of MySQL only with its special fetch size. */
     private void read(final WalletImport wallets, final Log log) throws SQLException, IOException {
-        final boolean takesNames = wallets.takesNames();
+        final Predicate<String> isOwn = kind == Wallet.FEES ? owner -> true : owners();
         try (Connection connection = dataSource.getConnection()) {
             final boolean commitsEach = connection.getAutoCommit();
             connection.setAutoCommit(false);
@@ -145,7 +149,7 @@ public final class QueryImport {
                     long row = 0;
                     while (rows.next()) {
                         row++;
-                        add(wallets, rows, row, columns, takesNames);
+                        add(wallets, rows, row, columns, isOwn);
                         log.tell("checking", row, 0);
                     }
                     if (row == 0 && !allowsEmpty) {
@@ -158,6 +162,14 @@ public final class QueryImport {
                     connection.setAutoCommit(true);
                 }
             }
+        }
+    }
+
+    private Predicate<String> owners() {
+        try {
+            return Clusters.owners(client);
+        } catch (final UnansweredException e) {
+            throw new ImportException("the node does not take the import: " + e.getMessage() + ". Fix the cause, and repeat the import", e);
         }
     }
 
@@ -183,8 +195,8 @@ public final class QueryImport {
         return columns;
     }
 
-    private void add(final WalletImport wallets, final ResultSet rows, final long row, final int[] columns, final boolean takesNames)
-        throws SQLException, IOException {
+    private void add(final WalletImport wallets, final ResultSet rows, final long row, final int[] columns,
+        final Predicate<String> isOwn) throws SQLException, IOException {
         Wallet wallet = null;
         final OpeningBalance opening;
         try {
@@ -195,7 +207,11 @@ public final class QueryImport {
             wallets.fault(row, (wallet == null ? "" : "owner " + wallet.owner() + ": ") + e.getMessage());
             return;
         }
-        wallets.add(takesNames ? opening.owner(wallet.label()) : opening);
+        if (isOwn.test(wallet.owner())) {
+            wallets.add(opening.owner(wallet.label()));
+        } else {
+            wallets.fault(row, "owner " + wallet.owner() + ": belongs to another shard. Give each shard only the rows of its owners");
+        }
     }
 
     private long minor(final String column, final BigDecimal amount) {

@@ -105,7 +105,7 @@ final class Reservations {
 
     /** One request judges the fees, makes the holds, and reads the balance. Only fees on top need a second try, with their hold. */
     private Reserved hold(final Movement movement, final Attempt attempt, final Supplier<UUID> ids, final List<Leg> legs) {
-        final boolean isForCapture = movement.kind != Movement.Kind.REFUND && attempt.call == null && accounts.hasOrders();
+        final boolean isForCapture = movement.kind != Movement.Kind.REFUND && attempt.call == null;
         final UUID reservation = ids.get();
         final List<Command> holds = WalletPostings.holds(movement, legs, reservation);
         holds.forEach(hold -> hold.code(isForCapture ? movement.kind.code : Movement.RESERVATION_CODE).timeoutS(timeoutS)

@@ -1,5 +1,6 @@
 package io.suanpan.spring;
 
+import io.suanpan.client.Account;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.Transfer;
 import io.suanpan.spring.tables.Tables;
@@ -17,6 +18,8 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,14 +31,23 @@ import org.springframework.transaction.support.TransactionTemplate;
 /**
  * Copies balances into the application's own wallet tables. Any thread marks wallets; the thread of the outbox writes
  * them. So many payments to one wallet become one update, and no payment waits for the lock of that row.
+ *
+ * <p>A row with money and without a version is not a copy yet, and can be the only record of that money. It is overwritten only if the
+ * ledger has had its amounts, as after an import.
  */
 final class RowWriter {
     private static final int MAX_MARKED = 1_000_000;
+    /** Most rows of a table, and most seconds of its query, that the start checks. */
+    private static final int CHECKED_ROWS = 10_000;
+    private static final int CHECK_S = 5;
+    private static final int PAGE = 1_000;
+    /** Most refused rows that are remembered. */
+    private static final int MAX_REFUSED = 10_000;
     private static final Logger LOG = LoggerFactory.getLogger(RowWriter.class);
 
     /** Whether somebody else keeps the rows. */
     volatile boolean isOff;
-    private final Accounts accounts;
+    final Accounts accounts;
     private final JdbcTemplate jdbc;
     private final TransactionTemplate transaction;
     private final List<Target> targets = new ArrayList<>();
@@ -44,6 +56,8 @@ final class RowWriter {
     private final Queue<Movement> priced = new LinkedBlockingQueue<>(MAX_MARKED);
     /** Legs of crossings, whose wallets only the ledger knows. */
     private final Queue<Transfer> crossed = new LinkedBlockingQueue<>(MAX_MARKED);
+    /** Faults that were logged. Each stands for one row with its amounts, so the ledger is searched once for them. */
+    private final Set<String> refused = new HashSet<>();
     private boolean isFailing;
     private boolean hasWarnedOfOwner;
 
@@ -54,6 +68,32 @@ final class RowWriter {
         this.transaction = transaction;
         for (final SuanpanProperties.Rows table : tables) {
             targets.add(new Target("suanpan.rows[" + targets.size() + "]", table));
+        }
+    }
+
+    /**
+     * Stops the start if a row has money that the ledger has never had. The work is bounded. Rows that it leaves out are checked when their
+     * wallets are opened, and before they are written.
+     *
+     * @param ledgers gives the ledger of a wallet
+     */
+    void requireImported(final Function<Wallet, Accounts> ledgers) {
+        for (final Target target : isOff ? Collections.<Target>emptyList() : targets) {
+            try {
+                target.newest().stream().collect(Collectors.groupingBy(row -> ledgers.apply(row.wallet))).forEach(RowWriter::requireHad);
+            } catch (final DataAccessException | OutcomeUnknownException e) {
+                LOG.info("The rows of {} are checked only when their wallets are used: {}", target.table, e.getMessage());
+            }
+        }
+    }
+
+    /** Refuses a wallet without postings whose row has money. Its first posting would stop an import. */
+    void requireNoMoney(final Wallet wallet) {
+        for (final Target target : targets) {
+            final List<Uncopied> rows = !isOff && target.has(wallet) ? target.uncopied(wallet) : Collections.emptyList();
+            if (!rows.isEmpty()) {
+                requireHad(accounts, rows);
+            }
         }
     }
 
@@ -118,7 +158,40 @@ final class RowWriter {
     void write(final Wallet wallet, final WalletBalance balance) {
         for (final Target target : targets) {
             if (target.has(wallet)) {
-                transaction.executeWithoutResult(status -> target.write(wallet, balance));
+                write(target, wallet, balance);
+            }
+        }
+    }
+
+    private void write(final Target target, final Wallet wallet, final WalletBalance balance) {
+        if (transaction.execute(status -> target.write(wallet, balance, BigDecimal.ZERO, BigDecimal.ZERO)) > 0) {
+            return;
+        }
+        for (final Uncopied row : target.uncopied(wallet)) {
+            if (refused.contains(row.toString())) {
+                continue;
+            }
+            if (row.isNow(balance.balance(), balance.frozen()) || row.wasEver(accounts)) {
+                transaction.executeWithoutResult(status -> target.write(wallet, balance, row.balance, row.frozen));
+            } else {
+                if (refused.size() == MAX_REFUSED) {
+                    refused.clear();
+                }
+                refused.add(row.toString());
+                LOG.error("{}", row.fault());
+            }
+        }
+    }
+
+    private static void requireHad(final Accounts ledger, final List<Uncopied> rows) {
+        for (int from = 0; from < rows.size(); from += PAGE) {
+            final List<Uncopied> page = rows.subList(from, Math.min(rows.size(), from + PAGE));
+            final List<Account> found = ledger.both(page.stream().map(row -> row.wallet).collect(Collectors.toList()));
+            for (int i = 0; i < page.size(); i++) {
+                final Uncopied row = page.get(i);
+                if (!row.isNow(Accounts.posted(found.get(2 * i)), Accounts.posted(found.get(2 * i + 1))) && !row.wasEver(ledger)) {
+                    throw new IllegalStateException(row.fault());
+                }
             }
         }
     }
@@ -135,8 +208,53 @@ final class RowWriter {
         }
     }
 
+    /** Row with money and without a version. Its amounts are in the unit of its table. */
+    private static final class Uncopied {
+        private final Target target;
+        private final Wallet wallet;
+        private final BigDecimal balance;
+        private final BigDecimal frozen;
+
+        Uncopied(final Target target, final Wallet wallet, final BigDecimal balance, final BigDecimal frozen) {
+            this.target = target;
+            this.wallet = wallet;
+            this.balance = balance;
+            this.frozen = frozen;
+        }
+
+        boolean isNow(final long ofLedger, final long frozenInLedger) {
+            return is(balance, ofLedger) && is(frozen, frozenInLedger);
+        }
+
+        boolean wasEver(final Accounts ledger) {
+            return (balance.signum() == 0 || ledger.hasHad(wallet.accountId(), had -> is(balance, had)))
+                && (frozen.signum() == 0 || ledger.hasHad(wallet.frozenAccountId(), had -> is(frozen, had)));
+        }
+
+        String fault() {
+            return "suanpan.rows: " + this + ", which the ledger has never had, so the starter does not overwrite that row. First import "
+                + "the table with suanpan.import.query, or go live with suanpan.mode=shadow. Only if the ledger is right, for example "
+                + "after a restore, set " + target.versionColumn + " to -1 in such rows";
+        }
+
+        @Override
+        public String toString() {
+            return "the wallet " + wallet + " has the balance " + balance.toPlainString() + " and " + frozen.toPlainString() + " frozen in "
+                + target.table;
+        }
+
+        private boolean is(final BigDecimal amount, final long minorUnits) {
+            return amount.compareTo(target.amount(wallet, minorUnits)) == 0;
+        }
+    }
+
     /** Table for the wallets of one kind and currency. */
     private final class Target {
+        private final String table;
+        private final String ownerColumn;
+        private final String versionColumn;
+        /** Query for the rows with money and without a version. */
+        private final String selectUncopied;
         private final int kind;
         private final Currency currency;
         private final boolean isDecimal;
@@ -151,9 +269,17 @@ final class RowWriter {
             kind = rows.getKind();
             currency = LedgerWallets.currency(name + ".currency", rows.getCurrency());
             isDecimal = rows.isDecimal();
-            update = "UPDATE " + rows.getTable() + " SET " + rows.getBalanceColumn() + " = ?, " + rows.getFrozenColumn() + " = ?, "
-                + rows.getVersionColumn() + " = ? WHERE " + rows.getOwnerColumn() + " = ? AND COALESCE(" + rows.getVersionColumn()
-                + ", 0) < ?";
+            table = rows.getTable();
+            ownerColumn = rows.getOwnerColumn();
+            versionColumn = rows.getVersionColumn();
+            final String version = "COALESCE(" + versionColumn + ", 0)";
+            final String balance = "COALESCE(" + rows.getBalanceColumn() + ", 0)";
+            final String frozen = "COALESCE(" + rows.getFrozenColumn() + ", 0)";
+            selectUncopied = "SELECT " + String.join(", ", ownerColumn, balance, frozen) + " FROM " + table + " WHERE " + version
+                + " = 0 AND (" + balance + " <> 0 OR " + frozen + " <> 0)";
+            update = "UPDATE " + table + " SET " + rows.getBalanceColumn() + " = ?, " + rows.getFrozenColumn() + " = ?, " + versionColumn
+                + " = ? WHERE " + ownerColumn + " = ? AND " + version + " < ? AND (" + version + " <> 0 OR (" + balance + " = ? AND "
+                + frozen + " = ?))";
             final String columns = String.join(", ", rows.getOwnerColumn(), rows.getBalanceColumn(), rows.getFrozenColumn(),
                 rows.getVersionColumn());
             try {
@@ -169,25 +295,60 @@ final class RowWriter {
 
         boolean has(final Wallet wallet) {
             return wallet.kind() == kind && wallet.currency().equals(currency)
-                && (isOwnerText || wallet.owner().matches("0|-?[1-9][0-9]{0,18}")); // 007 is another wallet than 7
+                && (isOwnerText || (wallet.owner().matches("0|-?[1-9][0-9]{0,18}") // 007 is another wallet than 7
+                    && new BigInteger(wallet.owner()).bitLength() < Long.SIZE));
         }
 
-        void write(final Wallet wallet, final WalletBalance balance) {
+        /** Uncopied rows with the highest owners, because an import has most likely missed the newest. */
+        List<Uncopied> newest() {
+            final JdbcTemplate impatient = new JdbcTemplate(jdbc.getDataSource());
+            impatient.setQueryTimeout(CHECK_S);
+            return uncopied(impatient, " ORDER BY " + ownerColumn + " DESC LIMIT " + CHECKED_ROWS);
+        }
+
+        List<Uncopied> uncopied(final Wallet wallet) {
+            final List<Uncopied> rows = uncopied(jdbc, " AND " + ownerColumn + " = ?", owner(wallet));
+            rows.removeIf(row -> !row.wallet.equals(wallet));
+            return rows;
+        }
+
+        private List<Uncopied> uncopied(final JdbcTemplate with, final String rest, final Object... arguments) {
+            final List<Uncopied> rows = new ArrayList<>();
+            with.query(selectUncopied + rest, row -> {
+                try {
+                    final Wallet wallet = new Wallet(Tables.owner(row, 1), kind, currency);
+                    rows.add(new Uncopied(this, wallet, row.getBigDecimal(2), row.getBigDecimal(3)));
+                } catch (final IllegalArgumentException e) {
+                    // No wallet can have this owner, so nothing writes its row.
+                }
+            }, arguments);
+            return rows;
+        }
+
+        /** Writes a row that is a copy, or has certain amounts. Returns the number of written rows. */
+        int write(final Wallet wallet, final WalletBalance balance, final BigDecimal knownBalance, final BigDecimal knownFrozen) {
             final List<Object> values = new ArrayList<>(Arrays.asList(amount(wallet, balance.balance()), amount(wallet, balance.frozen()),
-                balance.version(), isOwnerText ? wallet.owner() : Long.valueOf(wallet.owner()), balance.version()));
+                balance.version(), owner(wallet), balance.version(), knownBalance, knownFrozen));
             // A collation can ignore case, accents and spaces, and a character set can turn letters into question marks.
             final List<Boolean> matches = similar == null ? Collections.emptyList() : jdbc.query(similar,
                 (row, index) -> wallet.owner().equals(Tables.owner(row, 1)), wallet.owner());
             if (!matches.contains(false)) {
-                jdbc.update(update, values.toArray());
-            } else if (matches.contains(true) && exact != null) {
+                return jdbc.update(update, values.toArray());
+            }
+            if (matches.contains(true) && exact != null) {
                 values.add(String.format(Locale.ROOT, "%X", new BigInteger(1, wallet.owner().getBytes(StandardCharsets.UTF_8))));
-                jdbc.update(update + exact, values.toArray());
-            } else if (!hasWarnedOfOwner) {
+                return jdbc.update(update + exact, values.toArray());
+            }
+            if (!hasWarnedOfOwner) {
                 hasWarnedOfOwner = true;
                 LOG.warn("The row of the wallet {} is not written, because the database finds a row with another spelling of its owner",
                     wallet);
             }
+            return 0;
+        }
+
+        private Object owner(final Wallet wallet) {
+            return isOwnerText ? wallet.owner() : Long.valueOf(wallet.owner());
         }
 
         private BigDecimal amount(final Wallet wallet, final long minorUnits) {

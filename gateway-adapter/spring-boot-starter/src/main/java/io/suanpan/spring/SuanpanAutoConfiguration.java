@@ -29,6 +29,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 
 /** Beans of the starter: the client and the wallets; the outbox, health and metrics if the application has their libraries. */
 @AutoConfiguration
@@ -119,7 +120,7 @@ public class SuanpanAutoConfiguration {
         @Lazy(false)
         @DependsOnDatabaseInitialization
         Outbox suanpanOutbox(final SuanpanClient client, final ObjectProvider<DataSource> dataSources, final SuanpanProperties properties,
-            final Counters counters) {
+            final Counters counters, final Environment environment) {
             final DataSource dataSource = dataSources.getIfUnique();
             if (dataSource == null) {
                 return null;
@@ -128,6 +129,9 @@ public class SuanpanAutoConfiguration {
                 GoLive.checkBooks(dataSource, properties);
             }
             final Outbox outbox = new Outbox(client, dataSource, properties, counters, System::currentTimeMillis);
+            if (properties.isRememberBooks()) {
+                outbox.books.requireScope(environment.getProperty("spring.application.name", ""), Scope.of(properties).name);
+            }
             outbox.rows.isOff = GoLive.isWanted(dataSource, properties);
             outbox.start();
             return outbox;
@@ -150,8 +154,11 @@ public class SuanpanAutoConfiguration {
         @Bean
         @Lazy(false)
         SwitchAfterStart suanpanSwitch(final ApplicationContext context, final ObjectProvider<GoLive> goLive,
-            final SuanpanProperties properties) {
-            return new SwitchAfterStart(context, () -> goLive.ifAvailable(found -> found.switchTo(properties)));
+            final ObjectProvider<Outbox> outbox, final SuanpanProperties properties) {
+            return new SwitchAfterStart(context, () -> { // after the runners, which may import
+                outbox.ifAvailable(found -> found.rows.requireImported(wallet -> found.rows.accounts));
+                goLive.ifAvailable(found -> found.switchTo(properties));
+            });
         }
     }
 

@@ -11,8 +11,9 @@ import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.Ordered;
 
 /**
- * Switches the mode as the last step of a start, so that an instance that does not come up changes nothing for the others. If the switch
- * throws, the start fails. Spring Boot announces the readiness after its web server, its runners and all other listeners.
+ * Last step of a start, which checks the wallet tables and switches the mode. So an instance that does not come up changes nothing for the
+ * others. If the step throws, the start fails.
+ * Spring Boot announces the readiness after its web server, its runners and all other listeners.
  */
 final class SwitchAfterStart implements ApplicationListener<ApplicationEvent>, Ordered {
     private final ApplicationContext context;

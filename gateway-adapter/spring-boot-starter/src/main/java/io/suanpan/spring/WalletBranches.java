@@ -38,7 +38,6 @@ final class WalletBranches implements Coordinator.Participant {
     private final long patienceNs;
     private final Counters counters;
     private final Consumer<Movement> onMoved;
-    private volatile boolean areRulesChecked;
 
     private WalletBranches(final SuanpanClient client, final Coordinator coordinator, final String resource, final Duration patience,
         final Counters counters, final Consumer<Movement> onMoved) {
@@ -69,7 +68,6 @@ final class WalletBranches implements Coordinator.Participant {
 
     /** Reserves a movement in the global transaction of this thread, unless it is made already. */
     Receipt join(final Movement movement, final Outbox outbox) {
-        requireNewRules(movement);
         LocalEnd.undoBefore(movement);
         final String xid = coordinator.current();
         final long startNs = System.nanoTime();
@@ -137,19 +135,6 @@ final class WalletBranches implements Coordinator.Participant {
         postings.release(movement, hold);
         if (isOpen(hold)) {
             throw new IllegalStateException("the ledger has not reversed the hold " + hold + " of " + movement + "; check suanpan.key");
-        }
-    }
-
-    /** Older rules would accept the try, and refuse its confirm. */
-    private void requireNewRules(final Movement movement) {
-        if (!areRulesChecked) {
-            try {
-                postings.send(Collections.singletonList(Command.release(UUID.randomUUID()).id(UUID.randomUUID()).dryRun()));
-            } catch (final IllegalArgumentException e) {
-                throw new IllegalStateException(movement + " runs in a global transaction, which needs version 3 of the ledger's rules; "
-                    + "no money moves. Run suanpan upgrade", e);
-            }
-            areRulesChecked = true;
         }
     }
 

@@ -32,9 +32,6 @@ final class WalletCalls {
 
     /** Call of a payment or a top-up with a scope. */
     OrderCommand payment(final Movement movement) {
-        if (!accounts.hasChainedCalls()) {
-            throw new IllegalStateException(LedgerCheck.OLD_RULES + "; run suanpan upgrade");
-        }
         final List<Leg> legs = movement.legs().stream().filter(leg -> leg.amount > 0).collect(Collectors.toList());
         if (legs.size() > MAX_PAYEES) {
             throw new IllegalArgumentException("shares: must be at most " + MAX_PAYEES + " with suanpan.scope, are " + legs.size());

@@ -77,14 +77,8 @@ public interface WalletOperations {
     /** Moves money from the balance to the frozen amount, for example while a withdrawal runs. */
     Receipt freeze(String number, Wallet wallet, Amount amount);
 
-    /** Freezes without a business number. It needs a database transaction, and happens once if that commits. */
-    Receipt freeze(Wallet wallet, Amount amount);
-
     /** Moves money from the frozen amount back to the balance. */
     Receipt unfreeze(String number, Wallet wallet, Amount amount);
-
-    /** Unfreezes without a business number. It needs a database transaction, and happens once if that commits. */
-    Receipt unfreeze(Wallet wallet, Amount amount);
 
     /** Takes frozen money out of the wallet, for example when the bank has paid a withdrawal. */
     Receipt takeFrozen(String number, Wallet wallet, Amount amount);

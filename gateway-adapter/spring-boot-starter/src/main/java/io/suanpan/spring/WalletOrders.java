@@ -129,9 +129,6 @@ final class WalletOrders {
 
     /** Cancels an order, and returns the legs that it has had. */
     List<Transfer> cancel(final String scope, final String number) {
-        if (!accounts.hasOrders()) {
-            throw new IllegalStateException("cancel " + number + " needs version 4 of the ledger's rules; run suanpan upgrade");
-        }
         final Attempt attempt = new Attempts(accounts, scope, number).find(scope == null ? Kind.PAY : Kind.CREDIT, false);
         final boolean isOfOther = scope == null ? attempt.id.equals(attempt.lock) : attempt.isMade;
         final Outcome outcome = isOfOther ? null : accounts.read(OrderCommand.cancel(number).scope(scope));

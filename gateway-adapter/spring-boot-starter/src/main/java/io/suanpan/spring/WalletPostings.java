@@ -124,7 +124,7 @@ final class WalletPostings {
         final OrderRecord order = accounts.order(scope, refund.paymentNumber);
         final boolean isEmpty = order != null && refund.amount() == Movement.ALL && order.refunded() > 0
             && order.refunded() >= order.captured(); // it succeeds without money, where refund_order would refuse it
-        final OrderCommand call = order != null && !isEmpty && accounts.hasChainedCalls() ? calls.refund(refund, order) : null;
+        final OrderCommand call = order != null && !isEmpty ? calls.refund(refund, order) : null;
         final boolean isNew = !WalletOrders.refundStep(order, refund.number).isPresent();
         final Attempt byCall = call != null && isNew && !orders.isNoOrder(scope, refund.paymentNumber) ? calls.judge(refund, next, call)
             : null;
@@ -132,7 +132,7 @@ final class WalletPostings {
             return byCall;
         }
         if (isNew && refund.amount() == Movement.ALL && order != null && order.disputed() + order.chargedBack() > 0
-            && order.refunded() + order.disputed() + order.chargedBack() >= order.captured()) { // older rules would return only the fees
+            && order.refunded() + order.disputed() + order.chargedBack() >= order.captured()) { // disputes have taken all that was left
             return decline(refund, next, new WalletDeclinedException(refund, Reason.EXCEEDS_ORIGINAL_AMOUNT, refund.wallet, 0, 0));
         }
         return orders.heedRefundOfOrder(refund, next, order);
@@ -205,13 +205,13 @@ final class WalletPostings {
     void deliver(final Movement movement, final UUID reservation) {
         final Attempt attempt = prepare(movement, Collections.emptyList());
         if (!attempt.isMade) {
-            final Transfer hold = accounts.hasOrders() ? accounts.read(Transfer.read(reservation)) : null;
-            if (hold != null && (attempt.call != null || !hold.isOpen() || hold.code() != Movement.RESERVATION_CODE)) {
+            final Transfer hold = accounts.read(Transfer.read(reservation));
+            if (attempt.call != null || !hold.isOpen() || hold.code() != Movement.RESERVATION_CODE) {
                 confirm(movement, attempt, hold);
                 return;
             }
             final List<Command> commands = commands(movement, attempt);
-            final List<Command> chain = hold == null ? reversals(movement, reservation) : new ArrayList<>(Collections.singleton(end(hold)));
+            final List<Command> chain = new ArrayList<>(Collections.singleton(end(hold)));
             chain.addAll(attempt.prefix());
             chain.addAll(commands);
             if (!commands.isEmpty() && send(chain).status() == Outcome.Status.SUCCEEDED) {
@@ -292,7 +292,7 @@ final class WalletPostings {
         return new WalletDeclinedException(movement, reason, movement.wallet, Math.max(0, movement.amount()), available(verdict));
     }
 
-    /** A cancelled payment has the same reasons under all rules. */
+    /** A cancelled payment has the same reasons with and without a scope. */
     private static Reason reasonOf(final Movement movement, final Outcome outcome) {
         if (outcome.reason() != Reason.ORDER_CANCELLED) {
             return outcome.reason();
@@ -330,8 +330,7 @@ final class WalletPostings {
         if (!attempt.isMade && !seal(attempt.lock)) {
             attempt = new Attempts(accounts, scope, number).find(Kind.PAY, false);
         }
-        if (scope == null
-            && (!attempt.isMade || !accounts.hasOrders() || WalletOrders.isCrossing(accounts.read(Transfer.read(attempt.id))))) {
+        if (scope == null && (!attempt.isMade || WalletOrders.isCrossing(accounts.read(Transfer.read(attempt.id))))) {
             return attempt.isMade ? Optional.of(attempt.id) : Optional.empty();
         }
         final Optional<WalletOrder> order = orders.payment(scope, number);
@@ -511,7 +510,7 @@ final class WalletPostings {
         return (hold.isOpen() ? Command.release(hold.id()).whole() : Command.reverse(hold.id())).id(UUID.randomUUID());
     }
 
-    /** A refund with fees has one share, and needs rules under which one reversal ends all holds. */
+    /** A refund with fees has one share, whose reversal ends all holds. */
     private static List<Command> reversals(final Movement movement, final UUID reservation) {
         final List<Command> reversals = new ArrayList<>();
         for (int leg = 1; leg <= movement.shares.size(); leg++) {

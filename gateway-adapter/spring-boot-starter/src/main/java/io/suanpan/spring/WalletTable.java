@@ -64,7 +64,7 @@ final class WalletTable {
 
     /** Whether the {@link RowWriter} has ever written a row. */
     boolean hasCopies() {
-        return !jdbc.queryForList("SELECT 1 FROM " + rows.getTable() + " WHERE " + rows.getVersionColumn() + " > 0 LIMIT 1").isEmpty();
+        return !jdbc.queryForList("SELECT 1 FROM " + rows.getTable() + " WHERE " + rows.getVersionColumn() + " <> 0 LIMIT 1").isEmpty();
     }
 
     QueryImport importer(final SuanpanClient client) {

@@ -10,7 +10,6 @@ import cn.iocoder.yudao.module.pay.enums.wallet.PayWalletBizTypeEnum;
 import cn.iocoder.yudao.module.pay.service.wallet.PayWalletService;
 import cn.iocoder.yudao.module.pay.service.wallet.PayWalletTransactionService;
 import cn.iocoder.yudao.module.pay.service.wallet.SuanpanPayWalletService;
-import cn.iocoder.yudao.module.pay.service.wallet.SuanpanWalletImport;
 import cn.iocoder.yudao.module.pay.service.wallet.bo.WalletTransactionCreateReqBO;
 import com.jeequan.jeepay.core.entity.PayOrder;
 import com.jeequan.jeepay.core.entity.RefundOrder;
@@ -79,8 +78,6 @@ class GatewaysTest extends WalletFixture {
         assertEquals(List.of("300 800", "-600 200", "100 300", "-40 300", "-1 299", "-1 278"), lines.written);
         lines.isBroken = true;
         assertThrows(IllegalStateException.class, () -> service.reduceWalletBalance(8L, 2L, PayWalletBizTypeEnum.PAYMENT, 5));
-        jdbc.update("UPDATE pay_wallet_import SET imported = 0");
-        spring.getBean(SuanpanWalletImport.class).afterPropertiesSet();
         assertEquals(258, wallets.balance(wallets.open("8", Wallet.USER, "CNY")).available());
         Await.until("the row is written", () -> "258 50 500 260".equals(
             jdbc.queryForObject("SELECT CONCAT_WS(' ', balance, freeze_price, total_expense, total_recharge) FROM pay_wallet",
@@ -147,12 +144,13 @@ class GatewaysTest extends WalletFixture {
     private PayWalletService ruoyi() throws IOException {
         jdbc.execute("CREATE TABLE pay_wallet (id BIGINT, balance INT, freeze_price INT, total_expense INT, total_recharge INT)");
         jdbc.execute("INSERT INTO pay_wallet VALUES (8, 500, 50, 0, 0)");
-        jdbc.execute(Files.readString(Path.of("../../examples/ruoyi/import.sql")));
+        jdbc.execute(Files.readString(Path.of("../../examples/ruoyi/go-live.sql")));
         spring.getEnvironment().getPropertySources().addFirst(new MapPropertySource("page",
             Map.of("suanpan.rows[0].table", "pay_wallet", "suanpan.rows[0].currency", "CNY", "suanpan.rows[0].frozen-column",
-                "freeze_price")));
+                "freeze_price", "suanpan.import.currency", "CNY", "suanpan.import.query",
+                "SELECT id AS owner, balance, freeze_price AS frozen FROM pay_wallet")));
         spring.registerBean(PayWalletTransactionService.class, () -> lines);
-        start(SuanpanPayWalletService.class, SuanpanWalletImport.class);
+        start(SuanpanPayWalletService.class, ImportAutoConfiguration.class);
         return spring.getBean(PayWalletService.class);
     }
 

@@ -50,6 +50,12 @@ final class Network implements AutoCloseable {
         client = SuanpanClient.connect("127.0.0.1:" + server.getLocalPort()).within(Duration.ofMinutes(5));
     }
 
+    /** Closes the client, so that another one can have the only connection. Returns the address. */
+    String handOver() {
+        client.close();
+        return "127.0.0.1:" + server.getLocalPort();
+    }
+
     /** Lets the delayed requests reach the node, and waits until it has applied them. */
     void deliverLate() throws IOException {
         assertFalse(delayed.isEmpty());

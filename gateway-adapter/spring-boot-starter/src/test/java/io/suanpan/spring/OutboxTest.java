@@ -95,8 +95,8 @@ class OutboxTest extends WalletFixture {
             wallets.credit("C", user, Amount.minor(1_000));
             pay("B", 7);
             wallets.refund("R", "A", user, share(shop, 5));
-            wallets.freeze(user, Amount.minor(11));
-            wallets.unfreeze(user, Amount.minor(3));
+            wallets.freeze("G", user, Amount.minor(11));
+            wallets.unfreeze("U", user, Amount.minor(3));
             wallets.takeFrozen("T", user, Amount.minor(17));
         };
         rollBack(transaction, all);
@@ -104,6 +104,25 @@ class OutboxTest extends WalletFixture {
         commit(all);
         assertMoney(1_050, 22);
         ledger.assertAvailable(user.frozenAccountId(), 11);
+    }
+
+    @Test
+    void shouldOverwriteOnlyMoneyThatTheLedgerHasHad() {
+        jdbc.update("UPDATE wallet SET balance = 1, frozen = 0.50");
+        pay("A", 10);
+        sweep();
+        assertEquals("1.00 0.50", row());
+        assertTrue(assertThrows(IllegalStateException.class, () -> outbox.rows.requireImported(wallet -> outbox.rows.accounts))
+            .getMessage().contains("0.50 frozen in wallet"));
+        jdbc.update("UPDATE wallet SET frozen = 0");
+        outbox.rows.requireImported(wallet -> outbox.rows.accounts);
+        pay("B", 10);
+        sweep();
+        assertEquals("0.80 0.00", row());
+        jdbc.update("UPDATE wallet SET balance = 15, suanpan_version = -1");
+        wallets.balance(user);
+        sweep();
+        assertEquals("0.80 0.00", row());
     }
 
     /** The node has started in an empty directory, and the application has started again too. */

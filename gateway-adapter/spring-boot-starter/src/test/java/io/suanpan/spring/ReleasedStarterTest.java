@@ -37,6 +37,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -46,8 +47,8 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Campaign: the starter of a release, compiled from its sources, shares a ledger and a database with this one. For 0a681893 the database
- * has latin1, and the node is first that of the release, then this build. Release 79e2dab6 has no starter.
+ * Campaign: this starter delivers the outbox rows of a release, whose starter and client are compiled from their sources. For 0a681893
+ * the database has latin1, and the node is first that of the release, then this build. Release 79e2dab6 has no starter.
  */
 @Tag(Campaign.LONG)
 class ReleasedStarterTest {
@@ -58,21 +59,13 @@ class ReleasedStarterTest {
         return Release.inTurn(format -> format == 2);
     }
 
-    static List<Release> withCrossings() {
-        return Release.inTurn(format -> format >= 3);
-    }
-
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("formatTwo")
     void shouldRecogniseItsOrdersAndDeliverItsRows(final Release release) throws Exception {
         final Path released = released(release.commit());
         try (NodeProcess old = new NodeProcess(home, "", released, Map.of()); URLClassLoader loader = compile(released);
             HikariDataSource pool = WalletFixture.pool(MariaDb.database("CHARACTER SET latin1") + "&sessionVariables=sql_mode=''");
-            Network network = new Network(port(old))) {
-            @SuppressWarnings("unchecked")
-            final Consumer<String> before = (Consumer<String>) BeanUtils.instantiateClass(
-                loader.loadClass(Application.class.getName()).getDeclaredConstructors()[0], network.client, pool,
-                (Runnable) () -> network.delaysWrites = true);
+            Network network = new Network(port(old)); Released before = start(loader, network, pool)) {
             before.accept("history");
             for (final String number : List.of("waits", "订单-1", "not committed")) {
                 before.accept(number);
@@ -80,24 +73,6 @@ class ReleasedStarterTest {
             }
             assertTrue(new JdbcTemplate(pool).queryForList("SELECT movement FROM suanpan_outbox").toString().contains("??-1"));
 
-            final WalletOperations onOldNode = new LedgerWallets(network.client, null, new Counters());
-            final Wallet user = onOldNode.open("用户", Wallet.USER, "CNY");
-            final Wallet shop = onOldNode.open("商店", Wallet.MERCHANT, "CNY");
-            final Wallet fees = onOldNode.open("platform", Wallet.FEES, "CNY");
-            assertTrue(onOldNode.credit("top-up", user, Amount.minor(1_000)).isRepeat());
-            assertTrue(onOldNode.pay("second try", user, WalletFixture.share(shop, 100)).isRepeat());
-            assertTrue(onOldNode.refund("refund", "second try", user, WalletFixture.share(shop, 1)).isRepeat());
-            onOldNode.refund("new refund", "second try", user, WalletFixture.share(shop, 2));
-            WalletFixture.assertDeclined(Reason.EXCEEDS_CREDITS, () -> onOldNode.unfreeze("W", user, Amount.minor(5)));
-            WalletFixture.assertDeclined(Reason.EXCEEDS_CREDITS,
-                () -> onOldNode.pay("new", user, WalletFixture.share(shop, 10), WalletFixture.share(fees, 5_000)));
-            onOldNode.pay("new", user, WalletFixture.share(shop, 10), WalletFixture.share(fees, 1));
-            assertEquals("NumberReusedException",
-                assertThrows(RuntimeException.class, () -> before.accept("new")).getClass().getSimpleName());
-            network.delaysWrites = false;
-            assertEquals(-11, onOldNode.statement(user, 0, 1).lines().get(0).amount());
-            SecuredClusterTest.start(null, old.tcp(), null, null).close();
-            SecuredClusterTest.assertNoStart("to the TCP port", old.http(), null, null);
             old.kill();
             SecuredClusterTest.start(null, old.tcp(), null, null).close(); // a ledger that is down does not stop the start
 
@@ -108,23 +83,29 @@ class ReleasedStarterTest {
                 outbox.sweep();
                 assertEquals(0, counters.outboxRows);
                 final WalletOperations wallets = new LedgerWallets(client, outbox, counters);
+                final Wallet user = wallets.open("用户", Wallet.USER, "CNY");
+                final Wallet shop = wallets.open("商店", Wallet.MERCHANT, "CNY");
+                assertTrue(wallets.credit("top-up", user, Amount.minor(1_000)).isRepeat());
+                assertTrue(wallets.pay("second try", user, WalletFixture.share(shop, 100)).isRepeat());
+                assertTrue(wallets.refund("refund", "second try", user, WalletFixture.share(shop, 1)).isRepeat());
+                wallets.refund("new refund", "second try", user, WalletFixture.share(shop, 2));
+                WalletFixture.assertDeclined(Reason.EXCEEDS_CREDITS, () -> wallets.unfreeze("W", user, Amount.minor(5)));
                 assertTrue(wallets.pay("订单-1", user, WalletFixture.share(shop, 10)).isRepeat());
-                assertEquals(852, wallets.balance(user).available());
+                assertEquals(863, wallets.balance(user).available());
                 new TransactionTemplate(new DataSourceTransactionManager(pool))
                     .executeWithoutResult(status -> wallets.pay("not committed", user, WalletFixture.share(shop, 10)));
                 assertTrue(overHttp(node, "not committed", user, shop).contains("\"result\":\"exists\""));
-                assertEquals(137, wallets.balance(shop).balance());
-                assertEquals(852, wallets.balance(user).available());
+                assertEquals(127, wallets.balance(shop).balance());
+                assertEquals(863, wallets.balance(user).available());
             }
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("withCrossings")
+    @Test
     @SuppressWarnings("unchecked")
-    void shouldCrossAndCancelBesideTheReleasedClient(final Release release) throws Exception {
+    void shouldCrossAndCancelBesideTheReleasedClient() throws Exception {
         try (TestLedger one = TestLedger.open(); TestLedger two = TestLedger.open();
-            URLClassLoader loader = compile(released(release.commit()), "client", "client")) {
+            URLClassLoader loader = compile(released(Release.last().commit()))) {
             final List<SuanpanClient> clients = List.of(one.client(), two.client());
             Clusters.create(clients);
             for (final SuanpanClient client : clients) {
@@ -142,10 +123,7 @@ class ReleasedStarterTest {
                 now.apply("C");
                 now.rollBack(now.xid);
                 List.of("A", "B", "C").forEach(number -> assertEquals(Reason.OK, now.clusters.cancel(number, 1).reason()));
-                final boolean knowsCancel = release.format() >= 4;
-                assertEquals(
-                    knowsCancel ? List.of("already_reversed", "already_reversed") : List.of("exists", "exists_with_different_flags"),
-                    List.of(before.apply("A"), before.apply("C")));
+                assertEquals(List.of("already_reversed", "already_reversed"), List.of(before.apply("A"), before.apply("C")));
             }
             List.of(one, two).forEach(ledger -> List.of(1, 2).forEach(id -> ledger.assertBalance(id, 0)));
             assertTrue(BridgeReport.read(clients).mirrors());
@@ -159,14 +137,11 @@ class ReleasedStarterTest {
         try (TestLedger ledger = TestLedger.open();
             URLClassLoader loader = compile(released(release.commit()));
             HikariDataSource pool = WalletFixture.pool(WalletFixture.h2());
-            Network network = new Network(Integer.parseInt(ledger.address().replaceAll(".*:", "")))) {
-            @SuppressWarnings("unchecked")
-            final Consumer<String> before = (Consumer<String>) BeanUtils.instantiateClass(
-                loader.loadClass(Application.class.getName()).getDeclaredConstructors()[0], network.client, pool,
-                (Runnable) () -> network.delaysWrites = true);
+            Network network = new Network(Integer.parseInt(ledger.address().replaceAll(".*:", "")));
+            Network ofRelease = new Network(network.nodePort); Released before = start(loader, ofRelease, pool)) {
             before.accept("history");
             before.accept("old row");
-            network.delaysWrites = false;
+            ofRelease.delaysWrites = false;
             final Counters counters = new Counters();
             final AtomicLong nowMs = new AtomicLong(-Outbox.RETRY_MS);
             final Outbox outbox = new Outbox(network.client, pool, new SuanpanProperties(), counters, nowMs::get);
@@ -185,6 +160,7 @@ class ReleasedStarterTest {
             ledger.assertBalance(shop.accountId(), 20);
             nowMs.set(2 * Outbox.RETRY_MS);
             outbox.sweep();
+            ofRelease.deliverLate();
             network.deliverLate();
             assertEquals(0, counters.outboxRows);
             ledger.assertAvailable(user.accountId(), 80);
@@ -194,10 +170,7 @@ class ReleasedStarterTest {
             final Wallet payer = wallets.open("用户", Wallet.USER, "CNY");
             wallets.refund("by order", "second try", payer, WalletFixture.share(wallets.open("商店", Wallet.MERCHANT, "CNY"), 2));
             wallets.refundAll("all by order", "old row", payer);
-            if (release.format() == 2) {
-                assertEquals("NumberReusedException",
-                    assertThrows(RuntimeException.class, () -> before.accept("repeat")).getClass().getSimpleName());
-            } else {
+            if (release.equals(Release.last())) {
                 before.accept("repeat");
             }
             assertEquals(893, wallets.balance(payer).available());
@@ -224,43 +197,57 @@ class ReleasedStarterTest {
         return Integer.parseInt(node.tcp().replaceAll(".*:", ""));
     }
 
-    /** Returns a loader that takes the starter from the release, and links {@link Application} with it. */
-    private URLClassLoader compile(final Path released) throws IOException {
-        return compile(released, "spring-boot-starter", "spring");
+    private static Released start(final URLClassLoader loader, final Network network, final DataSource pool) throws ClassNotFoundException {
+        return (Released) BeanUtils.instantiateClass(loader.loadClass(Application.class.getName()).getDeclaredConstructors()[0],
+            network.handOver(), pool, (Runnable) () -> network.delaysWrites = true);
     }
 
-    private URLClassLoader compile(final Path released, final String module, final String part) throws IOException {
+    /** Returns a loader that takes the starter and the client from the release, and links {@link Application} with them. */
+    private URLClassLoader compile(final Path released) throws IOException {
         final Path classes = Files.createDirectory(home.resolve("classes"));
-        try (Stream<Path> sources = Files.walk(released.resolve("gateway-adapter/" + module + "/src/main/java/io/suanpan/" + part))) {
+        try (Stream<Path> starter = Files.walk(released.resolve("gateway-adapter/spring-boot-starter/src/main/java"));
+            Stream<Path> client = Files.walk(released.resolve("gateway-adapter/client/src/main/java"))) {
             assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null,
                 Stream.concat(Stream.of("-proc:none", "-nowarn", "-encoding", "UTF-8", "-d", classes.toString()),
-                    sources.map(Path::toString).filter(name -> name.endsWith(".java") && !name.endsWith("AutoConfiguration.java")))
-                    .toArray(String[]::new)));
+                    Stream.concat(starter, client).map(Path::toString).filter(name -> name.endsWith(".java"))).toArray(String[]::new)));
         }
         final URL[] path = {classes.toUri().toURL(), getClass().getProtectionDomain().getCodeSource().getLocation()};
         return new URLClassLoader(path, getClass().getClassLoader()) {
             @Override
             public Class<?> loadClass(final String name) throws ClassNotFoundException {
                 final Class<?> loaded = findLoadedClass(name);
-                final boolean isReleased = name.startsWith("io.suanpan.spring.") || name.startsWith("io.suanpan." + part + ".");
+                final boolean isReleased = name.matches("io\\.suanpan\\.(spring|client)\\..*") && !name.equals(Released.class.getName());
                 return loaded != null ? loaded : isReleased ? findClass(name) : super.loadClass(name);
             }
         };
     }
 
+    /** Type that both builds share. */
+    public interface Released extends Consumer<String>, AutoCloseable {
+        @Override
+        void close();
+    }
+
     /** Application on the released starter. It makes its first calls, or crashes at the end of the transaction of an order. */
-    static final class Application implements Consumer<String> {
+    static final class Application implements Released {
+        private final SuanpanClient client;
         private final WalletOperations wallets;
         private final TransactionTemplate transaction;
         private final Runnable crash;
         private final Outbox outbox;
 
-        Application(final SuanpanClient client, final DataSource pool, final Runnable crash) {
+        Application(final String address, final DataSource pool, final Runnable crash) {
+            this.client = SuanpanClient.connect(address).within(Duration.ofMinutes(5));
             final Counters counters = new Counters();
             this.outbox = new Outbox(client, pool, new SuanpanProperties(), counters, () -> 0);
             this.wallets = new LedgerWallets(client, outbox, counters);
             this.transaction = new TransactionTemplate(new DataSourceTransactionManager(pool));
             this.crash = crash;
+        }
+
+        @Override
+        public void close() {
+            client.close();
         }
 
         @Override

@@ -11,7 +11,6 @@ import cn.iocoder.yudao.module.pay.service.wallet.PayWalletService;
 import cn.iocoder.yudao.module.pay.service.wallet.PayWalletTransactionService;
 import cn.iocoder.yudao.module.pay.service.wallet.SuanpanGoLiveJob;
 import cn.iocoder.yudao.module.pay.service.wallet.SuanpanPayWalletService;
-import cn.iocoder.yudao.module.pay.service.wallet.SuanpanWalletImport;
 import cn.iocoder.yudao.module.pay.service.wallet.bo.WalletTransactionCreateReqBO;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,7 +66,7 @@ class RuoyiGoLiveTest extends GoLiveFixture {
                 "freeze_price")));
         spring.registerBean(DataSourceTransactionManager.class, () -> new DataSourceTransactionManager(pool));
         spring.registerBean(PayWalletTransactionService.class, Lines::new);
-        spring.register(SuanpanPayWalletService.class, SuanpanWalletImport.class, SuanpanGoLiveJob.class, GatewaysTest.Transactions.class);
+        spring.register(SuanpanPayWalletService.class, SuanpanGoLiveJob.class, GatewaysTest.Transactions.class);
     }
 
     private static final class Lines implements PayWalletTransactionService {

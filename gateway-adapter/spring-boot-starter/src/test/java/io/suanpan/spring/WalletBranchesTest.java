@@ -13,16 +13,7 @@ import io.suanpan.client.Coordinator;
 import io.suanpan.client.Fee;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
-import io.suanpan.client.SuanpanClient;
 import io.suanpan.client.Transfer;
-import io.suanpan.engine.Node;
-import io.suanpan.engine.Suanpan;
-import io.suanpan.engine.SuanpanContext;
-import io.suanpan.engine.command.RulesVersion;
-import io.suanpan.engine.ledger.LedgerContext;
-import io.suanpan.engine.log.Durability;
-import io.suanpan.tcp.TcpContext;
-import io.suanpan.tcp.TcpDoor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -372,23 +363,6 @@ class WalletBranchesTest extends WalletFixture implements Coordinator {
         wallets.cancelPayment("1");
         run("B", () -> assertDeclined(Reason.ALREADY_REVERSED, () -> wallets.payByRule("1", user, shop, Amount.minor(95), "top")));
         assertMoney(100, 0);
-    }
-
-    @Test
-    void shouldRefuseALedgerThatCouldNotConfirm() throws IOException {
-        try (Suanpan engine = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(16).transfers(128).holds(16))
-            .state(empty -> empty.rules(RulesVersion.V2)));
-            TcpDoor server = new TcpDoor(new TcpContext().port(0), new Node(engine, Durability.MEMORY))) {
-            server.open();
-            try (SuanpanClient client = SuanpanClient.connect("127.0.0.1:" + server.port())) {
-                final WalletOperations old = new LedgerWallets(client, null, counters,
-                    WalletBranches.serve(client, this, WalletBranches.RESOURCE, Duration.ZERO, counters, movement -> {}));
-                final Wallet wallet = old.open("7", Wallet.USER, "CNY");
-                assertTrue(assertThrows(IllegalStateException.class, () -> tryOnly("A", () -> old.credit("1", wallet, Amount.minor(5))))
-                    .getMessage().contains("suanpan upgrade"));
-                assertEquals(Map.of(), enlisted);
-            }
-        }
     }
 
     private void waitUpTo(final Duration patience) {

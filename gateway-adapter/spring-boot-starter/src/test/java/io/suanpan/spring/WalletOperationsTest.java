@@ -140,7 +140,7 @@ class WalletOperationsTest extends WalletFixture {
         assertRefused("amount", () -> wallets.debit("A", user, Amount.of(new BigDecimal("1e999999999"))));
         assertRefused("number", () -> pay("A\tB", 1));
         assertRefused("number", () -> pay("\uD800", 1));
-        assertRefused("number", () -> wallets.freeze(user, Amount.minor(1)));
+        assertRefused("number", () -> wallets.freeze(null, user, Amount.minor(1)));
         assertRefused("shares", () -> wallets.pay("A", user));
         assertRefused("shares", () -> wallets.pay("A", user, share(user, 1)));
         assertRefused("shares", () -> wallets.pay("A", user, share(wallets.open("7", Wallet.USER, "JPY"), 1)));

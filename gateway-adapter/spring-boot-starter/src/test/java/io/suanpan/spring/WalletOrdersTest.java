@@ -15,16 +15,7 @@ import io.suanpan.client.Payment;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Request;
 import io.suanpan.client.Statement;
-import io.suanpan.client.SuanpanClient;
 import io.suanpan.client.Transfer;
-import io.suanpan.engine.Node;
-import io.suanpan.engine.Suanpan;
-import io.suanpan.engine.SuanpanContext;
-import io.suanpan.engine.command.RulesVersion;
-import io.suanpan.engine.ledger.LedgerContext;
-import io.suanpan.engine.log.Durability;
-import io.suanpan.tcp.TcpContext;
-import io.suanpan.tcp.TcpDoor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -225,33 +216,6 @@ class WalletOrdersTest extends WalletFixture {
         outbox.sweep();
         assertEquals(Reason.EXISTS, other(order("A", 60)));
         assertMoney(40, 60);
-    }
-
-    @Test
-    void shouldKeepItsPostingsOnOlderRules() throws IOException {
-        try (Suanpan engine = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(16).transfers(128).holds(16))
-            .state(empty -> empty.rules(RulesVersion.V3)));
-            TcpDoor server = new TcpDoor(new TcpContext().port(0), new Node(engine, Durability.MEMORY));
-            HikariDataSource database = pool(h2())) {
-            server.open();
-            try (SuanpanClient client = SuanpanClient.connect("127.0.0.1:" + server.port())) {
-                wallets = new LedgerWallets(client, new Outbox(client, database, new SuanpanProperties(), counters, () -> 0), counters);
-                List.of(user, shop, fees).forEach(wallet -> wallets.open(wallet.owner(), wallet.kind(), "CNY"));
-                client.execute(Command.setRule("tenth", Fee.to(fees.accountId(), 2).ratePpm(100_000)));
-                final TransactionTemplate local = new TransactionTemplate(new DataSourceTransactionManager(database));
-                final List<Runnable> calls = List.of(() -> wallets.credit("C", user, Amount.minor(30)),
-                    () -> wallets.pay("A", user, share(shop, 9), share(fees, 1)),
-                    () -> wallets.payByRule("B", user, shop, Amount.minor(20), "tenth"), () -> wallets.refundAll("R", "B", user));
-                for (final Runnable call : calls) {
-                    OutboxTest.rollBack(local, call);
-                    local.executeWithoutResult(status -> call.run());
-                }
-                assertEquals(20, wallets.balance(user).available());
-                assertEquals("transfer", client.execute(Transfer.read(wallets.resolvePayment("A").orElseThrow())).kind());
-                assertEquals("PAID, paid 10, refunded 0; REFUNDED, paid 20, refunded 20", state("A") + "; " + state("B"));
-                assertTrue(assertThrows(IllegalStateException.class, () -> wallets.cancelPayment("A")).getMessage().contains("upgrade"));
-            }
-        }
     }
 
     private void commit(final Runnable work) {

@@ -35,6 +35,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -195,6 +196,9 @@ class KeysTest {
                 in.readFully(request); // the question about the books
                 socket.getOutputStream().write(ByteBuffer.allocate(17).order(ByteOrder.LITTLE_ENDIAN)
                     .putInt(17).putShort((short) Wire.SAME_BOOKS).putShort((short) 0).put(request, 8, 8).put((byte) '1').array());
+                in.readFully(request); // the question about the rules
+                socket.getOutputStream().write(ByteBuffer.allocate(29).order(ByteOrder.LITTLE_ENDIAN).putInt(29).putInt(0)
+                    .put(request, 8, 8).put("1 0 1 0 0 7 0".getBytes(StandardCharsets.US_ASCII)).array());
                 in.readFully(request);
                 if (attempt == 1) {
                     socket.getOutputStream().write(ByteBuffer.allocate(16).order(ByteOrder.LITTLE_ENDIAN)

@@ -96,7 +96,7 @@ class WalletImportTest {
             wallets.add(wallet(id, 1).frozen(1).name("n"));
         }
         final long transfers = bank.engine.status().transfers();
-        wallets.run();
+        wallets.expectTotal(wallets.total()).run();
         assertFaults("1: account 1 is the one", "15: the sum of all wallets passes", "11: account 11 exists with ledger 840",
             "12: account 12 exists with code 7", "13: account 13 exists with another overdraft constraint",
             "14: account 14 is closed or frozen",
@@ -118,8 +118,19 @@ class WalletImportTest {
             send(Command.openAccount(id).ledger(Bank.CNY).code(CODE).debitsMustNotExceedCredits(), Subject.account(id).setOwner("old"));
             wallets.add(wallet(id, 0).owner("new"));
         }
-        assertCounts("600 600 0 0 0", wallets.run());
+        assertCounts("600 600 0 0 0", wallets.expectTotal(0).run());
         assertEquals("new", bank.client.execute(Subject.account(699).readOwner()));
+    }
+
+    @Test
+    void shouldBookNothingWithoutTheRightTotal() throws IOException {
+        final WalletImport wallets = create();
+        wallets.add(wallet(11, 150));
+        assertTrue(assertThrows(IllegalStateException.class, wallets::run).getMessage().contains("expectTotal"));
+        wallets.expectTotal(150_000).run();
+        assertFaults("0: the amounts add up to 150 minor units, but the stated total is 150000");
+        assertThrows(IllegalStateException.class, () -> wallets.expectTotal(150));
+        assertNull(account(11));
     }
 
     private static OpeningBalance wallet(final long id, final long balance) {
@@ -140,7 +151,7 @@ class WalletImportTest {
         for (final OpeningBalance wallet : wallets) {
             to.add(wallet);
         }
-        return to;
+        return to.expectTotal(to.total());
     }
 
     private void pay(final long from, final long to, final long amount) {

@@ -78,7 +78,6 @@ class EmbeddedClientTest {
         assertEquals(10, client.local(0).execute(Account.read(2)).creditsPosted());
         assertEquals(1, client.execute(Transfer.search("A")).size());
         assertEquals(1, client.execute(OrderList.of(2)).orders().size());
-        assertEquals(node.engine().status().ledger().rules().number(), client.rulesVersion());
     }
 
     @Test

@@ -28,7 +28,6 @@ import java.util.function.Supplier;
 /** Nights as a running node shows them in its console and metrics. */
 final class NodeNights {
     private static final int OK = 200;
-    private static final int BAD_REQUEST = 400;
     private static final int ROWS = 8_000;
     /** Notes of one request, whose line must stay short. */
     private static final int PORTION = 48;
@@ -75,10 +74,6 @@ final class NodeNights {
         try {
             for (String path = first; path != null;) {
                 final HttpResponse<String> answer = client.get(node, path, deadline.get(), () -> node + " to list accounts");
-                if (answer.statusCode() == BAD_REQUEST && onlyInDebit) { // a node of an earlier release
-                    accounts(ledger, code, false, ids);
-                    return;
-                }
                 if (answer.statusCode() != OK) {
                     throw new IOException(node + " does not list the accounts of code " + code + ": " + answer.body());
                 }

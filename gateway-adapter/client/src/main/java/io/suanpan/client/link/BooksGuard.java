@@ -1,15 +1,21 @@
 package io.suanpan.client.link;
 
 import io.suanpan.client.wire.Answer;
+import io.suanpan.client.wire.Message;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
 /**
- * Memory of a client: what it has seen, and whether the connected node has confirmed that. No call is sent before it has. The
- * {@link Dispatcher} guards it with its lock.
+ * Memory of a client: what it has seen, and whether the connected node has confirmed that and the version of its rules. No call is sent
+ * before it has. The {@link Dispatcher} guards it with its lock.
  */
 final class BooksGuard {
+    /** Oldest version of the rules whose answers the client and its users rely on. */
+    private static final int LEAST_RULES = 7;
+    /** Place of that version among the numbers of {@link Message#ROOM}. */
+    private static final int RULES = 5;
+
     /** States from the caller that no node has confirmed yet. */
     private final List<Seen> expected = new ArrayList<>();
 
@@ -19,6 +25,8 @@ final class BooksGuard {
     /** State in the question that is on its way; null = there is none. */
     private Seen asked;
     private boolean isConfirmed;
+    private boolean isAskingRules;
+    private boolean hasRules;
     /** Whether to ask again after the next results: an empty ledger gets its identity with its first command. */
     private boolean wantsIdentity;
 
@@ -37,18 +45,13 @@ final class BooksGuard {
         expected.add(state);
     }
 
-    /** Whether the client knows of a ledger with an identity. No older node can have that. */
-    boolean knowsIdentity() {
-        return identity != 0 || expected.stream().anyMatch(state -> state.identity != 0);
-    }
-
     /** Whether calls may be sent on the connection. */
     boolean allowsCalls() {
-        return isConfirmed && expected.isEmpty();
+        return isConfirmed && expected.isEmpty() && hasRules;
     }
 
     boolean isAsking() {
-        return asked != null;
+        return asked != null || isAskingRules;
     }
 
     /** Adds the next question to a connection that {@linkplain #allowsCalls allows no calls}. False = one is on its way already. */
@@ -56,9 +59,22 @@ final class BooksGuard {
         if (isAsking()) {
             return false;
         }
-        asked = isConfirmed ? expected.get(0) : seen();
-        to.add(asked.question());
+        isAskingRules = isConfirmed && expected.isEmpty();
+        if (isAskingRules) {
+            to.add(new Message(1, 0, Message.ROOM, 0).bytes(Seen.QUESTION));
+        } else {
+            asked = isConfirmed ? expected.get(0) : seen();
+            to.add(asked.question());
+        }
         return true;
+    }
+
+    /** Reads the answer to {@link Message#ROOM}. Returns whether the node's rules are new enough. */
+    boolean onRoom(final String text) {
+        final String[] numbers = text.split(" ", -1);
+        isAskingRules = false;
+        hasRules = numbers.length > RULES && Long.parseLong(numbers[RULES]) >= LEAST_RULES;
+        return hasRules;
     }
 
     /** Notes that the node has the state in the question, and a ledger with an identity; 0 = without one. */
@@ -92,6 +108,8 @@ final class BooksGuard {
     void onConnectionEnded() {
         asked = null;
         isConfirmed = false;
+        isAskingRules = false;
+        hasRules = false;
         wantsIdentity = false;
     }
 }

@@ -252,7 +252,7 @@ public final class DirectLink implements Link {
 
         private void send() {
             call.isSent = true;
-            port.send(call.message.bytes(1, true), call.isAwaited(), this);
+            port.send(call.message.bytes(1), call.isAwaited(), this);
         }
 
         @Override

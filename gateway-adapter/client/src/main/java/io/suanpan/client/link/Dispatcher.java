@@ -19,6 +19,9 @@ import javax.net.ssl.SSLContext;
  * reads: see {@link ReadingTurn}.
  */
 public final class Dispatcher implements Link, Runnable {
+    /** Refusal of a node that does not know the questions of a new connection, or follows older rules than the client needs. */
+    public static final String TOO_OLD = "the node or its rules are older than release 0.7.0; install this release on the nodes first";
+
     /** Precision of deadlines and pauses. */
     private static final long TICK_MS = 10;
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(TICK_MS);
@@ -133,7 +136,7 @@ public final class Dispatcher implements Link, Runnable {
         call.isSent = true;
         call.retryNs = 0;
         call.sentNs = System.nanoTime();
-        return to.add(call.message.bytes(call.number, !node.isOlder()));
+        return to.add(call.message.bytes(call.number));
     }
 
     @Override
@@ -245,13 +248,13 @@ public final class Dispatcher implements Link, Runnable {
         }
     }
 
-    /** Sends all open calls on a new connection, in their order, as soon as its node has confirmed the books. An older node cannot. */
+    /** Sends all open calls on a new connection, in their order, as soon as its node has confirmed the books and its rules. */
     private void sendAllIfReady() {
         synchronized (open) {
             if (ready != null || refusal != null || stopReason != null || !connection.isReady()) {
                 return;
             }
-            if (books.allowsCalls() || (node.isOlder() && !books.knowsIdentity())) {
+            if (books.allowsCalls()) {
                 ready = connection;
                 open.values().stream().filter(call -> call.retryNs == 0 && !call.isSent).forEach(call -> send(call, connection));
             } else if (books.ask(connection)) {
@@ -263,8 +266,10 @@ public final class Dispatcher implements Link, Runnable {
 
     private void onBooks(final Answer answer) throws IOException {
         final String text = answer.text();
-        final boolean isOlder = answer.status() == Answer.BAD_INPUT;
         synchronized (open) {
+            if (answer.status() == Answer.RESULTS && books.onRoom(text)) {
+                return;
+            }
             if (answer.status() == Answer.SAME_BOOKS) {
                 books.onSame(Seen.identityIn(text));
                 epochNs = Math.max(epochNs, Seen.epochIn(text));
@@ -274,11 +279,9 @@ public final class Dispatcher implements Link, Runnable {
                 stopReason = node + ": " + text;
                 open.values().forEach(call -> answered.add(() -> call.stopped(stopReason)));
                 open.clear();
-            } else if (isOlder && !books.knowsIdentity()) { // it ends this connection
-                node.onRefusedOption();
             }
         }
-        throw new IOException(isOlder ? "the node runs an older build, which cannot have the books that this client has seen" : text);
+        throw new IOException(answer.status() == Answer.RESULTS || answer.status() == Answer.BAD_INPUT ? TOO_OLD : text);
     }
 
     private void onAnswer(final Answer answer) throws IOException {

@@ -140,7 +140,7 @@ final class LeaderSearch {
             connection.proceed(this::onAnswer);
         }
 
-        /** An older or overloaded node refuses the question, and so shows that it is alive. */
+        /** An overloaded node refuses the question, and so shows that it is alive. */
         private void onAnswer(final Answer answer) {
             isAsking = false;
             if (answer.status() != Answer.NOT_READY) {

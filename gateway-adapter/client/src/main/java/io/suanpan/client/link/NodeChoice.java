@@ -20,9 +20,6 @@ final class NodeChoice {
     private int node;
     private int failures;
     private long nextConnectNs = System.nanoTime();
-    /** Whether the node has refused an option, and ends its connection for that. */
-    private boolean hasRefusedOption;
-    private volatile boolean isOlder;
 
     NodeChoice(final Address[] nodes) {
         this.nodes = nodes;
@@ -58,29 +55,16 @@ final class NodeChoice {
         return address;
     }
 
-    /** Whether the node runs a build that knows no options. That counts for one connection. */
-    boolean isOlder() {
-        return isOlder;
-    }
-
     void onAnswer() {
         failures = 0;
     }
 
-    void onRefusedOption() {
-        hasRefusedOption = true;
-    }
-
-    /** Turns to the next node; after a refused option, to the same one again. */
+    /** Turns to the next node. */
     void onConnectionEnded(final boolean doCallsWait) {
-        isOlder = hasRefusedOption;
-        hasRefusedOption = false;
-        if (!isOlder) {
-            node = (node + 1) % nodes.length;
-            failures++;
-        }
+        node = (node + 1) % nodes.length;
+        failures++;
         final int repeats = failures - nodes.length;
-        nextConnectNs = System.nanoTime() + (isOlder || repeats <= 0 ? 0 : doCallsWait ? shortPauseNs(repeats) : pauseNs(repeats));
+        nextConnectNs = System.nanoTime() + (repeats <= 0 ? 0 : doCallsWait ? shortPauseNs(repeats) : pauseNs(repeats));
     }
 
     @Override

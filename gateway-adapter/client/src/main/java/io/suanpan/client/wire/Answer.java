@@ -144,14 +144,9 @@ public final class Answer {
         return bytes.getLong(start + length - Long.BYTES);
     }
 
-    /** Number between the texts and the last eight bytes; 0 = an older node has sent none. */
+    /** Number in the eight bytes before those. */
     public long longBeforeLast() {
-        final int rows = IntStream.range(0, results()).map(this::rows).sum();
-        int at = row(rows);
-        for (int text = 0; text < 2 * results() + rows; text++) {
-            at += 1 + bytes.get(at);
-        }
-        return start + length - at < 2 * Long.BYTES ? 0 : bytes.getLong(at);
+        return bytes.getLong(start + length - 2 * Long.BYTES);
     }
 
     public boolean omitsLegs(final int index) {

@@ -133,14 +133,9 @@ public final class Message {
         return offset;
     }
 
-    /** Whether references are the only option. A node without options can answer the rest of such a request. */
-    private boolean wantsOnlyReferences() {
-        return options == REFERENCES;
-    }
-
     /** The finished bytes, with the number that their answer will have. */
-    public byte[] bytes(final long number, final boolean knowsOptions) {
-        bytes.putChar(OPTIONS, (char) (knowsOptions || !wantsOnlyReferences() ? options : 0)).putLong(NUMBER, number);
+    public byte[] bytes(final long number) {
+        bytes.putChar(OPTIONS, (char) options).putLong(NUMBER, number);
         return bytes.array();
     }
 

@@ -1,10 +1,12 @@
 package io.suanpan.spring.tables;
 
 import io.suanpan.client.SuanpanClient;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.UUID;
 import javax.sql.DataSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
+import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -14,7 +16,6 @@ import org.springframework.transaction.support.TransactionTemplate;
  * notices books that are foreign, or have gone back. The thread of the outbox.
  */
 public final class BooksTable {
-    private static final Logger LOG = LoggerFactory.getLogger(BooksTable.class);
     private static final String CREATE = "CREATE TABLE IF NOT EXISTS suanpan_books (id INT NOT NULL PRIMARY KEY, "
         + "last_sequence BIGINT NOT NULL, seen VARCHAR(64) NOT NULL)";
     private static final String SELECT = "SELECT seen FROM suanpan_books WHERE id = 1";
@@ -24,7 +25,7 @@ public final class BooksTable {
     private final JdbcTemplate jdbc;
     private final TransactionTemplate transaction;
 
-    /** Last state that was stored or read; null = there is no table. */
+    /** Last state that was stored or read; null = the application does not remember its books. */
     private String stored;
     /** Last state of the client that the table has had or was offered. A stopped client must not bring it back after a delete. */
     private String offered;
@@ -54,7 +55,7 @@ public final class BooksTable {
         }
     }
 
-    /** Creates the table if it is missing, and tells the client what it has. A database user may lack the right to create it. */
+    /** Creates the table if it is missing, and tells the client what it has. */
     public void load() {
         DataAccessException failure = null;
         for (final String sql : new String[] {Tables.withOptions(jdbc, CREATE),
@@ -70,10 +71,33 @@ public final class BooksTable {
         stored = read();
         offered = stored;
         if (stored == null) {
-            LOG.warn("The table suanpan_books cannot be used, so after a restart this application does not notice a ledger that is foreign"
-                + " or has gone back. Run: {}", named(CREATE), failure);
-        } else {
-            client.expect(stored);
+            throw new IllegalStateException("the table " + name + " is missing or not writable, so a restart would not notice a ledger "
+                + "that is foreign or has gone back; run: " + named(CREATE), failure);
+        }
+        client.expect(stored);
+    }
+
+    /**
+     * Stores the first scope of an application in a row of its own, and refuses every other from then on. Call it after {@link #load}.
+     *
+     * @param scope null = none
+     */
+    public void requireScope(final String application, final String scope) {
+        final int id = Integer.MIN_VALUE | application.hashCode();
+        final String select = named("SELECT seen FROM suanpan_books WHERE id = " + id);
+        final String own = scope == null ? null : UUID.nameUUIDFromBytes(scope.getBytes(StandardCharsets.UTF_8)).toString();
+        if (own != null && read(jdbc, select) == null) {
+            try {
+                transaction.executeWithoutResult(
+                    status -> jdbc.update(named("INSERT INTO suanpan_books (id, last_sequence, seen) VALUES (?, 0, ?)"), id, own));
+            } catch (final DuplicateKeyException e) {
+                // Another instance was faster.
+            }
+        }
+        if (!Objects.equals(own, read(jdbc, select))) {
+            throw new IllegalStateException("suanpan.scope: this application has run with another scope, so it would pay its numbers "
+                + "again; restore the setting. If it is another application, give it its own spring.application.name. Only if no old "
+                + "number can come again, run: DELETE FROM " + name + " WHERE id = " + id);
         }
     }
 

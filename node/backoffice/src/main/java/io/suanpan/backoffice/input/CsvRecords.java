@@ -25,9 +25,11 @@ public final class CsvRecords implements Closeable {
     private final String file;
     private final CsvReader<CsvRecord> reader;
     private final Iterator<CsvRecord> records;
+    private final Ended text;
     private CsvRecord record;
 
-    private CsvRecords(final String file, final CsvReader<CsvRecord> reader) {
+    private CsvRecords(final String file, final Ended text, final CsvReader<CsvRecord> reader) {
+        this.text = text;
         this.file = file;
         this.reader = reader;
         this.records = reader.iterator();
@@ -45,9 +47,10 @@ public final class CsvRecords implements Closeable {
     public static CsvRecords open(final InputFile text, final char separator, final char quote, final CommentStrategy comments) {
         final CsvRecordHandler handler = CsvRecordHandler.of(limits -> limits.maxFields(InputLimits.COLUMNS)
             .maxFieldSize(InputLimits.CELL_CHARACTERS).maxRecordSize(InputLimits.LINE_CHARACTERS));
-        return new CsvRecords(text.name(), CsvReader.builder().fieldSeparator(separator).quoteCharacter(quote)
+        final Ended ended = new Ended(text.reader());
+        return new CsvRecords(text.name(), ended, CsvReader.builder().fieldSeparator(separator).quoteCharacter(quote)
             .commentStrategy(comments).allowExtraFields(true).allowMissingFields(true).allowExtraCharsAfterClosingQuote(false)
-            .trimWhitespacesAroundQuotes(true).maxBufferSize(2 * InputLimits.LINE_CHARACTERS).build(handler, new Ended(text.reader())));
+            .trimWhitespacesAroundQuotes(true).maxBufferSize(2 * InputLimits.LINE_CHARACTERS).build(handler, ended));
     }
 
     /**
@@ -102,6 +105,11 @@ public final class CsvRecords implements Closeable {
         return record;
     }
 
+    /** Whether the last line has its line end. Ask after the last record. */
+    boolean hasLineEnd() {
+        return text.last == '\n' || text.last == '\r';
+    }
+
     @Override
     public void close() throws IOException {
         reader.close();
@@ -111,6 +119,7 @@ public final class CsvRecords implements Closeable {
     private static final class Ended extends Reader {
         private final Reader text;
         private Reader end;
+        private char last;
 
         Ended(final Reader text) {
             this.text = text;
@@ -121,6 +130,7 @@ public final class CsvRecords implements Closeable {
             if (end == null) {
                 final int read = text.read(target, offset, length);
                 if (read >= 0) {
+                    last = read == 0 ? last : target[offset + read - 1];
                     return read;
                 }
                 end = new StringReader("\n" + END);

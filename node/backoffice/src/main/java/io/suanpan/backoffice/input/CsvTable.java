@@ -271,6 +271,11 @@ public final class CsvTable {
         return null;
     }
 
+    /** Whether the file may have been cut inside its last row. Ask after the last record. */
+    public boolean endsInRow() {
+        return !text.hasChecksum() && !records.hasLineEnd();
+    }
+
     private boolean isHeader(final List<String> values) {
         return Cells.clean(values.get(0)).equals(header.get(0)) && Cells.names(values).equals(header);
     }

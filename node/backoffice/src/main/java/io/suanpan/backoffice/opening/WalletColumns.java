@@ -82,6 +82,12 @@ final class WalletColumns {
         return new TotalRows(table, new int[] {accountId}, this::amount, form.decimals() == null ? 0 : form.decimals(), balance, frozen);
     }
 
+    /** Whether a cut in the last cell of a row would change the total, or nothing that is imported. */
+    boolean totalShowsCut() {
+        final int last = table.header().size() - 1;
+        return last == balance || last == frozen || ignored.contains(table.header().get(last));
+    }
+
     List<String> ignored() {
         return ignored;
     }

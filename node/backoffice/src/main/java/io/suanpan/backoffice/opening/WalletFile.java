@@ -22,10 +22,9 @@ import java.util.List;
  *
  * @param code        code of the accounts whose row has none
  * @param decimals    digits after the point if amounts are in the main unit; null = they are minor units, without a point
- * @param total       stated sum of all amounts in minor units; null = none
  * @param hasRoundIds whether long ids that all end in zeros are meant
  */
-public record WalletFile(int ledger, int code, Charset charset, AmountForm form, Integer decimals, Long total, boolean hasRoundIds) {
+public record WalletFile(int ledger, int code, Charset charset, AmountForm form, Integer decimals, boolean hasRoundIds) {
     private static final int ROWS_A_REPORT = 4_096;
 
     /** Receiver of the progress of the reading. */
@@ -37,7 +36,7 @@ public record WalletFile(int ledger, int code, Charset charset, AmountForm form,
 
     /** A file in UTF-8 with minor units. */
     public static WalletFile plain(final int ledger, final int code) {
-        return new WalletFile(ledger, code, StandardCharsets.UTF_8, AmountForm.PLAIN, null, null, false);
+        return new WalletFile(ledger, code, StandardCharsets.UTF_8, AmountForm.PLAIN, null, false);
     }
 
     /**
@@ -52,9 +51,10 @@ public record WalletFile(int ledger, int code, Charset charset, AmountForm form,
             final WalletColumns columns = new WalletColumns(this, table, file.name());
             final TotalRows totals = columns.totals();
             long rows = 0;
-            boolean hasFaults = false;
+            long lastLine = 0;
             for (CsvRecord record = table.nextRecord(); record != null; record = table.nextRecord()) {
-                hasFaults |= !add(totals, record, columns, wallets);
+                add(totals, record, columns, wallets);
+                lastLine = record.getStartingLineNumber();
                 if (rows++ % ROWS_A_REPORT == 0) {
                     progress.onRead(rows, file.bytes(), file.totalBytes());
                 }
@@ -67,31 +67,29 @@ public record WalletFile(int ledger, int code, Charset charset, AmountForm form,
                     "all ids with more than 15 digits have only zeros after the 15th, as after a spreadsheet. Use the original "
                         + "file. If the ids are right, add --round-ids");
             }
-            if (total != null && !hasFaults && total != wallets.total()) {
-                wallets.fault(0, "the amounts add up to " + wallets.total() + " minor units, but --total is " + total
-                    + ". Check that the file is complete, and in the right unit");
+            if (table.endsInRow() && !columns.totalShowsCut()) {
+                wallets.fault(lastLine, "the last line has no line end, so its last cell may be cut. If the file is complete, add one");
             }
             return columns.ignored();
         }
     }
 
-    private static boolean add(final TotalRows totals, final CsvRecord record, final WalletColumns columns, final WalletImport wallets)
+    private static void add(final TotalRows totals, final CsvRecord record, final WalletColumns columns, final WalletImport wallets)
         throws IOException {
         final long line = record.getStartingLineNumber();
         final OpeningBalance wallet;
         try {
             final Cells cells = totals.row(record);
             if (cells == null) {
-                return true;
+                return;
             }
             wallet = columns.wallet(cells);
         } catch (final BadInputException | IllegalArgumentException e) {
             final String place = ": line " + line + ": ";
             final int at = e instanceof BadInputException ? e.getMessage().indexOf(place) : -1;
             wallets.fault(line, at < 0 ? e.getMessage() : e.getMessage().substring(at + place.length()));
-            return false;
+            return;
         }
         wallets.add(wallet);
-        return true;
     }
 }

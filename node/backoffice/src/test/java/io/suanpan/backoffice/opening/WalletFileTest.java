@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.opening;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -31,6 +32,8 @@ class WalletFileTest {
     private final List<String> faults = new ArrayList<>();
     @TempDir
     private Path directory;
+    /** Null = the sum of the rows that were read. */
+    private Long total;
 
     @AfterEach
     void closeLedger() {
@@ -39,7 +42,7 @@ class WalletFileTest {
 
     @Test
     void shouldReadEveryColumnAsPeopleSaveIt() throws IOException {
-        final List<String> ignored = run(new WalletFile(156, 2004, Charset.forName("GBK"), AmountForm.COMMA, 2, 124_750L, false),
+        final List<String> ignored = run(new WalletFile(156, 2004, Charset.forName("GBK"), AmountForm.COMMA, 2, false),
             """
                 Wallets of today
 
@@ -91,8 +94,10 @@ class WalletFileTest {
         final String rounded = "account_id,balance\n10,5\n123456789012345000,5\n";
         run(PLAIN, rounded);
         assertFaults("0: all ids with more than 15 digits");
-        run(new WalletFile(156, 2004, StandardCharsets.UTF_8, AmountForm.PLAIN, null, 11L, true), rounded);
-        assertFaults("0: the amounts add up to 10 minor units, but --total is 11");
+        total = 11L;
+        run(new WalletFile(156, 2004, StandardCharsets.UTF_8, AmountForm.PLAIN, null, true), rounded);
+        assertFaults("0: the amounts add up to 10 minor units, but the stated total is 11");
+        total = null;
         run(PLAIN, "account_id,balance\n10,5\nSubtotal,5\n11,5\n合计,11\n");
         assertFaults("5: balance: the rows above 合计 add up to 10");
         assertRefused("account_id,balance,freeze_price\n10,5,1\n", "line 1: the column 'freeze_price' would be ignored");
@@ -100,12 +105,31 @@ class WalletFileTest {
         assertRefused("account_id,balance\n", "has no wallets");
     }
 
+    /** In all but the first file, the amounts still add up after a cut in the last cell. */
+    @Test
+    void shouldBookNothingOfAFileThatIsCutAnywhere() throws IOException {
+        total = 1_505L;
+        for (final String whole : List.of("account_id,balance,frozen\n10,5,0\n11,0,0\n12,1000,500", "balance,account_id\n5,10\n1500,1234",
+            "account_id,balance,credit_limit\n10,5,0\n11,1500,900", "account_id,balance,flags\n10,5,\n11,1500,debit_frozen")) {
+            for (int end = whole.indexOf('\n') + 2; end < whole.length(); end++) {
+                run(PLAIN, whole.substring(0, end));
+                assertFalse(faults.isEmpty(), whole.substring(0, end));
+                assertNull(account(10));
+                faults.clear();
+            }
+        }
+        run(PLAIN, "account_id,balance\n10,5\n11,1500");
+        run(PLAIN, "account_id,balance,city\n10,5,\n11,1500,Wuhan");
+        assertEquals(List.of(), faults);
+        ledger.assertBalance(11, 1_500);
+    }
+
     private List<String> run(final WalletFile form, final String text) throws IOException {
         try (WalletImport wallets = new WalletImport(ledger.client(), form.ledger(), TestLedger.BANK,
             (row, fault) -> faults.add(row + ": " + fault))) {
             final List<String> ignored = form.read(Files.writeString(directory.resolve("wallets.csv"), text, form.charset()), wallets,
                 (rows, bytes, all) -> {});
-            wallets.run();
+            wallets.expectTotal(total == null ? wallets.total() : total).run();
             return ignored;
         }
     }

@@ -54,7 +54,8 @@ public final class ImportVerb extends Verb {
     @Option(names = "--dry-run", description = "Only check, and show what would be booked.")
     private boolean isDry;
 
-    @Option(names = "--total", paramLabel = "N", description = "Refuse the file unless its amounts add up to N minor units.")
+    @Option(names = "--total", paramLabel = "N",
+        description = "Sum of all balances and frozen amounts in the old system, in minor units. Required, except with --dry-run.")
     private Long total;
 
     @Option(names = "--decimals", paramLabel = "N", description = "Amounts are in major units with N decimals: 99.40 instead of 9940.")
@@ -90,6 +91,10 @@ public final class ImportVerb extends Verb {
         requireRange("--code", code, 1, MOST_CODE);
         requireRange("--against", against, 1, Long.MAX_VALUE);
         requireRange("--wait", seconds, 1, Integer.MAX_VALUE);
+        if (total == null && !isDry) {
+            throw usage("--total: is missing, so a file that has lost its end would book wrong balances. Add the sum of all balances and "
+                + "frozen amounts in minor units. Take it from the old system, not from the file");
+        }
         if (decimals != null) {
             requireDecimals();
         }
@@ -98,7 +103,10 @@ public final class ImportVerb extends Verb {
         final ImportReport report;
         try (messages; SuanpanClient client = NodeAddresses.connect(nodes, seconds, err());
             WalletImport wallets = new WalletImport(client, (int) ledger, against, messages).keepUsed(keepsUsed)) {
-            ignored = new WalletFile((int) ledger, code, charset, form, decimals, total, hasRoundIds).read(file, wallets, messages::onRead);
+            ignored = new WalletFile((int) ledger, code, charset, form, decimals, hasRoundIds).read(file, wallets, messages::onRead);
+            if (total != null) {
+                wallets.expectTotal(total);
+            }
             report = isDry ? wallets.check() : wallets.run();
         } catch (final ImportException e) {
             throw VerbException.failed(e.getMessage(), e);

@@ -24,7 +24,6 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -38,8 +37,6 @@ public final class Books implements Records {
     public static final int ROWS = 8_190;
 
     private static final String REPEAT = ". Nothing is paid twice: fix the cause, and run the command again";
-    /** Refusal of an operation by earlier rules, or by an earlier release. */
-    private static final Pattern NO_ORDERS = Pattern.compile("suanpan upgrade|no operation has that number");
     private static final int LEGS_A_READ = 4;
     private static final int MOST_TRIES = 200;
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(25);
@@ -114,16 +111,9 @@ public final class Books implements Records {
         return legs;
     }
 
-    /** Order of a scope, which can be null; null = there is none, or the ledger's rules have no orders. */
+    /** Order of a scope, which can be null; null = there is none. */
     public OrderRecord order(final String scope, final String number) {
-        try {
-            return read(OrderRecord.readIfShown(scope, number));
-        } catch (final IllegalArgumentException | SettleException e) {
-            if (!NO_ORDERS.matcher(e.getMessage()).find()) {
-                throw e;
-            }
-            return null;
-        }
+        return read(OrderRecord.readIfShown(scope, number));
     }
 
     /** Sends a call on an order. Returns why it was not done; null = it was. */
@@ -131,7 +121,7 @@ public final class Books implements Records {
         try {
             final Outcome outcome = client.execute(command);
             return isDone(outcome) ? null : outcome.text();
-        } catch (final IllegalArgumentException e) { // the ledger's rules are too old for it
+        } catch (final IllegalArgumentException e) { // a text of a bill may not fit its field
             return e.getMessage();
         }
     }

@@ -76,13 +76,19 @@ public class SuanpanPayWalletService extends PayWalletServiceImpl {
     @Override
     @Transactional(rollbackFor = Exception.class)
     public void freezePrice(final Long walletId, final Integer price) {
-        call(walletId, ErrorCodeConstants.WALLET_BALANCE_NOT_ENOUGH, wallet -> wallets.freeze(wallet, Amount.minor(price)));
+        call(walletId, ErrorCodeConstants.WALLET_BALANCE_NOT_ENOUGH, wallet -> wallets.freeze(newNumber(), wallet, Amount.minor(price)));
     }
 
     @Override
     @Transactional(rollbackFor = Exception.class)
     public void unfreezePrice(final Long walletId, final Integer price) {
-        call(walletId, ErrorCodeConstants.WALLET_FREEZE_PRICE_NOT_ENOUGH, wallet -> wallets.unfreeze(wallet, Amount.minor(price)));
+        call(walletId, ErrorCodeConstants.WALLET_FREEZE_PRICE_NOT_ENOUGH,
+            wallet -> wallets.unfreeze(newNumber(), wallet, Amount.minor(price)));
+    }
+
+    /** ruoyi passes no number to a freeze or an unfreeze. So each committed call counts, as in its own service. */
+    private static String newNumber() {
+        return UUID.randomUUID().toString();
     }
 
     private Receipt call(final Long walletId, final ErrorCode notEnough, final Function<Wallet, Receipt> operation) {
