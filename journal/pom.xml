@@ -23,10 +23,6 @@
             <artifactId>suanpan-engine</artifactId>
         </dependency>
         <dependency>
-            <groupId>io.suanpan</groupId>
-            <artifactId>suanpan-history</artifactId>
-        </dependency>
-        <dependency>
             <groupId>net.openhft</groupId>
             <artifactId>chronicle-queue</artifactId>
         </dependency>

@@ -33,8 +33,8 @@ import javassist.bytecode.ClassFile;
 import javassist.bytecode.ConstPool;
 
 /**
- * Compares the API of a released commit with today's: the types by japicmp, the values of their constants, and the environment variables.
- * Each break is one line, as in contradictions.txt.
+ * Compares the API of the last release with today's: the types by japicmp, the values of their constants, and the environment variables.
+ * Each break is one line, as in breaks.txt.
  */
 public final class Compatibility {
     /** japicmp counts these as breaks. The language does not, unless two interfaces have the same default method. */
@@ -43,36 +43,29 @@ public final class Compatibility {
     private static final String VARIABLE = "SUANPAN_[A-Z_]+|NO_COLOR";
 
     private final ApiPage page;
-    private final String commit;
-    /** Only the constants of the last release count, because the first releases disagree on some. */
-    private final boolean isLast;
     private final Set<String> breaks = new TreeSet<>();
 
-    private Compatibility(final ApiPage page, final String commit) throws IOException {
+    private Compatibility(final ApiPage page) throws IOException {
         this.page = page;
-        this.commit = commit;
-        final List<String> releases = Files.readAllLines(Path.of("config", "releases"));
-        this.isLast = releases.get(releases.size() - 1).startsWith(commit);
     }
 
-    /** Arguments: the commit, its directory, its jars, its libraries, today's jars, today's libraries. */
+    /** Arguments: its directory, its jars, its libraries, today's jars, today's libraries. */
     public static void main(final String[] args) throws IOException {
         // The released page counts too, so that a type cannot leave the API by leaving the page.
         final Path page = Path.of("docs", "reference", "api.md");
-        final Compatibility check = new Compatibility(
-            new ApiPage(Stream.of(page, Path.of(args[1]).resolve(page)).filter(Files::exists).toList()), args[0]);
-        check.compare(args[2], args[3], args[4], args[5]);
-        final Set<String> variables = variables(Path.of(args[1]), args[2]);
-        variables.removeAll(variables(Path.of(""), args[4]));
-        variables.forEach(name -> check.breaks.add(check.commit + " " + name + " VARIABLE_REMOVED"));
+        final Compatibility check = new Compatibility(new ApiPage(List.of(page, Path.of(args[0]).resolve(page))));
+        check.compare(args[1], args[2], args[3], args[4]);
+        final Set<String> variables = variables(Path.of(args[0]), args[1]);
+        variables.removeAll(variables(Path.of(""), args[3]));
+        variables.forEach(name -> check.breaks.add(name + " VARIABLE_REMOVED"));
 
-        final List<String> allowed = Files.readAllLines(Path.of(".ci", "checks", "api", "contradictions.txt")).stream()
-            .filter(line -> line.startsWith(check.commit + " ")).toList();
+        final List<String> allowed = Files.readAllLines(Path.of(".ci", "checks", "api", "breaks.txt")).stream()
+            .filter(line -> !line.isBlank() && !line.startsWith("#")).toList();
         final List<String> faults = Stream.concat(
             check.breaks.stream().filter(found -> allowed.stream().noneMatch(line -> matches(line, found)))
-                .map(found -> found + ": breaks programs. Undo it; add and deprecate instead"),
+                .map(found -> found + ": breaks programs. Undo it, or give its reason in breaks.txt"),
             allowed.stream().filter(line -> check.breaks.stream().noneMatch(found -> matches(line, found)))
-                .map(line -> line + ": is no break; remove it from contradictions.txt"))
+                .map(line -> line + ": is no break; remove it from breaks.txt"))
             .toList();
         faults.forEach(System.out::println);
         System.exit(faults.isEmpty() ? 0 : 1);
@@ -108,7 +101,7 @@ public final class Compatibility {
         options.getFilters().getIncludes().add((ClassFilter) this::isListed);
         final List<JApiClass> types = new JarArchiveComparator(options).compare(archives(oldJars), archives(newJars));
         if (types.stream().noneMatch(type -> type.getOldClass().isPresent())) {
-            throw new IllegalStateException("the jars of " + commit + " have no type of the API: " + oldJars);
+            throw new IllegalStateException("the released jars have no type of the API: " + oldJars);
         }
         types.stream().filter(type -> type.getOldClass().filter(old -> Marks.isVisible(old.getModifiers())).isPresent())
             .forEach(this::collect);
@@ -139,11 +132,11 @@ public final class Compatibility {
             .forEach(each -> add(name + text(each).substring(each.getName().length()), each));
         type.getMethods().stream().filter(each -> wasApi(each.getOldMethod())).forEach(each -> add(name + "." + text(each), each));
         type.getMethods().stream().filter(each -> wasApi(each.getOldMethod()) && isGone(type, each))
-            .forEach(each -> breaks.add(commit + " " + name + "." + text(each) + " METHOD_REMOVED"));
+            .forEach(each -> breaks.add(name + "." + text(each) + " METHOD_REMOVED"));
         type.getFields().stream().filter(each -> wasApi(each.getOldFieldOptional()))
             .forEach(each -> add(name + "." + each.getName(), each));
-        type.getFields().stream().filter(each -> isLast && wasApi(each.getOldFieldOptional()) && hasOtherValue(each))
-            .forEach(each -> breaks.add(commit + " " + name + "." + each.getName() + " CONSTANT_CHANGED"));
+        type.getFields().stream().filter(each -> wasApi(each.getOldFieldOptional()) && hasOtherValue(each))
+            .forEach(each -> breaks.add(name + "." + each.getName() + " CONSTANT_CHANGED"));
     }
 
     /** The compiler copies the value of a constant into a program, and japicmp does not compare it. */
@@ -173,6 +166,6 @@ public final class Compatibility {
     private void add(final String place, final JApiCompatibility element) {
         element.getCompatibilityChanges().stream()
             .filter(change -> !(change.isBinaryCompatible() && change.isSourceCompatible()) && !HARMLESS.contains(change.getType()))
-            .forEach(change -> breaks.add(commit + " " + place + " " + change.getType()));
+            .forEach(change -> breaks.add(place + " " + change.getType()));
     }
 }

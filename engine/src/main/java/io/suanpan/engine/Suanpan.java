@@ -46,7 +46,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Transaction core in this process: balances in memory, every command journaled before it is answered.
  *
  * <pre>{@code
- * try (Suanpan suanpan = Suanpan.open(new SuanpanContext())) {
+ * try (EmbeddedNode node = EmbeddedNode.open(Path.of("data"))) {
+ *     Suanpan suanpan = node.engine();
  *     suanpan.execute(Command.of(Operation.OPEN_ACCOUNT).id(1).ledger(156).code(1001).build());
  *     suanpan.execute(Command.of(Operation.OPEN_ACCOUNT).id(2).ledger(156).code(2001).build());
  *     Result paid = suanpan.execute(Command.of(Operation.TRANSFER).id(7)
@@ -55,10 +56,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * }
  * }</pre>
  *
- * <p>Without a log in the context, all data is lost when the process ends. With a log, {@link #open} restores
- * everything that the log kept. With a journal, the engine also keeps a history beside it, so that it never pays an id twice.
- * All methods are thread-safe. {@link #submit(CommandBatch, ResultHandler)} is the fastest one: it allocates only when it must
- * search the history.
+ * <p>All methods are thread-safe. {@link #submit(CommandBatch, ResultHandler)} is the fastest one: it allocates only when it
+ * must search the history.
  */
 public final class Suanpan implements AutoCloseable {
     private final Ring ring;
@@ -81,24 +80,28 @@ public final class Suanpan implements AutoCloseable {
     }
 
     /**
-     * Opens an engine and restores its state from the context's log. If this fails, the log is closed.
+     * Opens an engine and restores its state from the context's log. If this fails, the log is closed. Only Suanpan's own modules may
+     * call it, because a bare engine lacks the history and the checks of a node.
      *
      * @param context settings; changes after this call have no effect
      * @return the running engine
      * @throws io.suanpan.engine.ledger.ReplayException if the log does not fit the ledger
      * @throws IllegalStateException                    if the JVM was started without flags that the engine needs
      */
+    @Internal
     public static Suanpan open(final SuanpanContext context) {
         final CommandLog log = context.commandLog() == null ? new NoLog() : context.commandLog();
-        LedgerRecovery recovery = null;
         try {
+            final Class<?> caller = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).getCallerClass();
+            if (!caller.getName().startsWith("io.suanpan.")) {
+                throw new UnsupportedOperationException(caller.getName() + " opens an engine without a node, which can pay an id twice. Use"
+                    + " EmbeddedNode.open(directory).engine() of the artifact suanpan-standalone; it opens the same directory");
+            }
             JvmFlags.requireWithoutJournal();
             StackRoom.requireToSubmit(); // a class that first loads on a full stack would never load
-            final SuanpanContext concluded = context.conclude();
-            recovery = new LedgerRecovery(concluded.ledger(), log, concluded.state(), concluded.history());
-            return open(concluded, log, recovery);
+            return open(context.conclude(), log);
         } catch (final RuntimeException | Error e) {
-            close(recovery == null ? context.history() : recovery.history(), e);
+            close(context.history(), e);
             close(log, e);
             throw e;
         }
@@ -116,8 +119,8 @@ public final class Suanpan implements AutoCloseable {
         }
     }
 
-    private static Suanpan open(final SuanpanContext context, final CommandLog log, final LedgerRecovery recovery) {
-        final Ledger ledger = recovery.run();
+    private static Suanpan open(final SuanpanContext context, final CommandLog log) {
+        final Ledger ledger = context.recovery.apply(new LedgerRecovery(context.ledger(), log, context.state(), context.history()));
         final String warning = new IdMemory(ledger).warning();
         if (warning != null) {
             context.warnings.accept(warning);
@@ -126,7 +129,7 @@ public final class Suanpan implements AutoCloseable {
         final Ring ring = new Ring(ledger, log, new RingSettings(
             context.ringCommands(), context.entryCommands(), context.entryIntervalNs(), context.claimTimeoutNs(), context.threadingMode(),
             context.idleStrategy(), clock, IntStream.of(context.cores()).boxed().toList(),
-            context.pinning(), context.faultHandler(), context.onDrained(), recovery.history()));
+            context.pinning(), context.faultHandler(), context.onDrained(), context.history()));
         ring.host().maxDaysAhead(context::maxDaysAhead);
         return new Suanpan(ring, log, context.ledger().sizes());
     }
@@ -297,6 +300,7 @@ public final class Suanpan implements AutoCloseable {
      * @param task the task; it must not keep the ledger
      * @return false = the engine is closed, and the task will never run
      */
+    @Internal
     public boolean onLedger(final Consumer<Ledger> task) {
         return ring.onLedger(task);
     }
@@ -323,6 +327,7 @@ public final class Suanpan implements AutoCloseable {
     }
 
     /** Bytes of memory that each table of the ledger uses. */
+    @Internal
     public LedgerMemory memory() {
         return host.progress().memory();
     }

@@ -1,10 +1,10 @@
 package io.suanpan.engine;
 
-import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.host.SteadyClock;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.engine.ledger.LedgerRecovery;
 import io.suanpan.engine.log.CommandLog;
 import io.suanpan.engine.log.DigestTrail;
 import io.suanpan.engine.log.RecordHistory;
@@ -12,6 +12,7 @@ import io.suanpan.engine.ring.ThreadingMode;
 import io.suanpan.engine.settings.Context;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.agrona.concurrent.EpochNanoClock;
@@ -23,6 +24,7 @@ import org.agrona.concurrent.IdleStrategy;
  */
 public final class SuanpanContext extends Context<SuanpanContext> {
     Consumer<String> warnings = text -> System.getLogger(Suanpan.class.getName()).log(System.Logger.Level.WARNING, text);
+    Function<LedgerRecovery, Ledger> recovery = LedgerRecovery::run;
     private LedgerContext ledger = new LedgerContext();
     private CommandLog commandLog;
     private RecordHistory history;
@@ -67,8 +69,7 @@ public final class SuanpanContext extends Context<SuanpanContext> {
     /**
      * Sets the history, so that the ledger forgets nothing. The engine closes it.
      *
-     * @param value history of this ledger. null = a journal opens one in its directory, unless {@link LedgerContext#remembersAll}
-     *              turns that off. With any other log, a history needs that setting to be true
+     * @param value history of this ledger; it needs {@link LedgerContext#remembersAll}. Null = none
      */
     public SuanpanContext history(final RecordHistory value) {
         history = value;
@@ -272,8 +273,13 @@ public final class SuanpanContext extends Context<SuanpanContext> {
         return onDrained;
     }
 
+    /** Sets the function that makes the ledger from the state and the log. */
+    public SuanpanContext recovery(final Function<LedgerRecovery, Ledger> value) {
+        recovery = value;
+        return this;
+    }
+
     /** Sets the receiver of warnings at the start. By default they go to the {@link System.Logger}. */
-    @Internal
     public SuanpanContext warnings(final Consumer<String> value) {
         warnings = value;
         return this;

@@ -2,7 +2,6 @@ package io.suanpan.engine;
 
 import io.suanpan.engine.metrics.ResultCounts;
 import io.suanpan.engine.ring.LedgerProgress;
-import org.agrona.concurrent.SystemEpochNanoClock;
 
 /**
  * Counters and state of a running engine, for operators. Safe to call from any thread. Values may be from slightly
@@ -17,14 +16,8 @@ public interface SuanpanStatus {
     /** Fault that stopped the engine; null = none. */
     Throwable fault();
 
-    /**
-     * State of the ledger after one of the last commands. All values belong together.
-     *
-     * @throws UnsupportedOperationException if this status is not Suanpan's own, and implements only the single values
-     */
-    default LedgerProgress.Reading ledger() {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement ledger()");
-    }
+    /** State of the ledger after one of the last commands. All values belong together. */
+    LedgerProgress.Reading ledger();
 
     /** Sequence of the last applied command; 0 before the first command. */
     default long sequence() {
@@ -42,29 +35,19 @@ public interface SuanpanStatus {
     }
 
     /** Commands that answered ok or exists since start. */
-    default long accepted() {
-        return 0;
-    }
+    long accepted();
 
     /** Commands with any other result since start. */
-    default long declined() {
-        return 0;
-    }
+    long declined();
 
     /** Results by operation and result code, since start. */
-    default ResultCounts results() {
-        return new ResultCounts();
-    }
+    ResultCounts results();
 
     /** Batches that were refused because the ring was full, since start. */
-    default long overloaded() {
-        return 0;
-    }
+    long overloaded();
 
     /** Commands that are in the ring now. */
-    default long inFlight() {
-        return 0;
-    }
+    long inFlight();
 
     /** Open accounts. */
     default long accounts() {
@@ -83,7 +66,7 @@ public interface SuanpanStatus {
 
     /**
      * Last command before the newest check that debits equal credits in every ledger. If they differ, the engine stops
-     * with an {@link io.suanpan.engine.ledger.books.UnbalancedException}.
+     * with a fault.
      *
      * @return sequence; 0 = no check yet
      */
@@ -99,9 +82,7 @@ public interface SuanpanStatus {
     /**
      * Current time of the engine's clock, which stamps commands.
      *
-     * @return nanoseconds since 1970; the machine's time if the engine has no clock of its own
+     * @return nanoseconds since 1970
      */
-    default long timeNs() {
-        return new SystemEpochNanoClock().nanoTime();
-    }
+    long timeNs();
 }

@@ -3,9 +3,7 @@
  *
  * <p>The packages below this one are parts of the core and never import it.
  */
-@Internal(except = {
-    "JvmFlags", "OverloadedException", "ReadOnlyException", "StoppedException", "Suanpan", "SuanpanContext", "SuanpanStatus",
-    "UnknownOutcomeException"})
+@Internal(except = {"OverloadedException", "ReadOnlyException", "StoppedException", "Suanpan", "SuanpanStatus", "UnknownOutcomeException"})
 package io.suanpan.engine;
 
 import io.suanpan.engine.api.Internal;

@@ -1,6 +1,5 @@
 package io.suanpan.history;
 
-import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.file.DurableFiles;
@@ -135,7 +134,6 @@ public final class DiskHistory implements RecordHistory {
     }
 
     /** Figures of the index of old ids. */
-    @Internal
     public IndexStatus indexStatus() {
         return indexer.status();
     }
@@ -167,7 +165,6 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
-    @Internal
     public boolean hasRoom() {
         return fault == null && free.size() >= Math.min(2, portions - 1) && references.hasRoom();
     }
@@ -198,13 +195,11 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
-    @Internal
     public Lineage lineage() {
         return OwnerNote.read(store);
     }
 
     @Override
-    @Internal
     public void lineage(final Lineage value) {
         OwnerNote.write(store, value);
     }
@@ -215,26 +210,22 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
-    @Internal
     public long sift(final long[] ids, final int count, final long upTo) {
         return sift(ids, NO_FLOORS, count, upTo, false);
     }
 
     @Override
-    @Internal
     public long sift(final long[] ids, final long[] floors, final int count, final long upTo, final boolean mayRead) {
         return fault != null || store.lost() > 0 ? RecordHistory.super.sift(ids, count, upTo)
             : store.sift(ids, floors, count, upTo, mayRead);
     }
 
     @Override
-    @Internal
     public boolean hasFloors() {
         return !store.index().isEmpty();
     }
 
     @Override
-    @Internal
     public long floor(final UnsafeBuffer buffer, final int numberAt, final int scopeAt) {
         try (IndexSearch search = store.index().search()) {
             return search.floor(buffer, numberAt, scopeAt);
@@ -247,7 +238,6 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
-    @Internal
     public boolean mayHave(final long idLo, final long idHi, final long floor, final long upTo) {
         return store.mayHave(idHi, idLo, floor, upTo);
     }
@@ -263,7 +253,6 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
-    @Internal
     public long find(final long idLo, final long idHi, final long floor, final long upTo, final long[] row) {
         requireWorking();
         // Where rows are lost, only a row that is found gives a certain answer.
@@ -282,7 +271,6 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
-    @Internal
     public boolean readAll(final long first, final long last, final RowVisitor visitor) {
         requireWorking();
         return store.readAll(first, last, visitor);
@@ -294,7 +282,6 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
-    @Internal
     public boolean tryRefresh(final long[] row) {
         requireWorking();
         final RowStore older = rebuiltRows();
@@ -319,7 +306,6 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
-    @Internal
     public DisputeIds disputes(final int account, final long toNs, final int most) {
         requireWorking();
         return NoteSearch.disputes(store, account, toNs, most);
@@ -341,7 +327,6 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
-    @Internal
     public String forgetting() {
         return store.forgetting();
     }
@@ -389,7 +374,6 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
-    @Internal
     public boolean lacksCopy() {
         return store.files().lacksCopy();
     }
@@ -403,7 +387,6 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
-    @Internal
     public void beginAfterForgotten(final long ordinal) {
         indexer.stop();
         store.beginAfterForgotten(ordinal);

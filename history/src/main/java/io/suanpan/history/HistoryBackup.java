@@ -1,6 +1,5 @@
 package io.suanpan.history;
 
-import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.file.BackupFiles;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.IndexFiles;
@@ -194,7 +193,6 @@ public final class HistoryBackup implements AutoCloseable {
     }
 
     /** Reads a table, and returns its damage; null = none. Files of the index need no check: a node checks and repairs them itself. */
-    @Internal
     public static String faultOfFile(final Path file) {
         if (!file.toString().endsWith(TABLE)) {
             return null;
@@ -210,7 +208,6 @@ public final class HistoryBackup implements AutoCloseable {
     }
 
     /** Returns the damage of a copy's manifest or catalog, or a table that it lacks; null = none. It changes no file. */
-    @Internal
     public static String faultOfList(final Path copy) {
         try (HistoryBackup database = new HistoryBackup(copy, copy, null)) {
             for (final LiveFileMetaData table : database.neededTables(copy.toString())) {

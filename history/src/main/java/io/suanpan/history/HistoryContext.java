@@ -1,6 +1,5 @@
 package io.suanpan.history;
 
-import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.settings.Context;
 import io.suanpan.history.blocks.RocksSettings;
@@ -20,7 +19,6 @@ public final class HistoryContext extends Context<HistoryContext> {
     public static final int ROW_BYTES = SegmentIds.ROW_BYTES + DiskHistory.SEGMENTS * Portion.ROW_BYTES;
 
     /** System property with the factor of {@link #shrink} for a node. Only benchmarks and tests set it. */
-    @Internal
     public static final String SCALE = "suanpan.history.scale";
 
     private static final int USUAL_SEGMENT_ROWS = 1 << 18;
@@ -124,7 +122,6 @@ public final class HistoryContext extends Context<HistoryContext> {
      *
      * @param factor a power of two; 1 = no model
      */
-    @Internal
     public HistoryContext shrink(final int factor) {
         if (Integer.bitCount(factor) != 1 || factor < 1 || factor > LARGEST_SCALE) {
             throw new IllegalArgumentException(SCALE + ": must be a power of two up to " + LARGEST_SCALE + ", is " + factor);
@@ -160,7 +157,6 @@ public final class HistoryContext extends Context<HistoryContext> {
     }
 
     /** Sets the receiver of warnings about the index of old ids and about failed reads, on any thread. No record is lost then. */
-    @Internal
     public HistoryContext indexListener(final Consumer<String> value) {
         indexListener = value;
         return this;

@@ -8,7 +8,7 @@
  *
  * <p>This package joins the parts into stores of rows and references, and decides what follows from damage.
  */
-@Internal(except = {"DamagedHistoryException", "DiskHistory", "HistoryContext", "HistoryException"})
+@Internal
 package io.suanpan.history;
 
 import io.suanpan.engine.api.Internal;

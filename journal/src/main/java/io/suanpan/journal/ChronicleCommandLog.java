@@ -1,12 +1,8 @@
 package io.suanpan.journal;
 
 import io.suanpan.engine.JvmFlags;
-import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
-import io.suanpan.engine.ledger.Ledger;
-import io.suanpan.engine.ledger.LedgerRecovery;
-import io.suanpan.engine.ledger.RecoveryGuide;
 import io.suanpan.engine.log.CommandLog;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.log.EntryHandler;
@@ -28,20 +24,16 @@ import io.suanpan.journal.recovery.RecoveryReport;
  * <p>Allocates nothing and takes no lock in steady state. {@code append} and {@code commit} wait only if the disk is
  * too slow. The first failure is final: every later call throws an exception.
  */
-public final class ChronicleCommandLog implements CommandLog, RecoveryGuide {
-    private JournalContext context;
-    private DirectoryLock lock;
-    private EntryOrder order = new EntryOrder();
+public final class ChronicleCommandLog implements CommandLog {
+    private final JournalContext context;
+    private final DirectoryLock lock;
+    private final EntryOrder order = new EntryOrder();
     private EntryStore store;
     private RecoveryReport recovery;
     private Throwable failure;
     private boolean closed;
 
-    /** Whether the journal's ledger has a history that the caller has not named. Then nothing may be appended. */
-    private boolean lacksHistory;
-
-    private ChronicleCommandLog(final JournalContext context, final DirectoryLock lock, final boolean lacksHistory) {
-        this.lacksHistory = lacksHistory;
+    private ChronicleCommandLog(final JournalContext context, final DirectoryLock lock) {
         this.context = context;
         this.lock = lock;
     }
@@ -59,16 +51,18 @@ public final class ChronicleCommandLog implements CommandLog, RecoveryGuide {
     public static ChronicleCommandLog open(final JournalContext settings) {
         JvmFlags.require();
         final JournalContext context = settings.conclude();
-        FormatOneJournal.admit(context);
+        if (!context.isMigrating()) {
+            FormatOneJournal.refuse(context.directory());
+        }
         final DirectoryLock lock = DirectoryLock.take(context.directory());
         try {
             final String refusal = context.followsLog() || context.isMigrating() ? null : MemberMark.refusal(context.directory());
             if (refusal != null) {
                 throw new IllegalStateException(refusal + "Send the commands to the cluster");
             }
-            final boolean lacksHistory = ParametersCheck.check(context);
+            ParametersCheck.check(context);
             WritingCheck.check(context);
-            return new ChronicleCommandLog(context, lock, lacksHistory);
+            return new ChronicleCommandLog(context, lock);
         } catch (final RuntimeException e) {
             lock.close();
             throw e;
@@ -92,38 +86,6 @@ public final class ChronicleCommandLog implements CommandLog, RecoveryGuide {
         final Recovery run = new Recovery(context, lock, order, after);
         store = run.run(handler);
         recovery = run.report();
-    }
-
-    @Override
-    @Internal
-    public Ledger recover(final LedgerRecovery steps) {
-        return new JournalHistory(this, context, steps).recover();
-    }
-
-    /** Refuses parameters without a history for a journal that has one. The opening accepts them, because an engine adds it. */
-    @Internal
-    public void requireSameParameters() {
-        if (lacksHistory) {
-            throw new ParametersMismatchException("remembers_all", "true", "false");
-        }
-    }
-
-    /** Changes the settings for a ledger that has a history, before the {@link #replay}. */
-    void withHistory(final JournalContext value) {
-        context = value;
-        lacksHistory = false;
-    }
-
-    /** Closes a journal of format 1 and opens it again, so that the next entry begins a file with today's parameters. */
-    void leaveFormatOne() {
-        final long last = lastSequence();
-        close();
-        context = context.conclude().parameters(FormatOneParameters.migrated(context.parameters())).migrating();
-        lock = DirectoryLock.take(context.directory());
-        closed = false;
-        store = null;
-        order = new EntryOrder();
-        store = new Recovery(context, lock, order, last).run((frames, digestSequence, digest, bookDate) -> {});
     }
 
     /** Last sequence in the log; 0 = none. */
@@ -163,7 +125,6 @@ public final class ChronicleCommandLog implements CommandLog, RecoveryGuide {
     public void append(
         final FrameWindow frames, final long digestSequence, final long digest, final int bookDate, final long logPosition) {
         requireWritable();
-        requireSameParameters();
         final long first = CommandFrame.sequence(frames.buffer(), frames.offset(0));
         if (first != order.nextSequence() || digestSequence >= first || frames.count() > context.entryCommands()) {
             throw failed(new IllegalArgumentException("entry of " + frames.count() + " commands begins at sequence " + first
@@ -203,7 +164,6 @@ public final class ChronicleCommandLog implements CommandLog, RecoveryGuide {
     }
 
     @Override
-    @Internal
     public void forceCommitted() {
         store.files().force();
     }
@@ -224,19 +184,16 @@ public final class ChronicleCommandLog implements CommandLog, RecoveryGuide {
     }
 
     @Override
-    @Internal
     public boolean beginsInFormatOne() {
         return FormatOneParameters.are(JournaledParameters.read(context.files()));
     }
 
     @Override
-    @Internal
     public boolean allowsGuests() {
         return true;
     }
 
     @Override
-    @Internal
     public boolean appendsAtOnce() {
         return failure == null && store instanceof ProcessStore process && process.caughtUp().appendsAtOnce();
     }

@@ -14,12 +14,10 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.SortedMap;
 
 /**
- * Journal of format 1. Every reader reads it as it is. An embedded ledger without a history continues it under the old rules. All
- * others need a migration, which appends to a copy. The copy keeps the old files, so their archives and signatures stay valid. It is
- * migrated when its newest file has the parameters of a later format.
+ * Journal of format 1. Every reader reads it as it is. A writer needs a migration, which appends to a copy. The copy keeps the
+ * old files, so their archives and signatures stay valid. It is migrated when its newest file has the parameters of a later format.
  */
 public final class FormatOneJournal {
     /** File in a data directory whose migration is not complete. */
@@ -60,21 +58,6 @@ public final class FormatOneJournal {
                 throw DamagedJournalException.unmigrated(new JournalPlace(data, 0, 0, 0),
                     "the migration to " + target + " is not complete. Run `suanpan migrate --data OLD --to " + target + "` again");
             }
-        }
-    }
-
-    /** Refuses a journal that a ledger cannot continue. If it continues format 1, the concluded context gets the old parameters. */
-    static void admit(final JournalContext context) {
-        if (context.isMigrating()) {
-            return;
-        }
-        if (FormatOneParameters.isWithoutHistory(context.parameters()) && isIn(context.directory())) {
-            refuseUnfinished(context.directory());
-            final SortedMap<String, String> journaled = JournaledParameters.read(context.directory());
-            ParametersCheck.compare(FormatOneParameters.comparable(journaled, context.parameters()), context.parameters());
-            context.parameters(journaled);
-        } else {
-            refuse(context.directory());
         }
     }
 

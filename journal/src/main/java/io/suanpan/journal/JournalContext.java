@@ -1,6 +1,5 @@
 package io.suanpan.journal;
 
-import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.settings.Context;
 import io.suanpan.journal.entry.EntryLayout;
@@ -125,7 +124,6 @@ public final class JournalContext extends Context<JournalContext> {
     }
 
     /** Marks the journal of a member or standby. The cluster's log restores what a crash takes from its end. */
-    @Internal
     public JournalContext followingLog() {
         followsLog = true;
         return this;
@@ -162,7 +160,6 @@ public final class JournalContext extends Context<JournalContext> {
     }
 
     /** Sets the time after its first entry at which the journal closes a file that is not full; 0 = never. */
-    @Internal
     public JournalContext closeAfterMs(final long value) {
         closeAfterMs = value;
         return this;
@@ -296,12 +293,6 @@ public final class JournalContext extends Context<JournalContext> {
 
     public RollListener rollListener() {
         return rollListener;
-    }
-
-    /** Declared here because compiled programs link to it with this return type. */
-    @Override
-    public JournalContext conclude() {
-        return super.conclude();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.suanpan.journal;
 
-import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.log.EntryHandler;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.EntryView;
@@ -95,7 +94,6 @@ public final class JournalReader implements AutoCloseable {
      *
      * @throws DamagedJournalException at the first fault
      */
-    @Internal
     public void replay(final EntryHandler handler, final JournalProgress progress) {
         while (next()) {
             handler.onEntry(entry().frames(), entry().digestSequence(), entry().digest(), entry().bookDate());
@@ -109,7 +107,6 @@ public final class JournalReader implements AutoCloseable {
      *
      * @throws DamagedJournalException at the first fault
      */
-    @Internal
     public void checkRest() {
         while (next()) {
             // The walk checks each entry.

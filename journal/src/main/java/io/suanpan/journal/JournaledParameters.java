@@ -2,6 +2,7 @@ package io.suanpan.journal;
 
 import io.suanpan.engine.file.FileLookup;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -12,6 +13,11 @@ public final class JournaledParameters {
     /** Whether a data directory has a journal, even an empty one. */
     public static boolean hasJournal(final Path data) {
         return FileLookup.isDirectory(data.resolve(JournalContext.QUEUE_DIRECTORY));
+    }
+
+    /** Whether a program has written the journal without naming its ledger's parameters. */
+    public static boolean areOmitted(final Path data) {
+        return hasJournal(data) && Map.of().equals(ParametersCheck.journaled(data));
     }
 
     /**

@@ -72,7 +72,7 @@ public final class MigratedJournal implements AutoCloseable {
     }
 
     /** Whether the checkpoint after the upgrade is missing. */
-    boolean isUnfinished() {
+    public boolean isUnfinished() {
         return ledger.checkpoints().lastSequence() < upgradeSequence;
     }
 

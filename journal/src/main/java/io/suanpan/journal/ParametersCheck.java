@@ -3,6 +3,7 @@ package io.suanpan.journal;
 import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
+import java.nio.file.Path;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -12,28 +13,23 @@ import java.util.TreeSet;
 final class ParametersCheck {
     private ParametersCheck() {}
 
-    /** Returns true if only the history differs: the journal's ledger has one. The concluded context then names it, too. */
-    static boolean check(final JournalContext context) {
-        final SortedMap<String, String> journaled = journaled(context);
-        final SortedMap<String, String> given = FormatOneParameters.migrated(context.parameters());
-        if (journaled == null || journaled.equals(given)) {
-            return false;
+    static void check(final JournalContext context) {
+        final SortedMap<String, String> journaled = journaled(context.directory());
+        if (journaled != null) {
+            compare(journaled, FormatOneParameters.migrated(context.parameters()));
         }
-        compare(journaled, FormatOneParameters.isWithoutHistory(journaled) ? given : FormatOneParameters.withHistory(given));
-        context.parameters(journaled);
-        return true;
     }
 
     /** Parameters of the first file, as they are after a migration; null = the journal is new. */
-    static SortedMap<String, String> journaled(final JournalContext context) {
+    static SortedMap<String, String> journaled(final Path data) {
         try (JournalWalk walk = new JournalWalk(
-            JournalFile.list(context.directory().resolve(JournalContext.QUEUE_DIRECTORY)).stream().limit(1).toList())) {
+            JournalFile.list(data.resolve(JournalContext.QUEUE_DIRECTORY)).stream().limit(1).toList())) {
             walk.next();
             return walk.parameters() == null ? null : FormatOneParameters.migrated(walk.parameters());
         }
     }
 
-    static void compare(final SortedMap<String, String> journaled, final SortedMap<String, String> given) {
+    private static void compare(final SortedMap<String, String> journaled, final SortedMap<String, String> given) {
         final SortedSet<String> names = new TreeSet<>(journaled.keySet());
         names.addAll(given.keySet());
         for (final String name : names) {

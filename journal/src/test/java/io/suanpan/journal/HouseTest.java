@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** Architecture rules of this module. */
 class HouseTest extends HouseRules {
     HouseTest() {
-        super("journal", "io.suanpan.engine..", "io.suanpan.history..", "net.openhft..");
+        super("journal", "io.suanpan.engine..", "net.openhft..");
     }
 
     @Test

@@ -11,6 +11,8 @@ import io.suanpan.client.Outcome;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.node.cli.Terminal;
+import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.damage.DataDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -58,8 +60,9 @@ class BridgesServeTest {
 
     @Test
     void shouldNotCreateASetOfALedgerThatForgetsOrIsInUse() throws IOException {
-        try (ServingNode forgetful = new ServingNode(home, home.resolve("data"),
-            ServingNode.SETTINGS + "tcp.port = 0\nhistory.enabled = false\n");
+        final String settings = ServingNode.SETTINGS + "tcp.port = 0\nhistory.enabled = false\n";
+        final Path data = DataDirectory.begin(NodeSettings.parse(settings), home.resolve("data"));
+        try (ServingNode forgetful = new ServingNode(home, data, settings);
             SuanpanClient client = SuanpanClient.connect(address(forgetful)).within(Duration.ofMinutes(1))) {
             final String options = "--create --cluster " + address(forgetful) + " --cluster " + address(forgetful);
             assertSays(2, "entry 1 of the list needs history.enabled = true", options);

@@ -1,7 +1,6 @@
 package io.suanpan.snapshot;
 
 import io.suanpan.engine.ledger.FormatOneRestore;
-import io.suanpan.engine.ledger.IdMemory;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.books.UnbalancedException;
 import io.suanpan.engine.log.FormatOneParameters;
@@ -43,7 +42,7 @@ public final class LedgerRestore {
         this.header = header;
         this.ledger = ledger;
         this.source = source;
-        header.requireParameters(new IdMemory(ledger).parameters(parameters), source);
+        header.requireParameters(parameters, source);
         formatOne = FormatOneParameters.are(header.parameters()) ? new FormatOneRestore(ledger, header.numbers()) : null;
         if (formatOne == null) {
             ledger.size(header.scalars());

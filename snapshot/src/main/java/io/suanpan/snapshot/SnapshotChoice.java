@@ -1,6 +1,5 @@
 package io.suanpan.snapshot;
 
-import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.state.Lineage;
@@ -55,7 +54,6 @@ public final class SnapshotChoice {
     }
 
     /** Tries the restart point of the chosen snapshot first, with a history that is open while the ledger loads. */
-    @Internal
     public SnapshotChoice withRestartPoint(final Supplier<RecordHistory> value) {
         history = value;
         return this;
@@ -106,7 +104,6 @@ public final class SnapshotChoice {
      *
      * @throws SnapshotException if it does not
      */
-    @Internal
     public void requireOf(final long identity, final Ledger ledger) {
         if (loaded != null && ledger.lineage().isForeign(identity)) {
             throw SnapshotException.damaged(source(), 0,
@@ -158,7 +155,6 @@ public final class SnapshotChoice {
     }
 
     /** Complete snapshot that was loaded, or whose restart point was; null = none. */
-    @Internal
     public SnapshotFacts complete() {
         return loaded == null ? null : chosen.header().facts();
     }

@@ -1,6 +1,5 @@
 package io.suanpan.snapshot;
 
-import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.settings.Context;
 import io.suanpan.engine.state.HeapLimit;
 import io.suanpan.engine.state.ImageMemory;
@@ -108,7 +107,6 @@ public final class SnapshotContext extends Context<SnapshotContext> {
     }
 
     /** Lets a {@link Snapshotter} double that memory whenever it was too small, up to a quarter of the free heap. */
-    @Internal
     public SnapshotContext enlargingCopies() {
         enlargesCopies = true;
         return this;
@@ -119,7 +117,6 @@ public final class SnapshotContext extends Context<SnapshotContext> {
     }
 
     /** Creates the memory that all snapshots share, one after the other. */
-    @Internal
     public ImageMemory newImageMemory() {
         final long onTheirWay = copiedBytes / 4;
         return new ImageMemory((int) (onTheirWay / IMAGE_BYTES), (int) ((copiedBytes - onTheirWay) / IMAGE_BYTES));
@@ -171,21 +168,18 @@ public final class SnapshotContext extends Context<SnapshotContext> {
     }
 
     /** Lets the size and the duration of the last snapshot decide after how many commands the next one is due. */
-    @Internal
     public SnapshotContext keepingReplayShort() {
         keepsReplayShort = true;
         return this;
     }
 
     /** Lets most of those snapshots be restart points. The journal is then needed for longer. */
-    @Internal
     public SnapshotContext takingRestartPoints() {
         takesRestartPoints = true;
         return this;
     }
 
     /** Sets a check that asks for a complete snapshot in place of a restart point. It gets the sequence of the last complete one. */
-    @Internal
     public SnapshotContext completeAfter(final LongPredicate value) {
         completeAfter = value;
         return this;

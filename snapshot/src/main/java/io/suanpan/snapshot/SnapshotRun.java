@@ -138,7 +138,6 @@ final class SnapshotRun {
     /** On the ledger's thread. */
     private SnapshotFacts begin(final Ledger asked) {
         asked.begin(capture);
-        parameters = new IdMemory(asked).parameters(parameters);
         leftOut = base == 0 ? null : StoredRecords.of(asked);
         if (leftOut != null) {
             parameters = new RestartPoint(base, leftOut).addedTo(parameters);

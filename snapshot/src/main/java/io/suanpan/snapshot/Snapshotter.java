@@ -1,7 +1,6 @@
 package io.suanpan.snapshot;
 
 import io.suanpan.engine.Suanpan;
-import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.host.ThreadEnd;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.state.ImageMemory;
@@ -79,7 +78,6 @@ public final class Snapshotter implements AutoCloseable {
     }
 
     /** As {@link #start(Suanpan, SnapshotFacts)}, for an engine that has started from a later restart point; null = it has not. */
-    @Internal
     public void start(final Suanpan engine, final SnapshotFacts recovered, final SnapshotFacts restartPoint) throws IOException {
         catalog.prepare();
         forceLog = engine::forceLog;

@@ -3,9 +3,7 @@
  * schedule, writing and loading. One background thread takes snapshots, and another writes during that time. Uses only
  * the engine.
  */
-@Internal(except = {
-    "LedgerRestore", "SnapshotChoice", "SnapshotContext", "SnapshotLoader", "SnapshotOutcome", "SnapshotStatus", "SnapshotTrigger",
-    "SnapshotWriter", "Snapshotter"})
+@Internal(except = "SnapshotOutcome")
 package io.suanpan.snapshot;
 
 import io.suanpan.engine.api.Internal;

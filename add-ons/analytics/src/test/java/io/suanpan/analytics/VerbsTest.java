@@ -256,7 +256,7 @@ class VerbsTest {
         try (EmbeddedNode running = EmbeddedNode.open(node, """
             node { durability = process, entry-commands = 512, page-rows = 8192, ring-commands = 32768, warn-free-bytes = 0 }
             journal { block-bytes = 4 MiB, roll-bytes = 64 KiB, touch-bytes = 64 KiB }, node.reserve-free-bytes = 0
-            snapshot { free-bytes = 0, every = 0 s, at-day-cut = false, at-shutdown = false }, history.enabled = false
+            snapshot { free-bytes = 0, every = 0 s, at-day-cut = false, at-shutdown = false }, history.filter-bytes = 16 MiB
             ledger { accounts = 100, transfers = 20000, holds = 100, groups = 16, closings = 100, velocities = 10 }
             """)) {
             running.engine().execute(List.of(account(BANK, 0), account(TEA, 0), cut(0),

@@ -90,7 +90,7 @@ final class LostPartTest {
         final long seed = Seeds.next(LostPartTest.class);
         final Random random = new Random(seed);
         final OrderStream orders = new OrderStream(seed);
-        settings += areOld ? "history { enabled = true, filter-bytes = 16 MiB }, ledger.transfers = 1000\n" : "";
+        settings += areOld ? "ledger.transfers = 1000\n" : "";
         begin();
         for (int i = 0; i < 600; i++) {
             clock.addAndGet(random.nextInt(100) * 1_000_037L);

@@ -28,7 +28,7 @@ final class TestBooks implements AutoCloseable {
         journal { block-bytes = 4 MiB, roll-bytes = 64 KiB, touch-bytes = 64 KiB }
         snapshot { free-bytes = 0, keep = 2, every = 0 s, at-day-cut = false, at-shutdown = false }
         ledger { accounts = 100, transfers = 20000, holds = 2000, groups = 16, closings = 100, velocities = 10 }
-        history.enabled = false
+        history.filter-bytes = 16 MiB
         """;
 
     final Path data;

@@ -103,14 +103,13 @@ final class NodeProcess implements AutoCloseable {
         return String.format(Locale.ROOT, """
             node { data = "%s", durability = %s, threading-mode = %s, idle-strategy = %s, ring-commands = %d, entry-commands = %d }
             ledger { accounts = %d, transfers = %d, holds = %d }
-            history.enabled = %s
             node.entry-interval = %d ns
             snapshot { every-commands = 0, every = 0 s, at-shutdown = false }
             http.port = 0
             tcp.port = 0
             """, settings.directory(), settings.durability().text(), settings.threading().name().toLowerCase(Locale.ROOT), settings.idle(),
             settings.ringCommands(), settings.entryCommands(), settings.population().accounts(), settings.retained(), settings.holds(),
-            settings.history(), settings.intervalNs());
+            settings.intervalNs());
     }
 
     private InetSocketAddress awaitAddress(final BufferedReader lines) throws IOException {

@@ -29,12 +29,4 @@ public record AccountRecord(
     long timestamp,
     long sequence,
     Long available,
-    int key) {
-
-    /** Creates the record of an account that was opened without a key. */
-    public AccountRecord(
-        final Balances balances, final long creditLimit, final Id128 userData128, final long userData64, final int userData32,
-        final int ledger, final int code, final int flags, final long timestamp, final long sequence, final Long available) {
-        this(balances, creditLimit, userData128, userData64, userData32, ledger, code, flags, timestamp, sequence, available, 0);
-    }
-}
+    int key) {}

@@ -25,20 +25,6 @@ import java.util.Map;
 public record OrderEvent(
     Kind kind, ResultCode result, String number, int attempt, long amount, long fee, Id128 id, long timestamp, int bookDate, long payer,
     long payee, int round, boolean feeReturned, int timeoutS, Map<String, String> metadata, boolean byChannel) {
-    /** Creates an event without the component that came with version 7 of the rules. */
-    public OrderEvent(final Kind kind, final ResultCode result, final String number, final int attempt, final long amount, final long fee,
-        final Id128 id, final long timestamp, final int bookDate, final long payer, final long payee, final int round,
-        final boolean feeReturned, final int timeoutS, final Map<String, String> metadata) {
-        this(kind, result, number, attempt, amount, fee, id, timestamp, bookDate, payer, payee, round, feeReturned, timeoutS, metadata,
-            false);
-    }
-
-    /** Creates an event without the components that came with version 5 of the rules. */
-    public OrderEvent(final Kind kind, final ResultCode result, final String number, final int attempt, final long amount, final long fee,
-        final Id128 id, final long timestamp, final int bookDate) {
-        this(kind, result, number, attempt, amount, fee, id, timestamp, bookDate, 0, 0, 0, false, 0, Map.of());
-    }
-
     /** Kind of an event. */
     public enum Kind {
         /** The order was paid at once. */

@@ -36,16 +36,6 @@ public record OrderRecord(
     OrderState state, int attempt, long payer, long payee, int ledger, int code, long amount, long reserved, long captured, long fee,
     long net, long refunded, long feeRefunded, long disputed, long chargedBack, int ruleVersion, String rule, List<Party> payers,
     List<Party> payees, Map<String, String> metadata, List<OrderEvent> timeline, int eventsOmitted, long kept, int nextAttempt) {
-    /** Creates an order without the components that came with version 5 of the rules. */
-    public OrderRecord(
-        final OrderState state, final int attempt, final long payer, final long payee, final int ledger, final int code, final long amount,
-        final long reserved, final long captured, final long fee, final long net, final long refunded, final long feeRefunded,
-        final long disputed, final long chargedBack, final int ruleVersion, final String rule, final List<Party> payers,
-        final List<Party> payees, final Map<String, String> metadata, final List<OrderEvent> timeline, final int eventsOmitted) {
-        this(state, attempt, payer, payee, ledger, code, amount, reserved, captured, fee, net, refunded, feeRefunded, disputed, chargedBack,
-            ruleVersion, rule, payers, payees, metadata, timeline, eventsOmitted, 0, 0);
-    }
-
     /** Returns false if the number was cancelled, but no order has ever had it. Check the scope, if you expected one. */
     public boolean hasArrived() {
         return attempt > 0;

@@ -27,10 +27,4 @@ public record OrderTerms(
         payees = List.copyOf(payees);
         metadata = metadata.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(metadata));
     }
-
-    /** Creates the terms of a call that names no payee of a step. */
-    public OrderTerms(final String scope, final String number, final String stepNumber, final int attempt, final List<Party> payers,
-        final List<Party> payees, final long fee, final Map<String, String> metadata) {
-        this(scope, number, stepNumber, attempt, payers, payees, fee, metadata, 0);
-    }
 }

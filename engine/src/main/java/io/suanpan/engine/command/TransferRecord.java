@@ -49,15 +49,4 @@ public record TransferRecord(
     int bookDate,
     long timestamp,
     long sequence,
-    int key) {
-
-    /** Creates the record of a command that came without a key. */
-    public TransferRecord(
-        final Id128 id, final Operation kind, final HoldStatus status, final Reversed reversed, final long debitAccountId,
-        final long creditAccountId, final long amount, final long remaining, final Id128 reference, final Id128 userData128,
-        final long userData64, final int userData32, final int timeoutS, final int overcaptureBps, final int ledger, final int code,
-        final int flags, final int bookDate, final long timestamp, final long sequence) {
-        this(id, kind, status, reversed, debitAccountId, creditAccountId, amount, remaining, reference, userData128, userData64, userData32,
-            timeoutS, overcaptureBps, ledger, code, flags, bookDate, timestamp, sequence, 0);
-    }
-}
+    int key) {}

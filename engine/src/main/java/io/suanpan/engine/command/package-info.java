@@ -6,8 +6,7 @@
  */
 @Internal(except = {
     "AccountFlags", "AccountRecord", "BalanceRecord", "Balances", "ClosingBalances", "Command", "CommandBatch", "CommandBuilder",
-    "Fee", "FeeBand", "Figures",
-    "FrameWindow", "HoldStatus", "Id128", "LedgerTable", "LegIds", "Names", "Operation",
+    "Fee", "FeeBand", "Figures", "FrameWindow", "HoldStatus", "Id128", "LedgerTable", "LegIds", "Names", "Operation",
     "OrderCall", "OrderEvent", "OrderRecord", "OrderState", "OrderTerms", "Page", "PageFlags", "Party",
     "Payment", "PaymentResult", "ReferenceIds", "Result", "ResultBatch", "ResultCode", "ResultDetails",
     "Reversed", "Rounding", "RowPage", "RulesVersion", "TableRows",

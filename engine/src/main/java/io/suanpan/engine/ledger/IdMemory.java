@@ -1,8 +1,6 @@
 package io.suanpan.engine.ledger;
 
-import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.engine.log.ReferenceLog;
-import java.util.SortedMap;
 
 /** A ledger's memory of ids: whether it forgets them, and its way to a history. On the ledger's thread, between two entries. */
 public final class IdMemory {
@@ -27,16 +25,6 @@ public final class IdMemory {
     /** References of the ledger's history; null = it has none. */
     public ReferenceLog references() {
         return ledger.history == null ? null : ledger.history.history.references();
-    }
-
-    /** Corrects the parameters that a program has named before its ledger got a history from the first command. */
-    public SortedMap<String, String> parameters(final SortedMap<String, String> given) {
-        return ledger.remembersAll ? FormatOneParameters.withHistory(given) : given;
-    }
-
-    /** Heap that the tables need during {@link #prepareHistory}, in bytes. */
-    public long bytesForHistory() {
-        return ledger.books.bytesForHistory();
     }
 
     /** Lets a ledger that began without a history pass its forgotten records to one. Results and digests stay the same. */

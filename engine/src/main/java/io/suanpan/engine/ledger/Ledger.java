@@ -34,7 +34,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class Ledger {
     final Books books;
-    final boolean remembersAll;
     final LedgerState state;
     final Judge judge;
     HistoryFeed history;
@@ -44,6 +43,8 @@ public final class Ledger {
     private final RowMemory rows;
     private final Chains chains;
     private final Checkpoints checkpoints;
+    private final boolean remembersAll;
+    private final boolean stopsWhenFull;
 
     long sequence;
     long timestamp;
@@ -61,6 +62,7 @@ public final class Ledger {
      */
     public Ledger(final LedgerContext context, final PostingListener postings) {
         remembersAll = context.remembersAll();
+        stopsWhenFull = context.stopsWhenFull();
         books = new Books(context.sizes(), context.sizesWithoutHistory(), postings);
         rows = new RowMemory(context.pageRows());
         judge = new Judge(books, rows, context.toleratedDivergence());
@@ -120,6 +122,10 @@ public final class Ledger {
             history.endEntry();
         }
         judge.endEntry(commands, results);
+        if (stopsWhenFull && books.retention.lastPast(0) > 0) { // before any answer of this entry leaves
+            throw new IllegalStateException("the ledger in memory is full, and would pay a forgotten id again after "
+                + books.retention.near() + " records. Raise ledger.transfers, or use a node with a data directory");
+        }
         final int last = commands.offset(count - 1);
         sequence = CommandFrame.sequence(buffer, last);
         timestamp = CommandFrame.timestamp(buffer, last);

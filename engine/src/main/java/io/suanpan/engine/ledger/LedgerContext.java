@@ -1,6 +1,5 @@
 package io.suanpan.engine.ledger;
 
-import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.ledger.books.BookSizes;
@@ -41,7 +40,7 @@ public final class LedgerContext extends Context<LedgerContext> {
     private IdTime idTime = IdTime.NONE;
     private long toleratedDivergence;
     private boolean remembersAll;
-    private boolean refusesHistory;
+    private boolean stopsWhenFull;
     private boolean beginsInFormatOne;
     private int leastWithHistory = BookSizes.LEAST_WITH_HISTORY;
 
@@ -242,22 +241,24 @@ public final class LedgerContext extends Context<LedgerContext> {
 
     /**
      * Sets whether a history has every record that leaves the memory. The ledger then forgets nothing: it answers
-     * {@link io.suanpan.engine.command.ResultCode#RECALL_NEEDED} if it needs an older record. Without this call, an
-     * engine has a history if it has a journal.
+     * {@link io.suanpan.engine.command.ResultCode#RECALL_NEEDED} if it needs an older record.
      *
-     * @param value true = no id is ever new again; {@link #retentionS} and {@link #idTime} have no effect. false = the engine
-     *              gets no history, and pays a forgotten id again
+     * @param value true = no id is ever new again; {@link #retentionS} and {@link #idTime} have no effect. false = the ledger
+     *              pays a forgotten id again
      */
     public LedgerContext remembersAll(final boolean value) {
         remembersAll = value;
-        refusesHistory = !value;
         return this;
     }
 
-    /** Whether the caller has turned the history off. */
-    @Internal
-    public boolean refusesHistory() {
-        return refusesHistory;
+    /** Lets a ledger without a history stop when it has no room for all records. For books that no log keeps. */
+    public LedgerContext stoppingWhenFull() {
+        stopsWhenFull = true;
+        return this;
+    }
+
+    boolean stopsWhenFull() {
+        return stopsWhenFull;
     }
 
     public boolean remembersAll() {

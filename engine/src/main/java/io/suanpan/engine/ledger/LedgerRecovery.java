@@ -10,12 +10,12 @@ public final class LedgerRecovery {
     private final LedgerContext settings;
     private final CommandLog log;
     private final Consumer<Ledger> state;
-    private RecordHistory history;
+    private final RecordHistory history;
 
     /**
      * Prepares a recovery.
      *
-     * @param settings concluded settings; a guide may change them
+     * @param settings concluded settings
      * @param state    loads a state into the new ledger
      * @param history  null = the caller has none
      */
@@ -26,9 +26,9 @@ public final class LedgerRecovery {
         this.history = history;
     }
 
-    /** Runs all steps. */
+    /** Loads the state, and replays the log. */
     public Ledger run() {
-        return log instanceof RecoveryGuide guide ? guide.recover(this) : replay(load(), () -> {});
+        return replay(load(), () -> {});
     }
 
     public LedgerContext settings() {
@@ -38,10 +38,6 @@ public final class LedgerRecovery {
     /** History of the ledger; null = none. The caller must close it, also after a failure. */
     public RecordHistory history() {
         return history;
-    }
-
-    public void history(final RecordHistory value) {
-        history = value;
     }
 
     /** Creates a ledger with the caller's state. */

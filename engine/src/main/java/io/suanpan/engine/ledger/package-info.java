@@ -5,7 +5,7 @@
  * commands under the same {@link io.suanpan.engine.ledger.LedgerContext} give the same results and the same digest on
  * every JDK and machine. Nothing here allocates after construction.
  */
-@Internal(except = {"LedgerContext", "LedgerMemory", "ReplayException"})
+@Internal
 package io.suanpan.engine.ledger;
 
 import io.suanpan.engine.api.Internal;

@@ -1,6 +1,5 @@
 package io.suanpan.engine.log;
 
-import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.FrameWindow;
 
 /**
@@ -48,17 +47,14 @@ public interface CommandLog extends AutoCloseable {
     }
 
     /** Whether the oldest entries were written in format 1, so that a replay of all entries begins with its rules. */
-    @Internal
     default boolean beginsInFormatOne() {
         return false;
     }
 
     /** Forces all committed entries, so that a power failure cannot leave a snapshot without them. Any thread; appends continue. */
-    @Internal
     default void forceCommitted() {}
 
     /** Whether other threads may take turns with the journal stage's thread. Nobody interrupts them, and one follows the other. */
-    @Internal
     default boolean allowsGuests() {
         return false;
     }
@@ -67,7 +63,6 @@ public interface CommandLog extends AutoCloseable {
      * Returns true if an application's thread may append and commit the next small entry: that only writes to memory, and leaves no
      * deferred work.
      */
-    @Internal
     default boolean appendsAtOnce() {
         return false;
     }

@@ -48,13 +48,6 @@ public final class FormatOneParameters {
         return "true".equals(parameters.get(REMEMBERS_ALL));
     }
 
-    /** Same parameters for a ledger that has a history. */
-    public static SortedMap<String, String> withHistory(final Map<String, String> parameters) {
-        final SortedMap<String, String> changed = new TreeMap<>(parameters);
-        changed.replace(REMEMBERS_ALL, "true");
-        return changed;
-    }
-
     /** Parameters of format 1 for a ledger whose files name none. */
     public static SortedMap<String, String> of(final Map<String, String> migrated) {
         final SortedMap<String, String> parameters = new TreeMap<>(migrated);

@@ -1,6 +1,5 @@
 package io.suanpan.engine.log;
 
-import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.FrameWindow;
 
 /** Log for {@link Durability#MEMORY}: keeps nothing. Logs that only replay extend it. */
@@ -27,13 +26,11 @@ public class NoLog implements CommandLog {
     }
 
     @Override
-    @Internal
     public boolean allowsGuests() {
         return true;
     }
 
     @Override
-    @Internal
     public boolean appendsAtOnce() {
         return getClass() == NoLog.class; // a subclass may wait
     }

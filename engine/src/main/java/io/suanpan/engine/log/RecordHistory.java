@@ -1,6 +1,5 @@
 package io.suanpan.engine.log;
 
-import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.state.Lineage;
@@ -49,7 +48,6 @@ public interface RecordHistory extends AutoCloseable {
     default void ledgerBusy(final boolean value) {}
 
     /** Returns true if the rows and references of a small entry can be appended without waiting. The ledger's thread only. */
-    @Internal
     default boolean hasRoom() {
         return false;
     }
@@ -88,13 +86,11 @@ public interface RecordHistory extends AutoCloseable {
      *
      * @param mayRead whether it may read the disk, for many ids at once
      */
-    @Internal
     default long sift(final long[] ids, final long[] floors, final int count, final long upTo, final boolean mayRead) {
         return sift(ids, count, upTo);
     }
 
     /** Returns false if a {@link #floor} would save nothing now. Any thread. */
-    @Internal
     default boolean hasFloors() {
         return false;
     }
@@ -107,7 +103,6 @@ public interface RecordHistory extends AutoCloseable {
      * @param scopeAt  the same for its scope; -1 = it has none
      * @return 0 = nothing is skipped
      */
-    @Internal
     default long floor(final UnsafeBuffer buffer, final int numberAt, final int scopeAt) {
         return 0;
     }
@@ -118,7 +113,6 @@ public interface RecordHistory extends AutoCloseable {
     }
 
     /** The same for an id with a {@linkplain #floor floor}. */
-    @Internal
     default boolean mayHave(final long idLo, final long idHi, final long floor, final long upTo) {
         return mayHave(idLo, idHi, upTo);
     }
@@ -139,7 +133,6 @@ public interface RecordHistory extends AutoCloseable {
     }
 
     /** The same for an id with a {@linkplain #floor floor}. */
-    @Internal
     default long find(final long idLo, final long idHi, final long floor, final long upTo, final long[] row) {
         return find(idLo, idHi, upTo, row);
     }
@@ -165,7 +158,6 @@ public interface RecordHistory extends AutoCloseable {
      *
      * @return false = one of them is lost, or was deleted for its age
      */
-    @Internal
     default boolean readAll(final long first, final long last, final RowVisitor visitor) {
         final long[] row = new long[ROW];
         for (long ordinal = first; ordinal <= last; ordinal++) {
@@ -207,7 +199,6 @@ public interface RecordHistory extends AutoCloseable {
      * @param account ordinal of the account
      * @return null = the history has no index of them for that time
      */
-    @Internal
     default DisputeIds disputes(final int account, final long toNs, final int most) {
         return null;
     }
@@ -238,7 +229,6 @@ public interface RecordHistory extends AutoCloseable {
     default void copy() {}
 
     /** Returns true if {@link #copy} would make the first copy. Any thread. */
-    @Internal
     default boolean lacksCopy() {
         return false;
     }

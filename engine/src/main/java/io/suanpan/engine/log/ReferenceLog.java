@@ -1,6 +1,5 @@
 package io.suanpan.engine.log;
 
-import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.LegIds;
 import java.util.List;
@@ -93,7 +92,6 @@ public interface ReferenceLog {
     String of(long timestamp);
 
     /** As {@link #of}, for one thread that asks for many records in the order of their times. */
-    @Internal
     default LongFunction<String> forwards() {
         return this::of;
     }

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * block it. A sequence lock ensures that a reader gets values that belong together.
  */
 public final class LedgerProgress {
-    /** Number of values in a {@link #copyTo copy}. Compiled programs contain this number, so it never changes. */
+    /** Number of values in a {@link #copyTo copy}. */
     public static final int VALUES = 17;
     /** Index of the last applied sequence in a copy. */
     public static final int SEQUENCE = 0;
@@ -97,15 +97,6 @@ public final class LedgerProgress {
         long sequence, long digest, int bookDate, long logPosition, long checkpoint, TableRows used, TableRows sizes, long declined,
         long timestamp, long checkedSequence, long checkedTimestamp, long checkpointDigest, RulesVersion rules) {
 
-        /** Creates a reading of a ledger that follows the newest rules. */
-        public Reading(
-            final long sequence, final long digest, final int bookDate, final long logPosition, final long checkpoint, final TableRows used,
-            final TableRows sizes, final long declined, final long timestamp, final long checkedSequence, final long checkedTimestamp,
-            final long checkpointDigest) {
-            this(sequence, digest, bookDate, logPosition, checkpoint, used, sizes, declined, timestamp, checkedSequence, checkedTimestamp,
-                checkpointDigest, RulesVersion.NEWEST);
-        }
-
         /**
          * Creates a reading with only these counts. All other values are 0.
          *
@@ -117,7 +108,7 @@ public final class LedgerProgress {
         public static Reading of(final long sequence, final int accounts, final int transfers) {
             final TableRows used = TableRows.of(table -> table == LedgerTable.ACCOUNTS ? accounts
                 : table == LedgerTable.TRANSFERS ? transfers : 0);
-            return new Reading(sequence, 0, 0, 0, 0, used, TableRows.NONE, 0, 0, 0, 0, 0);
+            return new Reading(sequence, 0, 0, 0, 0, used, TableRows.NONE, 0, 0, 0, 0, 0, RulesVersion.NEWEST);
         }
 
         /** Open accounts. */
@@ -143,6 +134,7 @@ public final class LedgerProgress {
      * @param logPosition position in the cluster's log; 0 = a standalone node
      */
     @SuppressWarnings("ReferenceEquality") // every change makes a new lineage, or a new list of nights
+    @Internal
     public void publish(final Ledger ledger, final long logPosition) {
         if (lineage != ledger.lineage() || timeSamples != ledger.timeSamples()) {
             timeSamples = ledger.timeSamples();

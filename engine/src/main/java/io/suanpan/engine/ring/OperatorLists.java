@@ -70,6 +70,7 @@ public final class OperatorLists {
      * @param onLedger runs a task on the ledger's thread between two entries, and returns when it is done
      * @param history  gives the history of the ledger; null = it has none
      */
+    @Internal
     public OperatorLists(final Consumer<Consumer<Ledger>> onLedger, final Supplier<RecordHistory> history) {
         this.onLedger = onLedger;
         this.history = history;
@@ -246,6 +247,7 @@ public final class OperatorLists {
      * @param reader must change nothing, and must be short, because payments wait for it
      * @return its result
      */
+    @Internal
     public <T> T read(final Function<Ledger, T> reader) {
         final AtomicReference<T> result = new AtomicReference<>();
         run(ledger -> result.set(reader.apply(ledger)));

@@ -123,6 +123,6 @@ record ModelAccount(
 
     AccountRecord toRecord() {
         return new AccountRecord(balances, creditLimit, opening.userData128(), opening.userData64(),
-            opening.userData32(), opening.ledger(), opening.code(), flags, timestamp, sequence, available());
+            opening.userData32(), opening.ledger(), opening.code(), flags, timestamp, sequence, available(), 0);
     }
 }

@@ -58,7 +58,7 @@ record ModelNote(OrderEvent event, Command call, Figures figures, int ledger, lo
     /** The same cancellation, as an attempt of the refund with a number. */
     ModelNote asAttempt(final String number, final int attempt) {
         return new ModelNote(new OrderEvent(event.kind(), event.result(), number, attempt, event.amount(), event.fee(), event.id(),
-            event.timestamp(), event.bookDate()), call, null);
+            event.timestamp(), event.bookDate(), 0, 0, 0, false, 0, Map.of(), false), call, null);
     }
 
     boolean isDone() {

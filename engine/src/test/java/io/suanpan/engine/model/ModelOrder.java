@@ -441,7 +441,8 @@ final class ModelOrder {
                     && leg.target().hasFlag(TransferFlags.NOT_FINAL) ? leg.amount() : 0));
         return Stream.concat(expiries.stream(), Stream.of(new OrderEvent(Kind.EXPIRY, ResultCode.OK, "",
             state.rules() < 5 ? 1 : opening.event().attempt(), amount, 0, Id128.ZERO, dueNs,
-            holds.stream().mapToInt(hold -> state.expiryDate(hold.target())).max().orElseThrow()))).toList();
+            holds.stream().mapToInt(hold -> state.expiryDate(hold.target())).max().orElseThrow(),
+            0, 0, 0, false, 0, Map.of(), false))).toList();
     }
 
     int ledger() {

@@ -513,7 +513,8 @@ final class ModelOrderCall {
         final boolean leads = moves.stream().anyMatch(move -> move.kind() == Operation.TRANSFER && move.isFee())
             || (isRefund && stamped.has(OrderFrames.KEEP_FEES) && terms.stepPayee() == 0 && order.hasFeesByPayee());
         return new ModelNote(new OrderEvent(kind(), code, terms.stepNumber(), attempt, amount, fee, id,
-            stamped.timestamp() - Math.max(0, moves.size() - 1), state.bookDate()), command, figures, ledger(),
+            stamped.timestamp() - Math.max(0, moves.size() - 1), state.bookDate(),
+            0, 0, 0, false, 0, Map.of(), false), command, figures, ledger(),
             kind() == Kind.RAISE && code == ResultCode.OK && timeoutS != 0 ? ModelHold.dueNs(stamped.timestamp(), timeoutS) : 0,
             leads);
     }

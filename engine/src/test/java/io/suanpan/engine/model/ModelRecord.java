@@ -183,6 +183,6 @@ record ModelRecord(
             namesAccounts ? content.debitAccountId() : 0, namesAccounts ? content.creditAccountId() : 0, amount(), remaining,
             content.reference(), content.userData128(),
             content.userData64(), content.userData32(), kind() == Operation.HOLD ? content.timeoutS() : 0, content.overcaptureBps(),
-            content.ledger(), content.code(), content.flags(), bookDate, timestamp, sequence);
+            content.ledger(), content.code(), content.flags(), bookDate, timestamp, sequence, 0);
     }
 }

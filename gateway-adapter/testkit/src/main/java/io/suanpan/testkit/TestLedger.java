@@ -40,7 +40,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * }
  * }</pre>
  *
- * <p>Thread-safe.
+ * <p>It has room for 10,000 accounts and 100,000 records. It stops at the next record, so that it never pays a forgotten id again.
+ * Thread-safe.
  */
 public final class TestLedger implements AutoCloseable {
     /** Currency of the accounts that {@link #wallet} opens: CNY. */
@@ -60,8 +61,9 @@ public final class TestLedger implements AutoCloseable {
     private TcpDoor server;
 
     private TestLedger(final RecordHistory history) {
+        final LedgerContext ledger = new LedgerContext().accounts(ACCOUNTS).transfers(TRANSFERS).holds(ACCOUNTS);
         engine = Suanpan.open(new SuanpanContext().history(history).clock(nowNs::get).maxDaysAhead(DayCuts.MOST_DAYS_AHEAD)
-            .ledger(new LedgerContext().accounts(ACCOUNTS).transfers(TRANSFERS).holds(ACCOUNTS)));
+            .ledger(history == null ? ledger.stoppingWhenFull() : ledger));
         node = new Node(engine, Durability.MEMORY);
         client = SuanpanClient.inProcess(new DirectPort(node)::send);
         require(client.execute(Command.openAccount(BANK).ledger(CURRENCY).code(CODE)));

@@ -1,7 +1,5 @@
 package io.suanpan.journal.entry;
 
-import io.suanpan.engine.api.Internal;
-
 /**
  * Thrown when the journal is damaged, or of a version that this build does not read. Nothing is skipped: an operator
  * must examine the place.
@@ -65,13 +63,11 @@ public final class DamagedJournalException extends RuntimeException {
      * @param place  newest file of its journal
      * @param reason names the directory and the command
      */
-    @Internal
     public static DamagedJournalException unmigrated(final JournalPlace place, final String reason) {
         return new DamagedJournalException(reason, place);
     }
 
     /** Creates the exception for an entry with right checksums that does not follow from the replay of the earlier ones. */
-    @Internal
     public static DamagedJournalException replayDiffers(final JournalPlace place, final String difference) {
         return new DamagedJournalException("the journal's checksums are right, but its replay differs: ", place, difference, "");
     }

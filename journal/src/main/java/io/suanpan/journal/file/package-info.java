@@ -3,7 +3,7 @@
  * the reservation of disk blocks. Reads never trust the lengths that a file claims. Opening thread only, except where a
  * class says otherwise; uses {@code entry}.
  */
-@Internal(except = "DirectoryInUseException")
+@Internal
 package io.suanpan.journal.file;
 
 import io.suanpan.engine.api.Internal;

@@ -3,7 +3,7 @@
  * the appender: {@code PageToucher} ahead of it (disk blocks and pages), {@code QueueForcer} behind it (forcing to
  * disk). Uses {@code entry} and {@code file}.
  */
-@Internal(except = {"JournalFullException", "RollListener"})
+@Internal
 package io.suanpan.journal.queue;
 
 import io.suanpan.engine.api.Internal;

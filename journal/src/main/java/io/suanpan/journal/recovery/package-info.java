@@ -3,7 +3,7 @@
  * commit ring what Chronicle had not forced. Opening thread only; uses {@code entry}, {@code file}, {@code queue},
  * {@code ring}.
  */
-@Internal(except = "RecoveryReport")
+@Internal
 package io.suanpan.journal.recovery;
 
 import io.suanpan.engine.api.Internal;

@@ -87,6 +87,10 @@ public final class Conversion {
         if (RestoreMark.exists(data)) {
             throw failed(RESTORED, null);
         }
+        if (!settings.ledger(JournaledParameters.read(data)).remembersAll()
+            && (!settings.refusesHistory() || FileLookup.isDirectory(data.resolve(MemberParts.HISTORY)))) {
+            throw failed("its journal began without a history, and members cannot add one. Keep it standalone", null);
+        }
         final Written written = hasLog ? null : write(progress);
         try (DirectoryLock lock = DirectoryLock.take(data)) {
             if (written != null) {

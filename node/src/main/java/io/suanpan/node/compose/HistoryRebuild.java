@@ -67,7 +67,8 @@ public record HistoryRebuild(NodeSettings settings, JournalFiles files, JournalP
         final SortedMap<String, String> journaled = JournaledParameters.read(files);
         final LedgerContext context = settings.ledger(journaled);
         if (!context.remembersAll() && !FileLookup.isDirectory(files.directory().resolve("history"))) {
-            throw new OpeningException(files.directory() + " has no history: it was created with history.enabled = false", null);
+            throw new OpeningException(files.directory() + " has no history. Start the node without history.enabled = false: a standalone"
+                + " node then begins one", null);
         }
         HeapNeed.require(context, Runtime.getRuntime().maxMemory());
         final HistoryContext history = EngineOpening.history(settings, context, files.directory());

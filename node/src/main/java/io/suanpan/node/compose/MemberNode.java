@@ -153,7 +153,7 @@ public final class MemberNode extends WatchedNode {
             follow(settings.threads(), context.network());
             context.upkeep().roomBytes(() -> directory.resolve(MemberParts.ARCHIVE).toFile().getUsableSpace() - reserveBytes);
             context.service().ledger(ledger).keys(keys).faultHandler(onFatal).history(history(settings, ledger, directory))
-                .copiedBytes(settings.snapshot().copiedBytes());
+                .copiedBytes(settings.snapshot().copiedBytes()).obstacleToNewBooks(settings.obstacleToNewBooks());
             return join(context, settings);
         } catch (final DirectoryInUseException e) {
             throw new OpeningException(e.getMessage(), e);

@@ -14,6 +14,7 @@ import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.history.DiskHistory;
 import io.suanpan.journal.ChronicleCommandLog;
+import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.JournalProgress;
 import io.suanpan.journal.JournaledParameters;
 import io.suanpan.node.compose.MemberNode;
@@ -26,6 +27,7 @@ import io.suanpan.snapshot.SnapshotChoice;
 import io.suanpan.snapshot.file.SnapshotCatalog;
 import io.suanpan.standalone.compose.EngineOpening;
 import io.suanpan.standalone.compose.HeapNeed;
+import io.suanpan.standalone.compose.HistoryRecovery;
 import io.suanpan.standalone.compose.OpeningException;
 import io.suanpan.standalone.compose.OwnParts;
 import io.suanpan.standalone.config.DayCutSchedule;
@@ -140,7 +142,12 @@ abstract class CopiedBooks implements RestoredBooks, AutoCloseable {
             recovery = new LedgerRecovery(context, log, snapshot::load,
                 !FileLookup.isDirectory(data.resolve(MemberParts.HISTORY))
                     ? null : OwnParts.own(new DiskHistory(EngineOpening.history(settings, context, data)), data));
-            applier = new CommandApplier(recovery.run(), log::append, new LedgerProgress());
+            final HistoryRecovery books = new HistoryRecovery(log, JournalFiles.of(data));
+            final Ledger ledger = books.recover(recovery);
+            if (recovery.history() == null && !books.forgets()) {
+                throw new OpeningException("the backup has no history. Put its directory history back, or use another backup", null);
+            }
+            applier = new CommandApplier(ledger, log::append, new LedgerProgress());
             return applier.ledger();
         }
 

@@ -4,7 +4,6 @@ import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ledger.LedgerContext;
-import io.suanpan.engine.ledger.books.IdTime;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.history.DiskHistory;
 import io.suanpan.history.HistoryContext;
@@ -77,9 +76,7 @@ final class StartReport {
     void ids(final LedgerContext ledger, final TableRows sizes) {
         final int transfers = sizes.of(LedgerTable.TRANSFERS);
         if (ledger.remembersAll()) {
-            line("ids", String.format(Locale.ROOT, "the node remembers all ids: the newest %,d in memory, all others on disk%s",
-                transfers, ledger.retentionS() == 0 && ledger.idTime() == IdTime.NONE ? ""
-                    : ". ledger.retention and ledger.id-time have no effect"));
+            line("ids", String.format(Locale.ROOT, "the node remembers all ids: the newest %,d in memory, all others on disk", transfers));
             if (ledger.keepForS() > 0) {
                 line("", "it forgets those on disk after " + text(ledger.keepForS()) + ". A retry after that PAYS AGAIN");
             }

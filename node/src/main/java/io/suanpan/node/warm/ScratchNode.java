@@ -58,8 +58,8 @@ final class ScratchNode implements AutoCloseable {
 
     /** Opens a node like a real one. Close this also after a failure. */
     void open(final NodeSettings realSettings, final WatchedNode real, final HttpContext realPorts) throws IOException {
-        final NodeSettings settings = realSettings.withSameCode(SETTINGS + "ledger.accounts = " + ACCOUNTS + ", history.enabled = "
-            + real.ledger().remembersAll() + '\n' + (real.isStandalone() ? "" : cluster(real)));
+        final NodeSettings settings = realSettings.withSameCode(SETTINGS + "ledger.accounts = " + ACCOUNTS + '\n'
+            + (real.isStandalone() ? "" : cluster(real)));
         final Path data = directory.resolve("data");
         node = real.isStandalone()
             ? new StandaloneNode(new EngineOpening(settings).keptIn(data, settings.durability()).faultHandler(this::onFault).open(),

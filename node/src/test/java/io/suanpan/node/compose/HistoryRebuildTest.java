@@ -34,7 +34,8 @@ class HistoryRebuildTest {
     private NodeSettings write(final boolean remembersAll) throws IOException {
         final NodeSettings settings = DataDirectory.settings(home,
             new LedgerContext().accounts(10).transfers(100).holds(10).remembersAll(remembersAll));
-        try (NodeEngine node = new EngineOpening(settings).keptIn(home.resolve("data"), Durability.PROCESS).open()) {
+        final Path data = DataDirectory.begin(settings, home.resolve("data"));
+        try (NodeEngine node = new EngineOpening(settings).keptIn(data, Durability.PROCESS).open()) {
             node.engine().execute(List.of(Command.of(Operation.OPEN_ACCOUNT).id(1).ledger(156).code(1).build(),
                 Command.of(Operation.OPEN_ACCOUNT).id(2).ledger(156).code(1).build()));
             for (int i = 0; i < BATCHES; i++) {

@@ -1,6 +1,8 @@
 package io.suanpan.node.damage;
 
 import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.journal.ChronicleCommandLog;
+import io.suanpan.journal.JournaledParameters;
 import io.suanpan.node.config.NodeSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,6 +14,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Data directories for tests: settings for small ones, copies, and a place for tests that open thousands of them. */
@@ -34,6 +37,17 @@ public final class DataDirectory {
             ? "retention = " + value + " s" : name.replace('_', '-') + " = " + value.toLowerCase(Locale.ROOT)).append('\n'));
         text.append("}\nhistory.enabled = ").append(remembersAll).append('\n');
         return NodeSettings.read(Files.writeString(home.resolve(SETTINGS), text));
+    }
+
+    /** Begins an empty journal, as an earlier build did. The books exist then, so they open even without a history. */
+    public static Path begin(final NodeSettings settings, final Path data) {
+        if (!JournaledParameters.hasJournal(data)) {
+            try (ChronicleCommandLog log = ChronicleCommandLog.open(
+                settings.journal().directory(data).parameters(settings.ledger(new TreeMap<>()).parameters()))) {
+                log.replay(0, (frames, digestSequence, digest, bookDate) -> {});
+            }
+        }
+        return data;
     }
 
     /** New directory; in memory, if there is such a file system. */

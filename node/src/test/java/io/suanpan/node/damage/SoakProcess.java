@@ -37,7 +37,7 @@ final class SoakProcess {
     }
 
     static EngineOpening opening(final NodeSettings settings, final Path data) {
-        return new EngineOpening(settings).keptIn(data, Durability.DISK).takingSnapshots();
+        return new EngineOpening(settings).keptIn(DataDirectory.begin(settings, data), Durability.DISK).takingSnapshots();
     }
 
     /**

@@ -31,7 +31,7 @@ record WrittenDay(Path directory, long sequence, long digest) {
         final MixedLoad load = new MixedLoad(seed, 1);
         WrittenDay day = null;
         for (int session = 1; session <= SESSIONS; session++) {
-            final NodeEngine node = open(settings, live);
+            final NodeEngine node = open(settings, DataDirectory.begin(settings, live));
             try (node) {
                 node.engine().execute(MixedLoad.openings());
                 for (int i = 0; i < BATCHES; i++) {

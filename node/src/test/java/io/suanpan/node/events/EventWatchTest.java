@@ -30,7 +30,7 @@ class EventWatchTest {
     private static final long NOTE_OF_A_NIGHT = 1L << Integer.SIZE | 21;
     private static final String SETTINGS = """
         ledger { accounts = 100, transfers = 100, holds = 100 }
-        history.enabled = false
+        history.filter-bytes = 16 MiB
         journal { block-bytes = 4 MiB, ring-bytes = 5 MiB, roll-bytes = 16 MiB, touch-bytes = 256 KiB }
         """;
 

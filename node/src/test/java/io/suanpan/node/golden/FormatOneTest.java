@@ -2,19 +2,12 @@ package io.suanpan.node.golden;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.past.PastBooks;
 import io.suanpan.backoffice.past.Until;
-import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
-import io.suanpan.engine.command.Command;
-import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RulesVersion;
-import io.suanpan.engine.ledger.LedgerContext;
-import io.suanpan.journal.ChronicleCommandLog;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.JournalReader;
 import io.suanpan.node.damage.DataDirectory;
@@ -23,7 +16,6 @@ import io.suanpan.snapshot.file.SnapshotCatalog;
 import io.suanpan.standalone.compose.NodeEngine;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -165,46 +157,6 @@ class FormatOneTest {
             data.books(node).requireResults(retries.subList(0, 9), "id_expired");
             data.books(node).requireResults(retries.subList(retries.size() - NEWEST, retries.size()), "exists");
             data.books(node).requireAccounts();
-        }
-    }
-
-    @Test
-    void shouldGiveAnEmbeddedLedgerAHistoryInItsDirectory() throws Exception {
-        unpack("standalone");
-        final LedgerContext ledger = embedded();
-        for (int start = 0; start < 2; start++) {
-            final List<String> warnings = new ArrayList<>();
-            Suanpan.open(new SuanpanContext().ledger(ledger).warnings(warnings::add).commandLog(ChronicleCommandLog.open(
-                data.settings().journal().directory(data.path("crashed")).parameters(ledger.parameters())))).close();
-            assertEquals(List.of(), warnings);
-        }
-        try (NodeEngine node = data.opening("crashed").open()) {
-            data.books(node).requireWhole();
-        }
-        data.run(0, "journal verify --data @crashed");
-    }
-
-    private static LedgerContext embedded() {
-        return new LedgerContext().accounts(16).closings(40).groups(8).holds(200).transfers(300).velocities(4);
-    }
-
-    @Test
-    void shouldLetAnEmbeddedLedgerContinueUnderTheOldRules() throws Exception {
-        unpack("standalone");
-        final LedgerContext ledger = embedded().remembersAll(false);
-        final Command declined = Command.of(Operation.TRANSFER).id(1L << 40).debitAccountId(99).creditAccountId(1).ledger(156).code(1)
-            .build();
-        for (final ResultCode expected : List.of(ResultCode.DEBIT_ACCOUNT_NOT_FOUND, ResultCode.ID_ALREADY_FAILED)) {
-            try (Suanpan suanpan = Suanpan.open(new SuanpanContext().ledger(ledger).commandLog(
-                ChronicleCommandLog.open(data.settings().journal().directory(data.path("crashed")).parameters(ledger.parameters()))))) {
-                assertEquals(expected, suanpan.execute(declined).code());
-                assertTrue(assertThrows(IllegalStateException.class, suanpan::upgrade).getMessage().contains("suanpan migrate"));
-            }
-        }
-        data.run(0, MIGRATE + "@crashed");
-        try (NodeEngine node = data.opening("new").open()) {
-            assertEquals(ResultCode.ID_ALREADY_FAILED, node.engine().execute(declined).code());
-            data.books(node).requireWhole();
         }
     }
 }

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.FlatJson;
-import io.suanpan.engine.Suanpan;
-import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.LegIds;
@@ -15,12 +13,12 @@ import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RulesVersion;
-import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.process.Release;
-import io.suanpan.journal.ChronicleCommandLog;
 import io.suanpan.journal.JournalFiles;
-import io.suanpan.journal.JournaledParameters;
+import io.suanpan.node.config.NodeSettings;
 import io.suanpan.snapshot.SnapshotOutcome;
+import io.suanpan.standalone.compose.EngineOpening;
 import io.suanpan.standalone.compose.NodeEngine;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -113,11 +111,10 @@ class FormatTwoTest {
 
     @ParameterizedTest
     @MethodSource(Release.WITHOUT_MIGRATION)
-    void shouldGiveAnEmbeddedLedgerAHistoryWithWhatItHadForgotten(final Release release) throws Exception {
+    void shouldGiveALedgerAHistoryWithWhatItHadForgotten(final Release release) throws Exception {
         final ReleasedData data = ReleasedData.unpack(release.commit(), "aging", home);
-        final LedgerContext ledger = LedgerContext.of(JournaledParameters.read(data.path("data")));
-        Suanpan.open(new SuanpanContext().ledger(ledger).commandLog(ChronicleCommandLog.open(data.settings().journal()
-            .directory(data.path("data")).archives(List.of(data.path("archive"))).parameters(ledger.parameters())))).close();
+        new EngineOpening(NodeSettings.defaults()).keptIn(data.path("data"), Durability.PROCESS).archives(List.of(data.path("archive")))
+            .open().close();
         try (NodeEngine node = data.opening("data").takingSnapshots().open()) {
             data.books(node).requireResults(data.lines("retries.ndjson"), "exists");
             data.books(node).requireAccounts();

@@ -109,7 +109,6 @@ public final class JournalFeed implements Feed {
     private void replay(final long after) {
         boolean replayed = false;
         try {
-            log.requireSameParameters();
             log.replay(after, (frames, digestSequence, named, bookDate) -> digests.add(frames, digestSequence, named));
             replayed = true;
         } finally {

@@ -19,6 +19,7 @@ import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.books.UnbalancedException;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.ring.LedgerProgress;
+import io.suanpan.engine.state.StateException;
 import io.suanpan.replication.driver.RestingIdleStrategy;
 import io.suanpan.replication.wire.BooksQuestion;
 import io.suanpan.replication.wire.DiskNotice;
@@ -369,6 +370,10 @@ public final class LedgerService implements ClusteredService {
         try {
             if (applier.onTerm(termBaseLogPosition, timeUnit.toNanos(timestamp), appVersion)
                 && ledger.rules().has(RuleChange.VERSION_IN_STATE)) {
+                // Earlier builds have begun books without a history. Their members must still replay the first term.
+                if (context.obstacleToNewBooks() != null && ledger.rules().compareTo(RulesVersion.V8) >= 0) {
+                    throw new StateException(context.obstacleToNewBooks() + ". Then empty this member's directory, and start it again");
+                }
                 offer(own.upgrade(ledger.rules())); // stops members that know no versions
                 offer(new LoggedSettings(context.ledger()).message());
             }

@@ -18,6 +18,7 @@ public final class LedgerServiceContext extends HostContext<LedgerServiceContext
     private long copiedBytes = new SnapshotContext().copiedBytes();
     private int answerQueueBytes = 16 << 20;
     private long checkpointIntervalNs = TimeUnit.SECONDS.toNanos(5);
+    private String obstacleToNewBooks;
     private ToIntFunction<Ledger> betweenMessages = ledger -> 0;
 
     /** Sets the keys with which clients open sessions. By default they need none. */
@@ -42,6 +43,16 @@ public final class LedgerServiceContext extends HostContext<LedgerServiceContext
 
     public Feed feed() {
         return feed;
+    }
+
+    /** Sets the reason why this member stops if a cluster begins new books; null, the default, = it takes part. */
+    public LedgerServiceContext obstacleToNewBooks(final String value) {
+        obstacleToNewBooks = value;
+        return this;
+    }
+
+    public String obstacleToNewBooks() {
+        return obstacleToNewBooks;
     }
 
     /** Sets the format of the state in snapshots. */

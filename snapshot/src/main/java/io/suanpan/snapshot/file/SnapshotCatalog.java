@@ -1,6 +1,5 @@
 package io.suanpan.snapshot.file;
 
-import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.snapshot.format.SnapshotException;
@@ -45,26 +44,22 @@ public final class SnapshotCatalog {
     }
 
     /** A catalogue that also lists recordings. Use it only to read. */
-    @Internal
     public SnapshotCatalog(final Path data, final Recordings recordings) {
         directory = data.resolve(DIRECTORY);
         this.recordings = recordings;
     }
 
     /** Opens a snapshot of this or another directory, like {@link SnapshotFile#open(Path)}. */
-    @Internal
     public SnapshotFile open(final Path file) {
         return SnapshotFile.open(file, recordings);
     }
 
     /** Opens the bytes that a snapshot has as a plain file. */
-    @Internal
     public SnapshotBytes bytes(final Path file) throws IOException {
         return recordings == null ? SnapshotBytes.of(file) : recordings.open(file);
     }
 
     /** Reads a snapshot completely. Returns its entry, with a fault if it is damaged. */
-    @Internal
     public CatalogEntry checked(final CatalogEntry entry) {
         if (entry.fault() != null) {
             return entry;
@@ -78,7 +73,6 @@ public final class SnapshotCatalog {
     }
 
     /** Sequence of the oldest snapshot without damage, among entries that come newest first; 0 = none. Reads it completely. */
-    @Internal
     public long oldestComplete(final List<CatalogEntry> entries) {
         for (int i = entries.size() - 1; i >= 0; i--) {
             if (checked(entries.get(i)).fault() == null) {

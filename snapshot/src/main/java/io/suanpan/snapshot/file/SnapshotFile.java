@@ -1,6 +1,5 @@
 package io.suanpan.snapshot.file;
 
-import io.suanpan.engine.api.Internal;
 import io.suanpan.snapshot.format.HeaderCodec;
 import io.suanpan.snapshot.format.PageDecoder;
 import io.suanpan.snapshot.format.PageWalk;
@@ -186,7 +185,6 @@ public final class SnapshotFile implements AutoCloseable {
     }
 
     /** Reads one word of a table; 0 = there is no such table. It walks through all pages, and decodes only one. */
-    @Internal
     public long word(final String table, final int index) {
         final int number = header.tables().stream().map(TableLength::name).toList().indexOf(table);
         final ByteBuffer buffer = ByteBuffer.allocateDirect(CHUNK_BYTES).order(ByteOrder.LITTLE_ENDIAN);

@@ -1,7 +1,5 @@
 package io.suanpan.snapshot.format;
 
-import io.suanpan.engine.api.Internal;
-
 /** Thrown when a snapshot cannot be used. The message names the snapshot, the place in it and the reason. */
 public final class SnapshotException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -47,7 +45,6 @@ public final class SnapshotException extends RuntimeException {
     }
 
     /** The same with a cause, such as a failed read. */
-    @Internal
     public static SnapshotException unfit(final String source, final String reason, final Throwable cause) {
         return new SnapshotException("snapshot not usable: " + reason + " (" + source + ')', false, cause);
     }

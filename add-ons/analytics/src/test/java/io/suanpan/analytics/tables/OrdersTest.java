@@ -50,7 +50,7 @@ class OrdersTest {
         journal { block-bytes = 4 MiB, touch-bytes = 64 KiB }
         snapshot { every = 0 s, at-day-cut = false, at-shutdown = false }
         ledger { accounts = 100, transfers = 20000, holds = 2000, groups = 16, closings = 100, velocities = 10 }
-        history.enabled = false
+        history.filter-bytes = 16 MiB
         """;
 
     private final AtomicLong clock = new AtomicLong(20_000 * TimeUnit.DAYS.toNanos(1));
@@ -64,7 +64,7 @@ class OrdersTest {
         final Shoppers shoppers = new Shoppers(Seeds.next(OrdersTest.class), 2);
         final int batches = Campaign.isOn() ? 2_000 : 300;
         final List<String> expected = new ArrayList<>();
-        try (NodeEngine node = open(Campaign.isOn() ? "history { enabled = true, filter-bytes = 16 MiB }" : "")) {
+        try (NodeEngine node = open("")) {
             for (int i = 0; i < batches; i++) {
                 clock.addAndGet(200_000_000);
                 shoppers.onResults(node.engine().execute(shoppers.batch()));

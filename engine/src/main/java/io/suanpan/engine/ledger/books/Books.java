@@ -99,11 +99,6 @@ public final class Books {
         }
     }
 
-    /** Heap that {@link #prepareHistory} needs, in bytes. */
-    public long bytesForHistory() {
-        return sizes.withHistory().bytesAfter(sizes);
-    }
-
     /** Makes the tables fit for a history, if they are not. The books go on forgetting, with the same results and digests. */
     public void prepareHistory() {
         if (!sizes.remembersAll()) {

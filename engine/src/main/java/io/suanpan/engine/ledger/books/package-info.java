@@ -4,7 +4,7 @@
  *
  * <p>Owned by the ledger's thread. Allocates nothing after construction.
  */
-@Internal(except = "IdTime")
+@Internal
 package io.suanpan.engine.ledger.books;
 
 import io.suanpan.engine.api.Internal;

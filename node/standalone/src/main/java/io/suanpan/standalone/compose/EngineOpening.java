@@ -5,12 +5,12 @@ import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.acts.Act;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.TableRows;
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.ReplayException;
 import io.suanpan.engine.ledger.books.UnbalancedException;
 import io.suanpan.engine.log.Durability;
-import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.state.StateException;
 import io.suanpan.history.DiskHistory;
@@ -31,6 +31,7 @@ import io.suanpan.journal.file.LineageNote;
 import io.suanpan.journal.file.MemberMark;
 import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.journal.queue.JournalFullException;
+import io.suanpan.settings.SettingsException;
 import io.suanpan.snapshot.SnapshotChoice;
 import io.suanpan.snapshot.SnapshotContext;
 import io.suanpan.snapshot.Snapshotter;
@@ -48,6 +49,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -144,7 +146,7 @@ public final class EngineOpening {
         return this;
     }
 
-    /** For a task that takes no payments: the books do not switch to the newest rules. */
+    /** For a task that takes no payments: the books do not switch to the newest rules, and get no history. */
     public EngineOpening keepingRules() {
         keepsRules = true;
         return this;
@@ -176,10 +178,14 @@ public final class EngineOpening {
         context.cores(new ThreadPinning(), settings.ringThreads(cores).pins());
         if (durability == Durability.MEMORY) {
             final LedgerContext ledger = fitting(settings.newLedger(tables)).remembersAll(false);
+            if (settings.obstacleToNewBooks() == null) { // otherwise the settings ask for forgetting
+                ledger.stoppingWhenFull();
+            }
             return new NodeEngine(Suanpan.open(context.ledger(ledger)), ledger, null, null, null, null, null, null);
         }
         try {
-            return openJournaled(context);
+            final NodeEngine engine = openJournaled(context);
+            return engine != null ? engine : Objects.requireNonNull(openJournaled(context), "history");
         } catch (final DirectoryInUseException | ParametersMismatchException | DamagedJournalException | ReplayException
             | JournalFullException | UnbalancedException | HistoryException | StateException e) {
             throw new OpeningException(e.getMessage(), e);
@@ -217,10 +223,19 @@ public final class EngineOpening {
     }
 
     private LedgerContext ledger(final SortedMap<String, String> journaled, final SnapshotCatalog catalog) {
-        final boolean isNew = journaled.isEmpty() && archives.isEmpty() && catalog.list().isEmpty();
-        return isNew ? HeapNeed.ofNewBooks(settings, Runtime.getRuntime().maxMemory()) : settings.ledger(journaled);
+        if (JournaledParameters.areOmitted(data)) {
+            return settings.ledger(journaled).remembersAll(false);
+        }
+        if (!journaled.isEmpty() || !archives.isEmpty() || !catalog.list().isEmpty()) {
+            return settings.ledger(journaled);
+        }
+        if (settings.obstacleToNewBooks() != null) {
+            throw new SettingsException(settings.obstacleToNewBooks(), null);
+        }
+        return HeapNeed.ofNewBooks(settings, Runtime.getRuntime().maxMemory());
     }
 
+    /** Returns null if it has created the directory of a missing history; the next call fills that from the journal. */
     private NodeEngine openJournaled(final SuanpanContext context) {
         requireMigrated(data);
         OwnParts.requireArchive(data, ownArchive());
@@ -247,13 +262,18 @@ public final class EngineOpening {
         while (true) {
             final ChronicleCommandLog log = ChronicleCommandLog.open(isOfMember ? journal(ledger).followingLog() : journal(ledger));
             try {
-                final DiskHistory history = history(ledger, journaled, log);
+                final DiskHistory history = history(ledger, log);
                 opened.set(history);
-                final NodeEngine engine = new NodeEngine(Suanpan.open(context.commandLog(log).history(history)),
+                final HistoryRecovery recovery = new HistoryRecovery(log, new JournalFiles(data, archives, 0));
+                final NodeEngine engine = new NodeEngine(Suanpan.open(context.commandLog(log).history(history).recovery(recovery::recover)),
                     history == null ? ledger : ledger.conclude().remembersAll(true), log, history, choice, snapshotter, trim, data);
                 requireSameBooks(engine, choice);
                 if (!isOfMember) { // these can journal a command
                     closeOrSwitch(engine);
+                    if (history == null && (!recovery.forgets() || getsHistory(engine))) {
+                        prepareHistory(engine, ledger);
+                        return null;
+                    }
                     grow(engine, settings.sizes(journaled));
                 }
                 if (history != null && history.lost() > 0) {
@@ -270,6 +290,22 @@ public final class EngineOpening {
             } catch (final SnapshotException e) {
                 choice.refuse(e);
             }
+        }
+    }
+
+    /** Restored books wait, so that lost commands are sent again under their own rules. */
+    private boolean getsHistory(final NodeEngine engine) {
+        return !keepsRules && !settings.refusesHistory() && !engine.engine().isAwaitingOpening();
+    }
+
+    /** Closes the engine. The directory of the history marks its beginning, which no setting undoes. */
+    private void prepareHistory(final NodeEngine engine, final LedgerContext ledger) {
+        engine.close();
+        fitting(ledger.conclude().remembersAll(true));
+        try {
+            DurableFiles.createDirectories(data.resolve("history"));
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot begin a history in " + data, e);
         }
     }
 
@@ -335,10 +371,9 @@ public final class EngineOpening {
             .shrink(Integer.getInteger(HistoryContext.SCALE, 1)).indexListener(HistoryDamage::warn);
     }
 
-    /** An embedded ledger can have got its history later than its journal, whose parameters then name none. */
-    private DiskHistory history(final LedgerContext ledger, final SortedMap<String, String> journaled, final ChronicleCommandLog log) {
-        if (!ledger.remembersAll()
-            && !(FormatOneParameters.isWithoutHistory(journaled) && FileLookup.isDirectory(data.resolve("history")))) {
+    /** A ledger can have got its history later than its journal, whose parameters then name none. */
+    private DiskHistory history(final LedgerContext ledger, final ChronicleCommandLog log) {
+        if (!ledger.remembersAll() && !FileLookup.isDirectory(data.resolve("history"))) {
             return null;
         }
         try {
@@ -362,7 +397,8 @@ public final class EngineOpening {
     }
 
     private JournalContext journal(final LedgerContext ledger) {
-        return settings.journal().directory(data).archives(archives).durability(durability).parameters(ledger.parameters())
+        return settings.journal().directory(data).archives(archives).durability(durability)
+            .parameters(JournaledParameters.areOmitted(data) ? new TreeMap<>() : ledger.parameters())
             .closeAfterMs(takesSnapshots ? settings.archiveAfterMs() : 0).progress(progress);
     }
 

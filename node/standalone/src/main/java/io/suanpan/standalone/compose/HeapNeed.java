@@ -40,11 +40,10 @@ public final class HeapNeed {
 
     /**
      * Ledger of new standalone books. If the default tables do not fit into a heap, they shrink to half of it. Sizes in the settings stay.
-     * So do all sizes without a history, where they decide how long a payment is remembered.
      */
     static LedgerContext ofNewBooks(final StandaloneSettings settings, final long heapBytes) {
         final LedgerContext usual = settings.newLedger(new TreeMap<>());
-        if (bytes(usual) + LEAST_SPARE_BYTES <= heapBytes || !usual.remembersAll()) {
+        if (bytes(usual) + LEAST_SPARE_BYTES <= heapBytes) {
             return usual;
         }
         for (int halvings = 1; halvings <= MOST_HALVINGS; halvings++) {

@@ -11,6 +11,7 @@ import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.books.IdTime;
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.log.FormatOneParameters;
 import io.suanpan.engine.ring.ThreadingMode;
 import io.suanpan.history.HistoryContext;
 import io.suanpan.journal.JournalContext;
@@ -41,6 +42,7 @@ public class StandaloneSettings {
         ConfigParseOptions.defaults().setAllowMissing(false)).resolve();
 
     private static final String KEEP_FOR = "history.keep-for";
+    private static final String HAS_HISTORY = "history.enabled";
     private static final String SIZE = "ledger.";
     private static final int STAGES = 3;
 
@@ -147,7 +149,7 @@ public class StandaloneSettings {
      * @return a new context
      */
     public LedgerContext ledger(final SortedMap<String, String> journaled) {
-        Config others = given;
+        Config others = FormatOneParameters.isWithoutHistory(journaled) ? given.withoutPath(HAS_HISTORY) : given; // it can begin later
         for (final LedgerTable table : LedgerTable.values()) {
             others = journaled.containsKey(table.text()) ? others.withoutPath(SIZE + table.text()) : others;
         }
@@ -157,6 +159,9 @@ public class StandaloneSettings {
     /** As {@link #ledger}, for a member or a standby. Their ledgers decide when the history forgets. */
     public LedgerContext clusterLedger(final SortedMap<String, String> journaled) {
         final LedgerContext ledger = ledger(journaled);
+        if (given.hasPath(HAS_HISTORY)) {
+            reader().bool(HAS_HISTORY, ledger::remembersAll);
+        }
         if (given.hasPath(KEEP_FOR)) {
             reader().time(KEEP_FOR, TimeUnit.SECONDS, seconds -> {
                 if (!journaled.isEmpty() && seconds != ledger.keepForS()) {
@@ -176,6 +181,29 @@ public class StandaloneSettings {
      */
     public LedgerContext newLedger(final SortedMap<String, String> tables) {
         return ledger(given, tables);
+    }
+
+    /** Whether the file turns the history off. Only existing books can do without one. */
+    public boolean refusesHistory() {
+        return !reader().bool(HAS_HISTORY);
+    }
+
+    /** Reason why no books can begin on disk with these settings; null = they can. */
+    public String obstacleToNewBooks() {
+        final LedgerContext ledger = newLedger(new TreeMap<>());
+        final List<String> forgetting = new ArrayList<>();
+        if (!ledger.remembersAll()) {
+            forgetting.add(HAS_HISTORY);
+        }
+        if (ledger.retentionS() > 0) {
+            forgetting.add("ledger.retention");
+        }
+        if (ledger.idTime() != IdTime.NONE) {
+            forgetting.add("ledger.id-time");
+        }
+        return forgetting.isEmpty() ? null
+            : String.join(", ", forgetting) + ": only for existing books; new books always have a history. Remove "
+                + (forgetting.size() == 1 ? "this setting" : "these settings") + ". To limit the history, set " + KEEP_FOR;
     }
 
     /**
@@ -202,7 +230,7 @@ public class StandaloneSettings {
         reader.time("ledger.retention", TimeUnit.SECONDS, ledger::retentionS);
         reader.choice("ledger.id-time", IdTime.class, ledger::idTime);
         reader.number("node.tolerated-divergence", ledger::toleratedDivergence);
-        reader.bool("history.enabled", ledger::remembersAll);
+        reader.bool(HAS_HISTORY, ledger::remembersAll);
         reader.together("ledger", ledger::conclude);
         return ledger;
     }

@@ -39,7 +39,6 @@ class HeapNeedTest {
     void shouldShrinkOnlyDefaultTablesThatDoNotFit() {
         final long heap = 1_200L << 20;
         assertEquals(4_000_000, HeapNeed.ofNewBooks(StandaloneSettings.defaults(), 2L << 30).transfers());
-        assertEquals(4_000_000, HeapNeed.ofNewBooks(StandaloneSettings.parse("history.enabled = false"), heap).transfers());
         final LedgerContext small = HeapNeed.ofNewBooks(StandaloneSettings.parse("ledger.accounts = 999999"), heap);
         assertEquals(999_999, small.accounts());
         assertTrue(HeapNeed.bytes(small) <= heap / 2);

@@ -6,6 +6,7 @@ import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.ring.Await;
+import io.suanpan.journal.ChronicleCommandLog;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.snapshot.file.SnapshotCatalog;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +78,10 @@ class StartsUpkeepTest {
             journal { block-bytes = 4 MiB, roll-bytes = 64 KiB, touch-bytes = 64 KiB }
             snapshot { free-bytes = 0, at-day-cut = false, at-shutdown = false, copied-bytes = 16 MiB }
             """));
+        try (ChronicleCommandLog log = ChronicleCommandLog.open(
+            settings.journal().directory(data()).parameters(settings.ledger(new TreeMap<>()).parameters()))) {
+            log.replay(0, (frames, digestSequence, digest, bookDate) -> {}); // only existing books have such small snapshots
+        }
         try (NodeEngine node = new EngineOpening(settings).keptIn(data(), Durability.PROCESS).takingSnapshots().open()) {
             for (int i = 0; i < script.length(); i++) {
                 final Command payment = Command.of(Operation.TRANSFER).id(i + 1).debitAccountId(1).creditAccountId(2).amount(1).build();

@@ -155,7 +155,7 @@ class DayCutWatchTest {
     /** The cut is twelve hours away, so that the date does not change during the test. */
     @Test
     void shouldCatchUpBeforeAnEmbeddedNodeTakesPayments(@TempDir final Path data) {
-        final String tables = "ledger { accounts = 4, transfers = 16, holds = 1 }, history.enabled = false, snapshot.at-shutdown = false\n";
+        final String tables = "ledger { accounts = 4, transfers = 16, holds = 1 }, snapshot.at-shutdown = false\n";
         final String at = LocalTime.now(ZoneOffset.UTC).plusHours(12).truncatedTo(ChronoUnit.MINUTES).toString();
         final int due = (int) schedule(at, "UTC").dateAt(Instant.now()).toEpochDay();
         try (EmbeddedNode plain = EmbeddedNode.open(data, tables)) {

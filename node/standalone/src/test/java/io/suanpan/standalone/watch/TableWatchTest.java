@@ -3,6 +3,7 @@ package io.suanpan.standalone.watch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.suanpan.engine.command.LedgerTable;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ring.LedgerProgress;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ class TableWatchTest {
 
     /** One look: size and use of a table, and the number of warnings so far. */
     private void look(final LedgerTable table, final int size, final int used, final int warned) {
-        watch.look(new LedgerProgress.Reading(1, 0, 0, 0, 0, rows(table, used), rows(table, size), 0, 0, 0, 0, 0));
+        watch.look(new LedgerProgress.Reading(1, 0, 0, 0, 0, rows(table, used), rows(table, size), 0, 0, 0, 0, 0, RulesVersion.NEWEST));
         assertEquals(warned, warnings.size(), () -> "at " + used + " of " + size + ": " + warnings);
     }
 
