@@ -1,6 +1,7 @@
 package io.suanpan.access;
 
 import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.OrderState;
 import io.suanpan.engine.command.OrderTerms;
 import io.suanpan.engine.command.ResultBatch;
@@ -68,6 +69,8 @@ final class OrderPages {
         switch (refused.code()) {
             case NOT_FOUND -> reply.refuse(Wire.BAD_INPUT, "account_id: there is no account with this id");
             case OUT_OF_BOUNDS -> reply.refuse(Wire.NOT_ALLOWED, key.explain(Refusal.OUT_OF_BOUNDS, 0));
+            case DAY_CUT_NEEDED -> reply.refuse(Wire.BAD_INPUT, DayCuts.NO_DATE);
+            case BOOK_DATE_NOT_CLOSED -> reply.refuse(Wire.BAD_INPUT, DayCuts.BEFORE_FIRST_DATE);
             case RECALL_NEEDED -> reply.refuse(Wire.NOT_LEADER, "the history of this node has lost records; ask another node");
             default -> reply.refuse(Wire.OVERLOADED, "the node has no room for another list of orders");
         }

@@ -40,6 +40,8 @@ final class OrderRows {
     private final Function<Command, ResultBatch> reader;
     /** Time before which the page that was read last can lack lost rows; 0 = it lacks none. The list cannot pass that time. */
     private long lostBeforeNs;
+    /** Whether a date of the list lies before the first day-cut. Nobody knows then whether an order from that time belongs to it. */
+    private boolean hasEarlyDate;
 
     /** A record; {@code parent} is the one that it captures or gives back. */
     record Row(long timestamp, Id128 id, Id128 parent, int step, String scope, int bookDate) {
@@ -69,6 +71,28 @@ final class OrderRows {
         this.list = list;
         this.node = node;
         this.reader = reader;
+    }
+
+    /** Compares the dates of the list with the first of the books. Call it first. */
+    void checkDates() {
+        if (list.fromDate() == 0 && list.toDate() == 0) {
+            return;
+        }
+        final int today = node.status().ledger().bookDate();
+        if (today == 0) {
+            throw new OrderList.Refused(ResultCode.DAY_CUT_NEEDED);
+        }
+        final int earliest = list.fromDate() == 0 ? list.toDate() : list.fromDate();
+        hasEarlyDate = earliest < today && reader.apply(Command.of(Operation.BALANCES_AT).id(list.accountId()).bookDate(earliest).build())
+            .resultCode(0) == ResultCode.BOOK_DATE_NOT_CLOSED.number();
+    }
+
+    /** Returns true if an order of a book date belongs to the list. */
+    boolean isInDates(final int bookDate) {
+        if (bookDate == 0 && hasEarlyDate) {
+            throw new OrderList.Refused(ResultCode.BOOK_DATE_NOT_CLOSED);
+        }
+        return !isTooOld(bookDate) && !isTooNew(bookDate);
     }
 
     /** Returns true if the records are postings of disputes. Otherwise they may open an order. */
@@ -105,7 +129,11 @@ final class OrderRows {
         return scan(event.timestamp(), event.timestamp() + Payment.MAX_LEGS, 1).rows().stream().anyMatch(row -> row.isLegOf(event.id()));
     }
 
-    boolean isTooNew(final int bookDate) {
+    private boolean isTooOld(final int bookDate) {
+        return bookDate < list.fromDate() && !hasEarlyDate;
+    }
+
+    private boolean isTooNew(final int bookDate) {
         return list.toDate() != 0 && bookDate > list.toDate();
     }
 
@@ -133,7 +161,7 @@ final class OrderRows {
     }
 
     private Part part(final List<Row> rows, final long nextNs) {
-        return new Part(rows, !rows.isEmpty() && rows.get(rows.size() - 1).bookDate() < list.fromDate() ? 0 : nextNs);
+        return new Part(rows, !rows.isEmpty() && isTooOld(rows.get(rows.size() - 1).bookDate()) ? 0 : nextNs);
     }
 
     /** Reads the statement backwards, until it has enough records for a page. */
@@ -146,7 +174,7 @@ final class OrderRows {
             sieve.onPage(page);
             for (int i = 0; i < page.count() && page.transfer(i).recordTimestamp() >= lostBeforeNs; i++) {
                 final TransferResultDecoder row = page.transfer(i);
-                if (row.bookDate() < list.fromDate()) {
+                if (isTooOld(row.bookDate())) {
                     return new Part(rows, 0);
                 }
                 if (isWanted(row) && sieve.mayMatch(row)) {

@@ -73,6 +73,7 @@ final class OrderSearch {
     private OrderList.Page run() {
         final ResultBatch account = read(List.of(Command.of(Operation.LOOKUP_ACCOUNT).id(list.accountId()).build()), true);
         requireOk(account, 0);
+        rows.checkDates();
         startNs = list.startNs() == 0 ? account.result(0).timestamp() : list.startNs();
         final OrderRows.Part part = rows.find();
         final Iterator<OrderRows.Row> rest = part.rows().iterator();
@@ -142,7 +143,7 @@ final class OrderSearch {
                 .findFirst().map(OrderRows.Row::of).orElse(null);
         if (place != null && attempt != null && attempt.timestamp() <= startNs && row.isLegOf(place.id())) {
             doneNs = Math.min(doneNs, place.timestamp());
-            if (attempt.bookDate() >= list.fromDate() && !rows.isTooNew(attempt.bookDate())) {
+            if (rows.isInDates(attempt.bookDate())) {
                 found.add(new OrderList.Found(candidate.lookup().order(), results, index));
             }
         }

@@ -23,10 +23,10 @@ class DayCutBoundTest {
     private final SuanpanContext context = new SuanpanContext().ledger(new LedgerContext().accounts(1).transfers(1).holds(1));
 
     @Test
-    void shouldRefuseMoreThanAYearUnlessItIsMeant() {
+    void shouldRefuseMoreThanThreeDaysUnlessItIsMeant() {
         try (Suanpan engine = Suanpan.open(context)) {
-            assertEquals(ResultCode.BOOK_DATE_TOO_FAR, engine.execute(cut(today + 368, 0)).code());
-            assertEquals(ResultCode.OK, engine.execute(cut(today + 365, 0)).code());
+            assertEquals(ResultCode.BOOK_DATE_TOO_FAR, engine.execute(cut(today + 5, 0)).code());
+            assertEquals(ResultCode.OK, engine.execute(cut(today + 3, 0)).code());
             requireRefusal(engine, cut(DayCuts.LAST_DATE + 1, PageFlags.FAR_AHEAD), "must be 9999-12-31 or earlier");
             assertEquals(ResultCode.OK, engine.execute(cut(DayCuts.LAST_DATE, PageFlags.FAR_AHEAD)).code());
         }

@@ -10,8 +10,15 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Allocates nothing.
  */
 public final class DayCuts {
-    /** Widest bound, and the default: a year, in days. */
-    public static final int MOST_DAYS_AHEAD = 366;
+    /** Default bound, in days: enough for a cut from Friday to Monday in any time zone. */
+    public static final int DAYS_AHEAD = 3;
+    /** Widest bound, in days. No mistyped month is within it. */
+    public static final int MOST_DAYS_AHEAD = 21;
+    /** Advice if a request needs a book date, and the books have none. */
+    public static final String NO_DATE = "these books have no date yet: set day-cut.at and day-cut.zone, or send a day_cut";
+    /** Advice if the dates of a list reach back to orders that have none. */
+    public static final String BEFORE_FIRST_DATE = "orders from before the first day-cut have no book date: "
+        + "begin the list at the date of that cut, or leave the dates out";
     /** Last book date, 9999-12-31, as an epoch day. */
     public static final int LAST_DATE = (int) LocalDate.of(9999, 12, 31).toEpochDay();
     /** Bit of the operation in a set of operations. */
@@ -20,7 +27,18 @@ public final class DayCuts {
     /** A day-cut has its bound where other commands have a code; 0 = none. */
     public static final Field DAYS = Field.CODE;
 
+    private static final int DAYS_OF_YEAR = 366;
+
     private DayCuts() {}
+
+    /** Gives a bound to a command in a cluster's log, because a direct client writes none. No setting counts, so members decide alike. */
+    public static void boundInLog(final UnsafeBuffer buffer, final int offset, final RulesVersion rules) {
+        if (!rules.has(RuleChange.CLUSTER_BOUNDS_DAY_CUT)) {
+            bound(buffer, offset, DAYS_OF_YEAR, rules);
+        } else if (isDayCut(buffer, offset)) {
+            bound(buffer, offset, DAYS.lo(buffer, offset) == 0 ? DAYS_AHEAD : MOST_DAYS_AHEAD, rules);
+        }
+    }
 
     /**
      * Gives a well-formed command a bound, if it is a day-cut, and if the rules know bounds. A closer bound stays.

@@ -169,6 +169,8 @@ public enum ResultCode {
     BOOK_DATE_FORGOTTEN(113, false),
     /** The new book date is too far ahead of the node's clock, and the command does not say that it is meant. */
     BOOK_DATE_TOO_FAR(114, false),
+    /** The books have no date yet. Set {@code day-cut.at} and {@code day-cut.zone}, or send a day-cut. */
+    DAY_CUT_NEEDED(115, false),
     /** The bounds of the key do not allow the command. Nothing was changed, and no id is burnt. */
     OUT_OF_BOUNDS(120, false),
     /** No order has that scope and number. */

@@ -135,7 +135,11 @@ public enum RuleChange {
     /** A call that can be the late copy of one that older rules have answered with {@code exists} is refused. */
     OLD_STEP_HAS_NO_COPY(7),
     /** Our capture takes again what has gone back too much of a fee on top. A failure notes what it leaves overpaid. */
-    FEE_ON_TOP_FOLLOWS_SUMS(7);
+    FEE_ON_TOP_FOLLOWS_SUMS(7),
+    /** Books without a date take no velocity limit, because its use would never start again. */
+    LIMIT_NEEDS_DATE(8),
+    /** A day-cut from a direct client of a cluster has the default bound of nodes, not one of a year. */
+    CLUSTER_BOUNDS_DAY_CUT(8);
 
     private final int since;
     @SuppressWarnings("ImmutableEnumChecker") // it is immutable, but has no annotation that says so

@@ -58,7 +58,7 @@ public final class LedgerHost implements Submitter, AutoCloseable {
     private volatile LedgerProgress.Reading atStart = progress.read();
     private volatile CommandSource source;
     private volatile BooleanSupplier isReadOnly = () -> false;
-    private volatile IntSupplier maxDaysAhead = () -> DayCuts.MOST_DAYS_AHEAD;
+    private volatile IntSupplier maxDaysAhead = () -> DayCuts.DAYS_AHEAD;
     private CompletableFuture<Result> checkpoint;
 
     /**

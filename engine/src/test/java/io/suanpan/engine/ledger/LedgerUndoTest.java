@@ -116,6 +116,7 @@ class LedgerUndoTest {
             history.add(of(Operation.OPEN_ACCOUNT, id).ledger(156).code(1).creditLimit(id == 3 ? 10 : 0)
                 .flags(id == 3 ? AccountFlags.CREDIT_FROZEN : 0).build());
         }
+        history.add(Command.of(Operation.DAY_CUT).bookDate(1).build());
         history.add(of(Operation.SET_VELOCITY, 1).maxDebitAmount(1_000).maxDebitCount(100).build());
         history.add(hold(10, 5_000));
         history.add(notFinal(onHold(Operation.CAPTURE, 21, 10, 10)));

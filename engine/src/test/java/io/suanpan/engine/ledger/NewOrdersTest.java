@@ -119,7 +119,7 @@ class NewOrdersTest {
             pair.apply("", List.of(rule("shares", List.of(Fee.to(4, 2).withRatePpm(6_000), Fee.to(5, 3).withRatePpm(500_000).asShareOf(1))),
                 rule("on-top", List.of(Fee.to(4, 2).withFixed(100).paidOnTop())),
                 rule("many", Collections.nCopies(Fee.MAX_FEES, Fee.to(4, 2).withFixed(1))), transfer(1, 2, 5_000).id(1).build(),
-                Command.of(Operation.SET_VELOCITY).id(2).maxDebitAmount(1_000).build(),
+                Command.of(Operation.DAY_CUT).bookDate(1).build(), Command.of(Operation.SET_VELOCITY).id(2).maxDebitAmount(1_000).build(),
                 posting(Operation.HOLD, 1, 3, 1_000).merchantReference("held").build()));
 
             assertEquals(code, pair.apply(bounds, List.of(call.build())).get(0).code());
@@ -207,6 +207,7 @@ class NewOrdersTest {
                     .flags(id == 1 || chance(40) ? 0 : chance(85) ? GUARD : AccountFlags.CREDITS_MUST_NOT_EXCEED_DEBITS).build());
             }
             Stream.of("a", "b", "c").forEach(name -> batch.add(rule(name, List.of(Fee.to(7, 2).withRatePpm(6_000)))));
+            batch.add(Command.of(Operation.DAY_CUT).bookDate(++days).build());
             return batch;
         }
 

@@ -75,6 +75,7 @@ class OrderLawCasesTest {
         upgrade();
         rule(100, 0, true, false);
         done(OrderCall.pay("IN", 1, 2, 1_100));
+        apply(Command.of(Operation.DAY_CUT).bookDate(1).build());
         apply(Command.of(Operation.SET_VELOCITY).id(2).maxDebitAmount(limit == 0 ? 0 : limit + spent).build());
         done(OrderCall.pay("A", 2, 3, 1_000).rule("card").authorize(0), OrderCall.capture("A", "1").amount(500).notFinal(),
             OrderCall.refund("A", "R").amount(250), OrderCall.pay("OUT", 2, 1, spent));

@@ -674,6 +674,7 @@ final class OrderLawsTest {
     }
 
     private void open(final List<Fee> fees) {
+        apply(Command.of(Operation.DAY_CUT).bookDate(1).build()); // for daily limits
         LongStream.range(first, first + ACCOUNTS)
             .forEach(id -> apply(Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(156).code(1).build()));
         final CommandBuilder rule = Command.of(Operation.SET_RULE).rule("fees" + first);

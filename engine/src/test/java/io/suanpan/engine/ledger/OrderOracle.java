@@ -6,6 +6,7 @@ import io.suanpan.engine.command.BalanceRecord;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderCall;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.RulesVersion;
@@ -32,6 +33,7 @@ final class OrderOracle {
         rig.ledger().rules(rules);
         model.rules(rules);
         apply(OrderStream.opening());
+        apply(List.of(Command.of(Operation.DAY_CUT).bookDate(1).build())); // for daily limits
     }
 
     /** Tables with a history, and only a few records that need no recall. */

@@ -179,6 +179,7 @@ class ModelMoneyTest {
 
     @Test
     void shouldLimitAmountAndCountOfABookDate() {
+        scene.expect(OK, Scene.cut(19_999));
         scene.expect(OK, velocity(1, 100, 3));
         scene.expect(60, Scene.transfer(7, 1, 2, 60));
         scene.expect(EXCEEDS_VELOCITY_AMOUNT, Scene.transfer(8, 1, 2, 41));
@@ -194,6 +195,7 @@ class ModelMoneyTest {
 
     @Test
     void shouldGiveBackWhatAHoldDidNotUse() {
+        scene.expect(OK, Scene.cut(19_999));
         scene.expect(OK, velocity(1, 100, 2));
         scene.expect(100, Scene.hold(7, 1, 2, 100));
         scene.expect(100, Scene.of(RELEASE, 8, 7));
@@ -211,6 +213,7 @@ class ModelMoneyTest {
 
     @Test
     void shouldGiveNothingBackOfAHoldOfAnotherBookDate() {
+        scene.expect(OK, Scene.cut(19_999));
         scene.expect(OK, velocity(1, 100, 0));
         scene.expect(100, Scene.hold(7, 1, 2, 100));
         scene.expect(OK, Scene.cut(20_000));
@@ -223,6 +226,7 @@ class ModelMoneyTest {
     void shouldNotCountCapturesRefundsAndReverses() {
         scene.expect(100, Scene.transfer(7, 1, 2, 100));
         scene.expect(10, Scene.hold(8, 2, 1, 10).overcaptureBps(10_000));
+        scene.expect(OK, Scene.cut(19_999));
         scene.expect(OK, velocity(2, 5, 1));
         scene.expect(50, Scene.of(REFUND, 9, 7).amount(50));
         scene.expect(50, Scene.of(REVERSE, 10, 7));
@@ -236,6 +240,7 @@ class ModelMoneyTest {
     @Test
     void shouldReserveLimitsForSoManyAccounts() {
         final Scene small = new Scene(new LedgerContext().velocities(1));
+        small.expect(OK, Scene.cut(19_999));
         small.expect(OK, velocity(1, 100, 0));
         small.expect(OK, velocity(2, 0, 0));
         small.expect(VELOCITIES_EXHAUSTED, velocity(2, 100, 0));

@@ -171,6 +171,9 @@ final class ModelRules {
         final Command command = stamped.command();
         final long maxCount = Integer.toUnsignedLong(command.maxDebitCount());
         final boolean limits = command.maxDebitAmount() != 0 || maxCount != 0;
+        if (limits && state.rules() >= 8 && state.bookDate() == 0) {
+            return stamped.decline(ResultCode.DAY_CUT_NEEDED);
+        }
         if (limits && !state.velocities().hasRoomFor(accountId)) {
             return stamped.decline(ResultCode.VELOCITIES_EXHAUSTED);
         }

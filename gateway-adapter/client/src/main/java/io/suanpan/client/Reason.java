@@ -89,6 +89,7 @@ public enum Reason {
     BOOK_DATE_NOT_CLOSED(112, false),
     BOOK_DATE_FORGOTTEN(113, false),
     BOOK_DATE_TOO_FAR(114, false),
+    DAY_CUT_NEEDED(115, false),
     OUT_OF_BOUNDS(120, false),
     ORDER_NOT_FOUND(130, false),
     ORDER_CANCELLED(131, true),

@@ -3,6 +3,7 @@ package io.suanpan.http;
 import io.suanpan.access.SequenceWait;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.SuanpanStatus;
+import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.ring.OperatorLists;
 import io.suanpan.engine.ring.OperatorLists.Accounts;
 import io.suanpan.engine.ring.OperatorLists.Holds;
@@ -61,6 +62,9 @@ final class Lists {
             if (PayoutPath.has(path)) {
                 payouts.read(exchange, path, query, freshness);
             } else if (SearchPath.has(path)) {
+                if (node.status().ledger().bookDate() == 0 && (query.text("from_date") != null || query.text("to_date") != null)) {
+                    throw new TextFault(-1, "", DayCuts.NO_DATE);
+                }
                 final Function<OperatorLists, JsonBytes> search = SearchPath.of(path, query, exchange.key().bounds(), node::reference);
                 start(exchange, freshness, SearchPath.ROWS, lists -> send(exchange, search.apply(lists)));
             } else {

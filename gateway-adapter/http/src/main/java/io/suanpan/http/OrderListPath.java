@@ -4,6 +4,7 @@ import io.suanpan.access.AccessKey;
 import io.suanpan.access.OrderList;
 import io.suanpan.access.SequenceWait;
 import io.suanpan.engine.Node;
+import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.OrderState;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.text.Cursor;
@@ -73,13 +74,12 @@ final class OrderListPath {
         if (query.text("next") == null) {
             return first;
         }
-        final long[] whole = Cursor.place(name(first), 2, query.word("next"));
-        final long[] place = whole == null ? Cursor.place(name(first), 1, query.word("next")) : whole; // of an older member
+        final long[] place = Cursor.place(name(first), 2, query.word("next"));
         if (place == null) {
             throw new TextFault(-1, "next", "must be the unchanged next of an answer to the same request");
         }
-        return new OrderList(first.accountId(), first.state(), first.fromDate(), first.toDate(), first.limit(), place[0],
-            whole == null ? 0 : whole[1], first.isOwn());
+        return new OrderList(first.accountId(), first.state(), first.fromDate(), first.toDate(), first.limit(), place[0], place[1],
+            first.isOwn());
     }
 
     static int date(final Query query, final String name) throws TextFault {
@@ -125,6 +125,8 @@ final class OrderListPath {
             exchange.problem(switch (refused.code()) {
                 case NOT_FOUND -> Problem.notFound("there is no account with this id");
                 case OUT_OF_BOUNDS -> Problem.outOfBounds(exchange.key());
+                case DAY_CUT_NEEDED -> Problem.badInput(new TextFault(-1, "", DayCuts.NO_DATE));
+                case BOOK_DATE_NOT_CLOSED -> Problem.badInput(new TextFault(-1, "", DayCuts.BEFORE_FIRST_DATE));
                 case RECALL_NEEDED -> Problem.recallNeeded();
                 default -> Problem.overloaded("the node has no room for another list of orders");
             });

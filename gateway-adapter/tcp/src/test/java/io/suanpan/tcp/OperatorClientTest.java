@@ -52,6 +52,7 @@ class OperatorClientTest {
         assertEquals(Reason.OK, client.execute(pay(CHANNEL, WALLET, 1).id(2).previousId(DerivedIds.of(1))).reason());
         assertEquals(Reason.PREVIOUS_ATTEMPT_NOT_DECLINED,
             client.execute(pay(CHANNEL, WALLET, 1).id(3).previousId(DerivedIds.of(2))).reason());
+        client.execute(Command.dayCut(LocalDate.of(2020, 11, 11)));
         client.execute(Command.setVelocity(WALLET, 50, 1));
         assertEquals(Reason.EXCEEDS_VELOCITY_AMOUNT, client.execute(pay(WALLET, MERCHANT, 51).id(4)).reason());
         assertEquals(Reason.OK, client.execute(pay(WALLET, MERCHANT, 5).id(5)).reason());

@@ -2,6 +2,7 @@ package io.suanpan.text;
 
 import io.suanpan.engine.keys.Bound;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.FieldType;
 import io.suanpan.engine.command.Fields;
@@ -156,6 +157,9 @@ public final class ResultFormatter {
             .name("sequence").plain(result.sequence())
             .name("timestamp").plain(result.timestamp());
         writeReason(result.reason(), out);
+        if (number == ResultCode.DAY_CUT_NEEDED.number()) {
+            out.name("detail").text(DayCuts.NO_DATE);
+        }
         final boolean done = number == ResultCode.OK.number() || number == ResultCode.EXISTS.number();
         if (done && operation.layout() == Operation.Layout.TRANSFER) {
             final Reversed reversed = Reversed.ofNumber(result.reversed());

@@ -128,7 +128,7 @@ class RolesTest {
             cluster { members = ["localhost:%d", "localhost:%d", "localhost:%d"], member-id = %d, timeouts = patient }
             cluster.durability = cluster
             node.max-days-ahead = %d
-            """.formatted(BASE_PORT, BASE_PORT + 10, BASE_PORT + 20, id, 10 + 10 * id));
+            """.formatted(BASE_PORT, BASE_PORT + 10, BASE_PORT + 20, id, 10 + 5 * id));
         final Path data = Files.createDirectories(home.resolve("member-" + id));
         final ClusterMemberContext context = settings.cluster().member().directory(data);
         final LedgerContext ledger = MemberNode.ledger(settings, data);
@@ -330,7 +330,7 @@ class RolesTest {
     @EnumSource
     void shouldBoundADayCutByTheSettingOfTheNodeThatTakesIt(final Role role) {
         final Node node = writer(role);
-        final int bound = node instanceof MemberNode member ? 10 + 10 * member.context().memberId() : DayCuts.MOST_DAYS_AHEAD;
+        final int bound = node instanceof MemberNode member ? 10 + 5 * member.context().memberId() : DayCuts.DAYS_AHEAD;
         final int today = (int) LocalDate.now(ZoneOffset.UTC).toEpochDay();
         final CommandBuilder cut = Command.of(Operation.DAY_CUT);
         assertEquals(Submission.MALFORMED, ask(Entrance.forCommands(node), cut.bookDate(DayCuts.LAST_DATE + 1).build()).join());

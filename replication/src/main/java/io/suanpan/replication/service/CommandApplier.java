@@ -309,12 +309,12 @@ public final class CommandApplier {
 
     /**
      * Writes the session's key into the commands of operators, unless a member's port has named its own client there.
-     * Gives day-cuts the widest bound, because a client of the cluster writes none.
+     * Gives day-cuts a bound.
      */
     private void complete(final int count, final long principal) {
         final boolean mayBeMember = Principal.isOperator(principal);
         for (int offset = 0; offset < count << CommandFrame.SHIFT; offset += CommandFrame.BYTES) {
-            DayCuts.bound(commands, offset, DayCuts.MOST_DAYS_AHEAD, ledger.rules());
+            DayCuts.boundInLog(commands, offset, ledger.rules());
             if (CommandFrame.key(commands, offset) == 0 || !mayBeMember) {
                 CommandFrame.key(commands, offset, Principal.key(principal));
             }

@@ -86,6 +86,9 @@ public final class VelocityRules {
             }
             return ResultCode.OK;
         }
+        if (books.bookDate() == 0 && books.rules().has(RuleChange.LIMIT_NEEDS_DATE)) {
+            return ResultCode.DAY_CUT_NEEDED;
+        }
         if (limited) {
             books.velocityBooks.limit(slot(row), maxAmount, maxCount, books.bookDate());
             return ResultCode.OK;

@@ -36,6 +36,7 @@ const TERMS = {
   already_reversed: t('Reversed before it arrived'),
   book_date_must_advance: t('The book date is already this date or later'),
   book_date_too_far: t('This book date is too far ahead'),
+  day_cut_needed: t('The books have no date yet: set day-cut.at and day-cut.zone'),
   out_of_bounds: t('Outside the restrictions of the key'),
   names_exhausted: t('There is no room for more names'),
   rule_not_found: t('Fee rule does not exist'),

@@ -369,6 +369,7 @@ export default {
     '该账务日已不在内存中，请用 suanpan export',
   'This book date is not closed': '该账务日尚未结束',
   'This book date is too far ahead': '该账务日期过于超前',
+  'The books have no date yet: set day-cut.at and day-cut.zone': '账本还没有账务日期：请设置 day-cut.at 和 day-cut.zone',
   'This key sees nothing here. Its restrictions may hide it: {0}': '此密钥在这里看不到内容，可能被其权限范围隐藏：{0}',
   'This needs a key with the role audit or operate.': '需要角色为 audit 或 operate 的密钥。',
   'this node': '本节点',
