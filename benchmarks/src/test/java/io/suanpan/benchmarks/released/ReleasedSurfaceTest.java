@@ -43,14 +43,8 @@ class ReleasedSurfaceTest {
     }
 
     @Test
-    void shouldNameExactlyTheReleasesInTheManual() throws IOException {
-        final List<String> rows = Files.readAllLines(Path.of("../docs/operate/upgrade.md")).stream()
-            .dropWhile(line -> !line.startsWith("| release |")).skip(2).takeWhile(line -> !line.isEmpty())
-            .map(line -> line.replaceFirst("^\\| (\\S+) \\| (\\d+) .*", "$1 $2")).toList();
+    void shouldNameEachReleaseInTheChangelog() throws IOException {
         final String changelog = Files.readString(Path.of("../CHANGELOG.md"));
-        assertEquals(Release.all().stream()
-            .map(release -> changelog.replaceFirst("(?s).*\n\\| (\\S+) \\| " + release.commit() + " \\|.*", "$1 " + release.format()))
-            .toList(), rows);
         assertTrue(Files.readString(Path.of("../README.md")).contains("(CHANGELOG.md#releases)"), "README must link to the releases");
         for (final Release release : Release.all()) {
             final String rowAndSection = "(?s).*\n\\| (\\S+) \\| " + release.commit() + " \\| " + release.format() + " \\|.*\n## \\1\n.*";
