@@ -160,6 +160,7 @@ class ClientTest(unittest.TestCase):
         client.increment(id=uuid4(), hold_id=hold.id, amount=5)
         self.assertEqual(client.lookup_transfer(id=hold.id).answer["remaining"], 15)
         self.assertEqual(client.reverse(id=uuid4(), original_id=hold.id).answer["reversed"], "hold")
+        client.day_cut(book_date=date(2020, 1, 1))
         client.set_velocity(account_id=account, max_debit_amount=7)
         self.assertEqual(pay(client, debit_account_id=account, amount=8).reason, "exceeds_velocity_amount")
         self.assertEqual(client.lookup_account(id=account).answer["available"], 100)

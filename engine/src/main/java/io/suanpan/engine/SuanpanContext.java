@@ -180,11 +180,12 @@ public final class SuanpanContext extends Context<SuanpanContext> {
     /**
      * Sets how far the date of a day-cut may be ahead of the clock, unless it has {@code PageFlags.FAR_AHEAD}.
      *
-     * @param value 1 to 366 days. The default is 366; with a {@link #clock} of your own there is no bound by default
+     * @param value 1 to 21 days. The default is 3; with a {@link #clock} of your own there is no bound by default
      */
     public SuanpanContext maxDaysAhead(final int value) {
         if (value < 1 || value > DayCuts.MOST_DAYS_AHEAD) {
-            throw new IllegalArgumentException("max_days_ahead: must be 1 to " + DayCuts.MOST_DAYS_AHEAD + ", is " + value);
+            throw new IllegalArgumentException("max_days_ahead: must be 1 to " + DayCuts.MOST_DAYS_AHEAD + ", is " + value
+                + ". Give a day-cut that is further ahead the flag far_ahead");
         }
         maxDaysAhead = value;
         return this;
@@ -192,7 +193,7 @@ public final class SuanpanContext extends Context<SuanpanContext> {
 
     /** Bound of day-cuts in days; 0 = none. */
     public int maxDaysAhead() {
-        return maxDaysAhead == 0 && clock == null ? DayCuts.MOST_DAYS_AHEAD : maxDaysAhead;
+        return maxDaysAhead == 0 && clock == null ? DayCuts.DAYS_AHEAD : maxDaysAhead;
     }
 
     /**

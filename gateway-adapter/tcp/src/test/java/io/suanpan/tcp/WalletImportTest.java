@@ -15,6 +15,7 @@ import io.suanpan.client.Outcome;
 import io.suanpan.client.Subject;
 import io.suanpan.client.WalletImport;
 import java.io.IOException;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -108,7 +109,7 @@ class WalletImportTest {
 
     @Test
     void shouldTryTheLargestWalletOutAndNeedNoRoomForTextsThatExist() throws IOException {
-        send(Command.openAccount(1).ledger(Bank.CNY).code(1), Command.setVelocity(1, 50, 0));
+        send(Command.openAccount(1).ledger(Bank.CNY).code(1), Command.dayCut(LocalDate.of(2020, 1, 1)), Command.setVelocity(1, 50, 0));
         open(wallet(11, 1), wallet(12, 51)).run();
         assertFaults("12: the ledger declines account 12 as exceeds_velocity_amount");
         assertNull(account(11));

@@ -62,7 +62,7 @@ public final class TestLedger implements AutoCloseable {
 
     private TestLedger(final RecordHistory history) {
         final LedgerContext ledger = new LedgerContext().accounts(ACCOUNTS).transfers(TRANSFERS).holds(ACCOUNTS);
-        engine = Suanpan.open(new SuanpanContext().history(history).clock(nowNs::get).maxDaysAhead(DayCuts.MOST_DAYS_AHEAD)
+        engine = Suanpan.open(new SuanpanContext().history(history).clock(nowNs::get).maxDaysAhead(DayCuts.DAYS_AHEAD)
             .ledger(history == null ? ledger.stoppingWhenFull() : ledger));
         node = new Node(engine, Durability.MEMORY);
         client = SuanpanClient.inProcess(new DirectPort(node)::send);
