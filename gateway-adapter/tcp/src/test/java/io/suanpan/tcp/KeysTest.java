@@ -36,6 +36,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -128,6 +129,24 @@ class KeysTest {
             Stream.of(StatementRow.readInBulk(0, 1), StatementRow.readInBulk(1, 3), StatementRow.readInBulk(1, 4_097),
                 StatementRow.readInBulk(Long.MAX_VALUE, 2), StatementRow.readRange(2, 1))
                 .forEach(bad -> assertThrows(IllegalArgumentException.class, () -> euros.within(LONG).execute(bad)));
+        }
+    }
+
+    @Test
+    void shouldRequireTheFirstKeyOnOpenConnections() throws IOException {
+        final KeyFile later = new KeyFile(home.resolve("later"));
+        final String first = later.create("first", Role.TRANSACT);
+        keys = new Keys(new KeyFile(home.resolve("none")));
+        door.close();
+        door = new TcpDoor(new TcpContext().port(0).keys(keys), new Node(engine, Durability.MEMORY));
+        door.open();
+        try (SuanpanClient none = client(null); SuanpanClient prepared = client(first)) {
+            assertEquals(Status.SUCCEEDED, none.within(LONG).execute(opening()).status());
+            assertEquals(Status.SUCCEEDED, prepared.within(LONG).execute(opening()).status());
+            Files.move(later.path(), home.resolve("none"));
+            keys.look();
+            assertEquals(Status.SUCCEEDED, prepared.within(LONG).execute(opening()).status(), "it connects again, and fails no call");
+            awaitRefusal(none, "needs a key");
         }
     }
 

@@ -176,11 +176,16 @@ public final class MemberNode extends WatchedNode {
 
     /** A member sends the commands of all its clients to the leader, so its own key must allow everything. */
     private static void requireOwnKey(final Keys keys) {
-        final AccessKey own = keys.find(NodeSettings.OWN_KEY);
-        if (own.fault() != null || own.role() != Role.OPERATE || own.rate() > 0 || own.expiresAt() != null) {
+        if (lacksOwnKey(keys)) {
             throw new OpeningException("this member has keys, so it needs one itself. Set SUANPAN_KEY to a valid key with the role operate"
                 + ", no rate limit and no expiry (docs/operate/security.md)", null);
         }
+    }
+
+    /** Whether the node has keys, and none of them lets this member send the commands of its clients. */
+    public static boolean lacksOwnKey(final Keys keys) {
+        final AccessKey own = keys.find(NodeSettings.OWN_KEY);
+        return own.fault() != null || own.role() != Role.OPERATE || own.rate() > 0 || own.expiresAt() != null;
     }
 
     /** Ledger of a member or a standby in a directory, if it fits into the heap. */

@@ -1,5 +1,6 @@
 package io.suanpan.node.serve;
 
+import io.suanpan.access.Keys;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.http.HttpContext;
 import io.suanpan.http.Meter;
@@ -66,7 +67,14 @@ public final class MemberRole extends NodeRole {
         final ClusterMemberContext member = run.settings().cluster().member();
         fetched = new FetchDirectory(run.data());
         fetched.install();
-        MemberNode.check(run.settings(), run.data(), run.http().keys());
+        final Keys keys = run.http().keys();
+        MemberNode.check(run.settings(), run.data(), keys);
+        keys.whenNeeded(() -> {
+            if (MemberNode.lacksOwnKey(keys)) {
+                LOG.error("This member now has keys, but none of its own, so the leader will refuse its commands. Restart it with"
+                    + " SUANPAN_KEY, a key with the role operate, no rate limit and no expiry (docs/operate/security.md)");
+            }
+        });
         if (member.network().embeddedDriver()) {
             ListeningAddress.requireFree(member.members().get(member.memberId()));
         }

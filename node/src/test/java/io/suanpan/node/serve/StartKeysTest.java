@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.access.KeyFile;
+import io.suanpan.access.Keys;
 import io.suanpan.access.Role;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.settings.SettingsException;
@@ -31,6 +32,22 @@ class StartKeysTest {
     void shouldRefuseANamedFileThatIsMissing() throws IOException {
         assertTrue(refusal("keys.file = \"" + home.resolve("kyes") + '"').contains("kyes does not exist. Correct the setting"));
         assertFalse(needsKeys(""));
+    }
+
+    @Test
+    void shouldNoteAFirstKeyThatComesAfterTheStart() throws IOException {
+        final Keys keys = StartKeys.read(NodeSettings.parse(""), home.resolve("data"));
+        final KeyFile file = new KeyFile(home.resolve("data/keys"));
+        file.create("shop", Role.TRANSACT);
+        keys.look();
+        Files.delete(file.path());
+        assertTrue(refusal("").contains("this node has had keys"));
+    }
+
+    @Test
+    void shouldTakeOnlyTheSafeValueOfHideCounts() throws IOException {
+        assertFalse(needsKeys("security.hide-counts = true"));
+        assertTrue(refusal("security.hide-counts = false").contains("Remove the setting"));
     }
 
     @Test

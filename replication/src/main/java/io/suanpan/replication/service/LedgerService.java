@@ -261,6 +261,7 @@ public final class LedgerService implements ClusteredService {
                 wantedRules = null;
                 scheduleTimer(timestamp);
             }
+            sessions.checkChangedKeys(context.keys()); // a member journals each change of its keys, so a message follows at once
             if (sessions.hasLost()) {
                 sessions.closeLost();
             }

@@ -77,6 +77,31 @@ class SecurityTest {
         }
     }
 
+    /** No timer runs here. In a node, the member's own note of the key is the message that follows it. */
+    @Test
+    void shouldEndSessionsWithoutAKeyAtTheNextMessageAfterTheFirstKey() throws IOException {
+        final KeyFile file = new KeyFile(directory.resolve("keys"));
+        final Keys keys = new Keys(file);
+        final Command reading = Command.of(Operation.LOOKUP_ACCOUNT).id(1).build();
+        try (ClusterRig rig = new ClusterRig(directory, 1).withoutJournals().keys(keys).startAll()) {
+            rig.awaitLeader();
+            try (PlainClient stranger = new PlainClient(rig.addresses(), new SessionKey(""))) {
+                final AeronCluster session = stranger.connect();
+                stranger.askOne(reading);
+                final SessionKey first = new SessionKey(file.create("first", Role.READ));
+                keys.look();
+                try (PlainClient reader = new PlainClient(rig.addresses(), first)) {
+                    assertEquals(EgressMessage.RESULTS, reader.askOne(reading).kind());
+                }
+                ClusterRig.await("the end of the session", () -> {
+                    session.sendKeepAlive();
+                    session.pollEgress();
+                    return session.isClosed();
+                });
+            }
+        }
+    }
+
     /** A key without the role of a member cannot make the cluster read-only. */
     private static void requireNoticeToBeIgnored(final ClusterRig rig, final SessionKey key, final Command reading) {
         try (PlainClient client = new PlainClient(rig.addresses(), key)) {

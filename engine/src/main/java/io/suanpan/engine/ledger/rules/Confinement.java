@@ -141,7 +141,7 @@ public final class Confinement {
      * between its accounts.
      */
     public boolean hasNoNumbers() {
-        return key != 0 && bounds.has(Bound.ACCOUNTS) && !bounds.has(Bound.SCOPES) && books.rules().number() >= 8;
+        return key != 0 && bounds.has(Bound.ACCOUNTS) && !bounds.has(Bound.SCOPES) && books.rules().has(RuleChange.NUMBERS_NEED_SCOPES);
     }
 
     /** Result of a lookup that has nothing to show. A key without numbers cannot tell a missing record from that of another. */
