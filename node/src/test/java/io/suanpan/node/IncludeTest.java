@@ -26,12 +26,9 @@ class IncludeTest {
     }
 
     @Test
-    void shouldStartWithoutAnOptionalOneUnlessAnotherLedgerWouldBegin() throws Exception {
-        Files.writeString(home.resolve("a.conf"), "include \"site.conf\"\n" + ServingNode.SETTINGS);
-        final NodeSettings settings = NodeSettings.of(home.resolve("a.conf"));
-        assertTrue(assertThrows(SettingsException.class, settings::data).getMessage().contains("site.conf"));
-
-        assertEquals(Path.of("books"), NodeSettings.parse("include \"site.conf\"\nnode.data = books").data());
+    void shouldNotStartWithoutOne() throws Exception {
+        final Path file = Files.writeString(home.resolve("a.conf"), "include \"site.conf\"\nnode.data = books\n");
+        assertTrue(assertThrows(SettingsException.class, () -> NodeSettings.of(file)).getMessage().contains("site.conf"));
     }
 
     /** Runs a command line that reads {@code a.conf}. */

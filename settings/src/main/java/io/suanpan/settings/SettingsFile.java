@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,8 +44,6 @@ public final class SettingsFile {
     private final Opener opener;
     /** Whether the file may come from anyone. Then it must include no URL, and its substitutions are limited. */
     private final boolean isForeign;
-    /** Receiver of the message about an optional include that is missing; null = it is a fault. */
-    private final Consumer<String> onMissing;
     private long characters;
     private int includes;
 
@@ -55,30 +52,29 @@ public final class SettingsFile {
         BufferedReader open(Path file) throws IOException;
     }
 
-    private SettingsFile(final Opener opener, final boolean isForeign, final Consumer<String> onMissing) {
-        this.onMissing = onMissing;
+    private SettingsFile(final Opener opener, final boolean isForeign) {
         this.opener = opener;
         this.isForeign = isForeign;
     }
 
     /**
-     * Reads the settings of a server, and resolves their substitutions. A missing include is a warning, unless it is {@code required}.
+     * Reads the settings of a server, and resolves their substitutions.
      *
      * @throws SettingsException if a file cannot be read, is not valid, or is beyond the limits
      */
-    public static Config read(final Path file, final Consumer<String> warnings) {
-        final SettingsFile reader = new SettingsFile(SettingsFile::open, false, warnings);
+    public static Config read(final Path file) {
+        final SettingsFile reader = new SettingsFile(SettingsFile::open, false);
         return reader.resolve(file, reader.text(file));
     }
 
-    /** As {@link #read(Path, Consumer)}, with the text of a file in the working directory. */
-    public static Config read(final String text, final Consumer<String> warnings) {
-        return new SettingsFile(SettingsFile::open, false, warnings).resolve(Path.of("the settings"), text);
+    /** As {@link #read(Path)}, with the text of a file in the working directory. */
+    public static Config read(final String text) {
+        return new SettingsFile(SettingsFile::open, false).resolve(Path.of("the settings"), text);
     }
 
-    /** Reads a file that may come from anyone, such as a column map. Each include must find its file. */
+    /** Reads a file that may come from anyone, such as a column map. */
     public static Config readForeign(final Path file, final Opener opener) {
-        final SettingsFile reader = new SettingsFile(opener, true, null);
+        final SettingsFile reader = new SettingsFile(opener, true);
         return reader.resolve(file, reader.text(file));
     }
 
@@ -174,7 +170,7 @@ public final class SettingsFile {
             + " levels; check its brackets and includes", null);
     }
 
-    /** Reads included files within the same limits. A missing one is never passed over silently. */
+    /** Reads included files within the same limits. Each must exist, because defaults would silently replace its settings. */
     private final class Includer implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
         private final Path file;
         private ConfigIncluder library;
@@ -193,19 +189,19 @@ public final class SettingsFile {
         public ConfigObject include(final ConfigIncludeContext context, final String name) {
             final ConfigObject found = includeFiles(file, name);
             if (found == null && isForeign) {
-                return missing(context, name);
+                throw missing(name);
             }
             return found != null ? found : includeOther(context, name);
         }
 
         @Override
         public ConfigObject includeFile(final ConfigIncludeContext context, final File named) {
-            return Optional.ofNullable(includeFiles(Path.of(""), named.getPath())).orElseGet(() -> missing(context, named));
+            return Optional.ofNullable(includeFiles(Path.of(""), named.getPath())).orElseThrow(() -> missing(named));
         }
 
         @Override
         public ConfigObject includeResources(final ConfigIncludeContext context, final String name) {
-            return orMissing(context, name,
+            return orMissing(name,
                 () -> ConfigFactory.parseResourcesAnySyntax(name, context.parseOptions().setAllowMissing(false)).root());
         }
 
@@ -215,20 +211,20 @@ public final class SettingsFile {
                 throw new SettingsException(file + ": include url(...) is not allowed; save the settings in a file, and include that",
                     null);
             }
-            return orMissing(context, address, () -> ConfigFactory.parseURL(address, context.parseOptions().setAllowMissing(false)).root());
+            return orMissing(address, () -> ConfigFactory.parseURL(address, context.parseOptions().setAllowMissing(false)).root());
         }
 
         /** The library also takes a name as a URL, or as a resource on the class path. */
         private ConfigObject includeOther(final ConfigIncludeContext context, final String name) {
-            return orMissing(context, name,
+            return orMissing(name,
                 () -> library.include(context.setParseOptions(context.parseOptions().setAllowMissing(false)), name));
         }
 
-        private ConfigObject orMissing(final ConfigIncludeContext context, final Object name, final Supplier<ConfigObject> reader) {
+        private ConfigObject orMissing(final Object name, final Supplier<ConfigObject> reader) {
             try {
                 return reader.get();
             } catch (final ConfigException.IO e) {
-                return missing(context, name);
+                throw missing(name);
             }
         }
 
@@ -247,13 +243,9 @@ public final class SettingsFile {
             }
         }
 
-        private ConfigObject missing(final ConfigIncludeContext context, final Object name) {
-            final String message = file + ": include " + name + ": cannot be read: no such file. Put it back, or remove the include";
-            if (onMissing == null || !context.parseOptions().getAllowMissing()) {
-                throw new SettingsException(message, null);
-            }
-            onMissing.accept(message);
-            return ConfigFactory.empty().root();
+        private SettingsException missing(final Object name) {
+            return new SettingsException(file + ": include " + name + ": cannot be read: no such file. Put it back, or remove the include",
+                null);
         }
     }
 }

@@ -8,9 +8,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,14 +20,13 @@ class SettingsFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"'site.conf'", "'site'", "file('site.conf')", "classpath('site.conf')", "url('@site.conf')", "'@site.conf'"})
-    void shouldWarnOfAMissingIncludeAndRefuseARequiredOne(final String name) throws IOException {
-        final List<String> warnings = new ArrayList<>();
-        assertTrue(SettingsFile.read(including(name), warnings::add).isEmpty());
-        assertTrue(SettingsFile.read(Files.readString(including(name)), warnings::add).isEmpty());
-        assertEquals(2, warnings.stream().filter(warning -> warning.contains("site")).count(), warnings::toString);
-
-        final Path file = including("required(" + name + ")");
-        assertTrue(assertThrows(SettingsException.class, () -> SettingsFile.read(file, Assertions::fail)).getMessage().contains("site"));
+    void shouldRefuseAMissingInclude(final String name) throws IOException {
+        for (final String include : List.of(name, "required(" + name + ")")) {
+            final Path file = including(include);
+            final String text = Files.readString(file);
+            assertTrue(assertThrows(SettingsException.class, () -> SettingsFile.read(file)).getMessage().contains("site"));
+            assertTrue(assertThrows(SettingsException.class, () -> SettingsFile.read(text)).getMessage().contains("site"));
+        }
     }
 
     @ParameterizedTest
@@ -37,7 +34,7 @@ class SettingsFileTest {
         strings = {"'site.json'", "'site'", "required('site')", "url('@site.json')", "'@site.json'", "'packed'", "classpath('packed')"})
     void shouldFindAnInclude(final String name) throws IOException {
         Files.writeString(home.resolve("site.json"), "{\"data\": \"books\"}");
-        assertEquals("books", SettingsFile.read(including(name), Assertions::fail).getString("data"));
+        assertEquals("books", SettingsFile.read(including(name)).getString("data"));
     }
 
     @ParameterizedTest
@@ -51,14 +48,14 @@ class SettingsFileTest {
     @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "X-UTF-32LE-BOM"})
     void shouldReadBehindAComment(final String charset) throws IOException {
         final Path file = Files.writeString(home.resolve("node.conf"), "# 账本\rdata = books\r", Charset.forName(charset));
-        assertEquals("books", SettingsFile.read(file, Assertions::fail).getString("data"));
+        assertEquals("books", SettingsFile.read(file).getString("data"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"GBK", "UTF-16LE", "UTF-16BE"})
     void shouldRefuseAnotherCharset(final String charset) throws IOException {
         final Path file = Files.writeString(home.resolve("node.conf"), "# node\r\ndata = 账本\r\n", Charset.forName(charset));
-        final String message = assertThrows(SettingsException.class, () -> SettingsFile.read(file, Assertions::fail)).getMessage();
+        final String message = assertThrows(SettingsException.class, () -> SettingsFile.read(file)).getMessage();
         assertTrue(message.startsWith(file + ": line " + (charset.equals("GBK") ? 2 : 1)) && message.endsWith("save it as UTF-8"), message);
     }
 

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.slf4j.LoggerFactory;
 
 /** Checked settings of the adapter. {@code defaults.conf} describes each one. Immutable. */
 public final class IsoSettings {
@@ -73,7 +72,7 @@ public final class IsoSettings {
      */
     public static IsoSettings read(final Path file) throws IOException {
         try {
-            return new IsoSettings(SettingsFile.read(file, LoggerFactory.getLogger(IsoSettings.class)::warn));
+            return new IsoSettings(SettingsFile.read(file));
         } catch (final ConfigException | SettingsException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

@@ -74,7 +74,7 @@ public final class ImportVerb extends Verb {
     private AmountForm form;
 
     @Option(names = "--charset", order = Verb.RARE, paramLabel = "NAME", defaultValue = "UTF-8",
-        description = "Charset of a file that is not in UTF-8 or UTF-16, such as GBK.")
+        description = "Charset of a file without a byte order mark, such as GBK (default: UTF-8).")
     private Charset charset;
 
     @Option(names = "--round-ids", order = Verb.RARE,

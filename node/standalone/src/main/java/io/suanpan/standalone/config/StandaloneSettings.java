@@ -7,7 +7,6 @@ import com.typesafe.config.ConfigParseOptions;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.TableRows;
-import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.books.IdTime;
 import io.suanpan.engine.log.Durability;
@@ -29,15 +28,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Settings of a node without ports: {@code reference.conf}, overridden by a file. Read-only; creates new contexts for the parts of
  * the node.
  */
 public class StandaloneSettings {
-    private static final Logger LOG = LoggerFactory.getLogger(StandaloneSettings.class);
     private static final Config REFERENCE = ConfigFactory.parseResources(StandaloneSettings.class, "reference.conf",
         ConfigParseOptions.defaults().setAllowMissing(false)).resolve();
 
@@ -49,21 +45,14 @@ public class StandaloneSettings {
     /** Settings of the file, without the defaults. */
     protected final Config given;
     private final Config all;
-    /** Messages about the files that an include has not found. */
-    private final List<String> missingFiles;
 
     protected StandaloneSettings(final Config given) {
-        this(given, List.of());
-    }
-
-    private StandaloneSettings(final Config given, final List<String> missingFiles) {
-        this.missingFiles = missingFiles;
         this.given = given;
         this.all = given.withFallback(REFERENCE);
     }
 
     protected StandaloneSettings(final StandaloneSettings other) {
-        this(other.given, other.missingFiles);
+        this(other.given);
     }
 
     /** The settings of {@code reference.conf}. */
@@ -77,21 +66,18 @@ public class StandaloneSettings {
      * @throws SettingsException if the file cannot be read, or has an unknown or invalid setting
      */
     public static StandaloneSettings read(final Path file) {
-        final List<String> missing = new ArrayList<>();
-        return checked(SettingsFile.read(file, missing::add), missing);
+        return checked(SettingsFile.read(file));
     }
 
     /** Reads a text in HOCON, as {@link #read} does with a file. */
     public static StandaloneSettings parse(final String text) {
-        final List<String> missing = new ArrayList<>();
-        return checked(SettingsFile.read(text, missing::add), missing);
+        return checked(SettingsFile.read(text));
     }
 
-    private static StandaloneSettings checked(final Config given, final List<String> missingFiles) {
-        missingFiles.forEach(LOG::warn);
+    private static StandaloneSettings checked(final Config given) {
         try {
             SettingsReader.refuseUnknown(given, REFERENCE);
-            final StandaloneSettings settings = new StandaloneSettings(given, missingFiles);
+            final StandaloneSettings settings = new StandaloneSettings(given);
             settings.validate();
             return settings;
         } catch (final ConfigException e) {
@@ -99,18 +85,9 @@ public class StandaloneSettings {
         }
     }
 
-    /**
-     * The directory of the journal.
-     *
-     * @throws SettingsException if it would be a new one in the default place, while a missing file may name the real one
-     */
+    /** The directory of the journal. */
     public Path data() {
-        final Path data = Path.of(reader().text("node.data"));
-        if (!missingFiles.isEmpty() && !given.hasPath("node.data") && !FileLookup.exists(data)) {
-            throw new SettingsException(
-                missingFiles.get(0) + ". Without it, another ledger would begin in " + data + "; to allow that, set node.data", null);
-        }
-        return data;
+        return Path.of(reader().text("node.data"));
     }
 
     /** Failures that an acknowledged command survives. */
