@@ -34,6 +34,8 @@ import java.util.stream.Stream;
  * the node.
  */
 public class StandaloneSettings {
+    /** No setting, but the settings of installed services have it. */
+    private static final String HIDE_COUNTS = "security.hide-counts";
     private static final Config REFERENCE = ConfigFactory.parseResources(StandaloneSettings.class, "reference.conf",
         ConfigParseOptions.defaults().setAllowMissing(false)).resolve();
 
@@ -76,7 +78,11 @@ public class StandaloneSettings {
 
     private static StandaloneSettings checked(final Config given) {
         try {
-            SettingsReader.refuseUnknown(given, REFERENCE);
+            if (given.hasPath(HIDE_COUNTS) && !given.getBoolean(HIDE_COUNTS)) {
+                throw new SettingsException(HIDE_COUNTS + ": restricted API keys never read the counts of the whole node. Remove the"
+                    + " setting, and monitor with a key without restrictions", null);
+            }
+            SettingsReader.refuseUnknown(given.withoutPath(HIDE_COUNTS), REFERENCE);
             final StandaloneSettings settings = new StandaloneSettings(given);
             settings.validate();
             return settings;
