@@ -92,11 +92,7 @@ public final class Suanpan implements AutoCloseable {
     public static Suanpan open(final SuanpanContext context) {
         final CommandLog log = context.commandLog() == null ? new NoLog() : context.commandLog();
         try {
-            final Class<?> caller = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).getCallerClass();
-            if (!caller.getName().startsWith("io.suanpan.")) {
-                throw new UnsupportedOperationException(caller.getName() + " opens an engine without a node, which can pay an id twice. Use"
-                    + " EmbeddedNode.open(directory).engine() of the artifact suanpan-standalone; it opens the same directory");
-            }
+            OwnCaller.require(OwnCaller.STACK.getCallerClass());
             JvmFlags.requireWithoutJournal();
             StackRoom.requireToSubmit(); // a class that first loads on a full stack would never load
             return open(context.conclude(), log);

@@ -1,6 +1,7 @@
 package io.suanpan.journal;
 
 import io.suanpan.engine.JvmFlags;
+import io.suanpan.engine.OwnCaller;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.log.CommandLog;
@@ -49,6 +50,7 @@ public final class ChronicleCommandLog implements CommandLog {
      *         needs, or if the directory belongs to a cluster
      */
     public static ChronicleCommandLog open(final JournalContext settings) {
+        OwnCaller.require(OwnCaller.STACK.getCallerClass());
         JvmFlags.require();
         final JournalContext context = settings.conclude();
         if (!context.isMigrating()) {

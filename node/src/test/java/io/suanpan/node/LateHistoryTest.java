@@ -232,5 +232,8 @@ class LateHistoryTest {
         final Optional<SuanpanContext> context = Optional.of(new SuanpanContext());
         assertTrue(assertThrows(UnsupportedOperationException.class, () -> context.ifPresent(Suanpan::open)).getMessage()
             .contains("EmbeddedNode.open"));
+        final Optional<JournalContext> journal = Optional.of(new JournalContext().directory(data()));
+        assertThrows(UnsupportedOperationException.class, () -> journal.ifPresent(ChronicleCommandLog::open));
+        assertFalse(Files.exists(data()));
     }
 }
