@@ -36,9 +36,7 @@ final class BookOptions {
         description = "First book date, if there is no Parquet folder. Required if the oldest journal files were deleted.")
     private String from;
 
-    @Option(names = "--check", order = Verb.RARE, negatable = true, defaultValue = "true", fallbackValue = "true",
-        description = "Verifies the SHA-256 of each file in the Parquet folder first (default). Without that, a damaged file can give wrong"
-            + " figures.")
+    @Option(names = "--check", order = Verb.RARE, description = "Verifies the SHA-256 of each file in the Parquet folder first.")
     private boolean check;
 
     @Option(names = "--temp", order = Verb.RARE, paramLabel = "DIR", defaultValue = "${sys:java.io.tmpdir}",

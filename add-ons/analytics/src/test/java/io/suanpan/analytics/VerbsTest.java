@@ -229,10 +229,8 @@ class VerbsTest {
         bytes[bytes.length / 2] ^= 1;
         Files.write(postings, bytes);
         run("sql", "--parquet", own, "--check", "select 1").requireRefusal(1, postings + ": is not as it was exported");
-        run("sql", "--parquet", own, "select 1").requireRefusal(1, postings + ": is not as it was exported");
-        assertEquals("select_1\n1\n", query("csv", "select 1 as select_1", "--parquet", own, "--no-check").replace("\r", ""));
         Files.write(postings, Arrays.copyOf(bytes, bytes.length - 1));
-        run("sql", "--parquet", own, "--no-check", "select 1").requireRefusal(1, postings + ": is not as it was exported");
+        run("sql", "--parquet", own, "select 1").requireRefusal(1, postings + ": is not as it was exported");
         Files.delete(postings);
         export(data, own).requireRefusal(1, postings + ": is missing");
         FileTree.delete(own.resolve("book_dates/book_date=2026-12-01"));
@@ -301,7 +299,7 @@ class VerbsTest {
         Files.write(other, new byte[(int) Files.size(other)]);
 
         assertEquals("total\r\n60100\r\n",
-            query("csv", "select sum(amount) total from postings where book_date = '2026-12-01'", "--parquet", own, "--no-check"));
+            query("csv", "select sum(amount) total from postings where book_date = '2026-12-01'", "--parquet", own));
     }
 
     /** Berlin has the first of these hours twice, and lacks the second. Thailand has its own calendar, and Turkish its own capital i. */
