@@ -131,6 +131,7 @@ test("facts of the channel, and lists", async () => {
     };
     assert.equal(new Set(await list(shop)).size, 121);
     assert.deepEqual(await list(shop, {state: "partly_refunded"}), ["1 70"]);
+    await client.dayCut({book_date: "2020-01-01"});
     assert.deepEqual(await list(shop, {fromDate: "2999-01-01"}), []);
     await assert.rejects(list(shop + 100), /no account/);
 });

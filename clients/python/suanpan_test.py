@@ -102,6 +102,7 @@ class ClientTest(unittest.TestCase):
         client.refund_order(**step, attempt=2, amount=30)
         self.assertEqual(len({one["number"] for one in client.orders(shop)}), 121)
         self.assertEqual([(one["number"], one["kept"]) for one in client.orders(shop, "partly_refunded")], [("1", 70)])
+        client.day_cut(book_date=date(2020, 1, 1))
         self.assertEqual(list(client.orders(shop, from_date="2999-01-01")), [])
         self.assertRaises(ValueError, list, client.orders(shop + 100))
 

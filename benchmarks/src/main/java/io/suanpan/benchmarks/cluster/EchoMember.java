@@ -57,7 +57,7 @@ public final class EchoMember implements ClusteredService {
             .errorCounter(aeron.addCounter(ConsensusModule.Configuration.CONSENSUS_MODULE_ERROR_COUNT_TYPE_ID, "Cluster Errors"))
             .clusterDir(parts.part(MemberParts.CLUSTER).toFile()).clusterMemberId(context.memberId())
             .clusterMembers(MemberAddress.clusterMembers(context.members())).ingressChannel(channel)
-            .logChannel(channel + "|fc=" + context.network().logFlowControl())
+            .logChannel(channel + "|fc=max")
             .replicationChannel("aeron:udp?endpoint=" + address(context).anyPort()).archiveContext(parts.archiveClient())
             .fileSyncLevel(context.durability().fileSyncLevel()).idleStrategySupplier(context.network().idleStrategy())
             .terminationHook(() -> {});

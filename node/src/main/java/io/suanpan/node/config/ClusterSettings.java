@@ -5,7 +5,6 @@ import io.suanpan.replication.client.AeronSessionContext;
 import io.suanpan.replication.client.ClusterClientContext;
 import io.suanpan.replication.member.ClusterDurability;
 import io.suanpan.replication.member.ClusterMemberContext;
-import io.suanpan.replication.member.DriverThreads;
 import io.suanpan.replication.member.MemberAddress;
 import io.suanpan.replication.member.NetworkContext;
 import io.suanpan.replication.upkeep.UpkeepContext;
@@ -47,7 +46,7 @@ public final class ClusterSettings {
      * @throws SettingsException if this node is in no cluster, or a setting is invalid
      */
     public ClusterMemberContext member() {
-        final ClusterMemberContext member = new ClusterMemberContext().members(members()).network(network().threadingMode(driverThreads()))
+        final ClusterMemberContext member = new ClusterMemberContext().members(members()).network(network())
             .upkeep(upkeep());
         reader.integer("cluster.member-id", member::memberId);
         member.durability(reader.named("cluster.durability", ClusterDurability.class, ClusterDurability::text));
@@ -128,11 +127,6 @@ public final class ClusterSettings {
         return Cores.ofProcess().sharedBy(members.stream().map(MemberAddress::host).distinct().count() == 1 ? members.size() : 1);
     }
 
-    /** Dedicated threads have a race in Aeron 1.51.0, so no machine gets them automatically. */
-    DriverThreads driverThreads() {
-        return reader.choiceOrAuto("cluster.threading-mode", DriverThreads.SHARED);
-    }
-
     private UpkeepContext upkeep() {
         final UpkeepContext upkeep = new UpkeepContext();
         reader.number("cluster.snapshot.every-commands", upkeep::everyCommands);
@@ -148,11 +142,9 @@ public final class ClusterSettings {
         final NetworkContext network = new NetworkContext();
         reader.text("cluster.aeron-dir", directory -> network.aeronDirectory(directory.isEmpty() ? null : directory));
         reader.bool("cluster.embedded-driver", network::embeddedDriver);
-        network.threadingMode(driverThreads());
         reader.intBytes("cluster.mtu-bytes", network::mtuBytes);
         reader.intBytes("cluster.term-bytes", network::termBytes);
         reader.intBytes("cluster.window-bytes", network::windowBytes);
-        reader.text("cluster.log-flow-control", network::logFlowControl);
         return network;
     }
 

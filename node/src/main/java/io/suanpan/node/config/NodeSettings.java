@@ -8,7 +8,6 @@ import io.suanpan.access.PortContext;
 import io.suanpan.access.Tls;
 import io.suanpan.http.HttpContext;
 import io.suanpan.replication.driver.MemberThreads.Part;
-import io.suanpan.replication.member.DriverThreads;
 import io.suanpan.replication.member.MemberAddress;
 import io.suanpan.settings.SettingsException;
 import io.suanpan.settings.SettingsReader;
@@ -160,8 +159,7 @@ public final class NodeSettings extends StandaloneSettings {
         if (!namesMembers()) {
             return ringThreads(Cores.ofProcess());
         }
-        return threads(cluster().cores(),
-            (cluster().driverThreads() == DriverThreads.DEDICATED ? Part.RECEIVER : Part.CLIENT).ordinal() + 1);
+        return threads(cluster().cores(), Part.values().length);
     }
 
     /** Plan for the threads of a standby. */
@@ -183,9 +181,8 @@ public final class NodeSettings extends StandaloneSettings {
 
     /** Settings that are the defaults, except for a text and the choices that decide which code this node's commands pass. */
     public NodeSettings withSameCode(final String others) {
-        return parse(String.format(Locale.ROOT, "node { durability = %s, threading-mode = %s }, cluster.threading-mode = %s%n%s",
-            durability().text(), SettingsReader.word(threadingMode(Cores.ofProcess())), SettingsReader.word(cluster().driverThreads()),
-            others));
+        return parse(String.format(Locale.ROOT, "node { durability = %s, threading-mode = %s }%n%s",
+            durability().text(), SettingsReader.word(threadingMode(Cores.ofProcess())), others));
     }
 
     /** Settings of the cluster. */

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.replication.member.ClusterDurability;
 import io.suanpan.replication.member.ClusterMemberContext;
-import io.suanpan.replication.member.DriverThreads;
 import io.suanpan.replication.member.MemberAddress;
 import io.suanpan.replication.member.Timeouts;
 import io.suanpan.settings.SettingsException;
@@ -56,8 +55,8 @@ class ClusterSettingsTest {
     void shouldSetEverything() throws IOException {
         final ClusterSettings settings = read(THREE + """
             member-id = 2, durability = cluster, timeouts = fast, aeron-dir = /dev/shm/mine, embedded-driver = false
-            threading-mode = shared-network
-            mtu-bytes = 1408, term-bytes = 32 MiB, window-bytes = 1 MiB, log-flow-control = min, max-sessions = 7
+            threading-mode = shared
+            mtu-bytes = 1408, term-bytes = 32 MiB, window-bytes = 1 MiB, log-flow-control = max, max-sessions = 7
             checkpoint-interval = 250 ms, local-reads = 9, forward = false, ready-lag-bytes = 1 KiB, segment-bytes = 64 MiB, purge = false
             http-addresses = ["http://a:8711", "https://b/", "http://[::1]:8711"]
             snapshot { every-commands = 12, every = 2 h, retry-after = 3 s, keep = 4 }
@@ -71,11 +70,9 @@ class ClusterSettingsTest {
         assertEquals(Timeouts.FAST, member.timeouts());
         assertEquals("/dev/shm/mine", member.network().aeronDirectory());
         assertFalse(member.network().embeddedDriver());
-        assertEquals(DriverThreads.SHARED_NETWORK, member.network().threadingMode());
         assertEquals(1_408, member.network().mtuBytes());
         assertEquals(32 << 20, member.network().termBytes());
         assertEquals(1 << 20, member.network().windowBytes());
-        assertEquals("min", member.network().logFlowControl());
         assertEquals(7, member.maxSessions());
         assertEquals(9, member.service().localReads());
         assertFalse(settings.forward());
@@ -118,7 +115,6 @@ class ClusterSettingsTest {
         assertEquals(1_408, member.network().mtuBytes());
         assertEquals(itself.network().termBytes(), member.network().termBytes());
         assertEquals(itself.network().windowBytes(), member.network().windowBytes());
-        assertEquals(itself.network().logFlowControl(), member.network().logFlowControl());
         assertNull(member.network().aeronDirectory());
         assertTrue(member.network().embeddedDriver());
     }
@@ -133,7 +129,8 @@ class ClusterSettingsTest {
             members = [a], durability = disk                   | 2: cluster.durability: must be one of cluster, cluster+disk: disk
             members = [a], timeouts = slow                     | 2: cluster.timeouts: must be one of default, fast, patient: slow
             members = [a], term-bytes = 1 MiB                  | 2: cluster.term-bytes: must be a power of two of at least 16 MiB, is 1048576
-            members = [a], threading-mode = invoker            | 2: cluster.threading-mode: must be one of auto, shared, shared-network, dedicated: invoker
+            members = [a], threading-mode = dedicated          | 2: cluster.threading-mode: is always shared, because nothing else is safe. Remove the setting
+            members = [a], log-flow-control = min              | 2: cluster.log-flow-control: is always max, because nothing else is safe. Remove the setting
             members = [a], embedded-driver = false             | cluster.aeron-dir: must be set if the media driver runs in another process
             members = [a], max-sessions = 0                    | 2: cluster.max-sessions: must be at least 1, is 0
             members = [a], local-reads = 0                     | 2: cluster.local-reads: must be at least 1, is 0

@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 enum Mode {
     DEFAULT(""),
     /** The threads of a machine with many cores. */
-    DEDICATED("node.threading-mode = dedicated, cluster.threading-mode = dedicated, tcp.threads = 4"),
+    DEDICATED("node.threading-mode = dedicated, tcp.threads = 4"),
     /** Clients come while a killed node warms up. */
     LOWEST("node { latency = lowest, warm-up = 10 s }"),
     /** Each ledger polls on one core. */

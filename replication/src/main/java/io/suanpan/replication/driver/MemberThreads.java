@@ -33,9 +33,7 @@ public final class MemberThreads {
 
     /** Threads, in the order in which they get cores. A standby has the first four: its copy takes the place of the consensus. */
     public enum Part {
-        LEDGER, CONSENSUS, DRIVER, ARCHIVE, CLIENT,
-        /** Only in a media driver with three threads. */
-        RECEIVER
+        LEDGER, CONSENSUS, DRIVER, ARCHIVE, CLIENT
     }
 
     /**
@@ -141,8 +139,7 @@ public final class MemberThreads {
         Waiting(final Part part) {
             this.part = part;
             this.bell = bells.get(part);
-            this.inCycle = part == Part.DRIVER || part == Part.RECEIVER ? inCall
-                : new RestingIdleStrategy(new SleepingIdleStrategy(SLEEP_NS));
+            this.inCycle = part == Part.DRIVER ? inCall : new RestingIdleStrategy(new SleepingIdleStrategy(SLEEP_NS));
         }
 
         @Override

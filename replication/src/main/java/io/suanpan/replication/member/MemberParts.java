@@ -11,6 +11,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.StaticDelayGenerator;
+import io.aeron.driver.ThreadingMode;
 import io.suanpan.engine.file.OwnerOnly;
 import io.suanpan.engine.host.SteadyClock;
 import io.suanpan.replication.driver.DriverClock;
@@ -118,10 +119,6 @@ public final class MemberParts {
         if (shortage != null) {
             LOG.warn(shortage);
         }
-        if (network.threadingMode() != DriverThreads.SHARED) {
-            LOG.warn("cluster.threading-mode is {}, and Aeron 1.51.0 has a race in that mode. Remove the setting",
-                network.threadingMode() == DriverThreads.DEDICATED ? "dedicated" : "shared-network");
-        }
         LastAddresses.OF_THIS_PROCESS
             .learn(Stream.concat(Stream.of(context.address()), members.stream()).map(MemberAddress::host).toList());
         return PrivateDriver
@@ -135,17 +132,9 @@ public final class MemberParts {
             .aeronDirectoryName(aeronDirectory)
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true)
-            .threadingMode(network.threadingMode().mode())
+            .threadingMode(ThreadingMode.SHARED) // Aeron 1.51.0 has a race in the other modes
             .sharedIdleStrategy(threads.idle(Part.DRIVER))
-            .sharedNetworkIdleStrategy(threads.idle(Part.DRIVER))
-            .senderIdleStrategy(threads.idle(Part.DRIVER))
-            .receiverIdleStrategy(threads.idle(Part.RECEIVER))
-            .conductorIdleStrategy(NetworkContext.backoff()) // no command passes this thread
             .sharedThreadFactory(pinned(Part.DRIVER))
-            .sharedNetworkThreadFactory(pinned(Part.DRIVER))
-            .senderThreadFactory(pinned(Part.DRIVER))
-            .receiverThreadFactory(pinned(Part.RECEIVER))
-            .conductorThreadFactory(this::thread)
             .mtuLength(network.mtuBytes())
             .ipcMtuLength(Math.min(network.mtuBytes(), IPC_MTU_BYTES))
             .publicationTermBufferLength(network.termBytes())
@@ -224,7 +213,7 @@ public final class MemberParts {
             .epochClock(driverClock.epochClock())
             .ingressChannel(UDP + "?term-length=" + network.termBytes())
             .isIpcIngressAllowed(true)
-            .logChannel(UDP + "?term-length=" + network.termBytes() + "|fc=" + network.logFlowControl())
+            .logChannel(UDP + "?term-length=" + network.termBytes() + "|fc=max") // one follower that hangs must not stop the others
             .replicationChannel(UDP + "?endpoint=" + context.address().anyPort())
             .archiveContext(archiveClient())
             .leaderHeartbeatTimeoutNs(timeouts.heartbeatTimeoutNs())

@@ -3,7 +3,6 @@ package io.suanpan.replication.member;
 import io.suanpan.engine.settings.Context;
 import io.suanpan.replication.driver.MemberThreads;
 import io.suanpan.replication.driver.MemberThreads.Part;
-import io.suanpan.replication.driver.RestingIdleStrategy;
 import io.suanpan.replication.wire.EgressMessage;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -12,7 +11,6 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 /** Network settings of a member: its media driver and its streams. Concluded with {@link ClusterMemberContext}. */
@@ -29,13 +27,11 @@ public final class NetworkContext extends Context<NetworkContext> {
 
     private String aeronDirectory;
     private boolean embeddedDriver = true;
-    private DriverThreads threadingMode = DriverThreads.SHARED;
     private Supplier<IdleStrategy> idleStrategy;
     private Consumer<Part> pinning = part -> {};
     private int mtuBytes;
     private int windowBytes = 2 << 20;
     private int termBytes = 16 << 20;
-    private String logFlowControl = "max";
 
     /**
      * Sets the directory of the media driver's buffers.
@@ -63,20 +59,6 @@ public final class NetworkContext extends Context<NetworkContext> {
 
     public boolean embeddedDriver() {
         return embeddedDriver;
-    }
-
-    /**
-     * Sets the number of threads of an embedded media driver.
-     *
-     * @param value use fewer threads on machines with fewer cores
-     */
-    public NetworkContext threadingMode(final DriverThreads value) {
-        threadingMode = value;
-        return this;
-    }
-
-    public DriverThreads threadingMode() {
-        return threadingMode;
     }
 
     /**
@@ -162,25 +144,6 @@ public final class NetworkContext extends Context<NetworkContext> {
 
     public int termBytes() {
         return termBytes;
-    }
-
-    /**
-     * Sets the flow control of the leader's log.
-     *
-     * @param value {@code max}, or {@code min} with a timeout for followers that are down
-     */
-    public NetworkContext logFlowControl(final String value) {
-        logFlowControl = value;
-        return this;
-    }
-
-    public String logFlowControl() {
-        return logFlowControl;
-    }
-
-    static IdleStrategy backoff() {
-        return new RestingIdleStrategy(
-            new BackoffIdleStrategy(MAX_SPINS, MAX_YIELDS, TimeUnit.MICROSECONDS.toNanos(1), MAX_PARK_NS));
     }
 
     /** Checks settings that depend on each other. */

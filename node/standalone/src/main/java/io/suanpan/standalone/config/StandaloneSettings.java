@@ -24,6 +24,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -34,8 +35,9 @@ import java.util.stream.Stream;
  * the node.
  */
 public class StandaloneSettings {
-    /** No setting, but the settings of installed services have it. */
-    private static final String HIDE_COUNTS = "security.hide-counts";
+    /** Names that are no settings, with the values that ask for what a node always does. Any other value is unsafe. */
+    private static final Map<String, List<String>> ALWAYS = Map.of("security.hide-counts", List.of("true", "yes", "on"),
+        "cluster.log-flow-control", List.of("max"), "cluster.threading-mode", List.of("shared", "auto"));
     private static final Config REFERENCE = ConfigFactory.parseResources(StandaloneSettings.class, "reference.conf",
         ConfigParseOptions.defaults().setAllowMissing(false)).resolve();
 
@@ -78,11 +80,15 @@ public class StandaloneSettings {
 
     private static StandaloneSettings checked(final Config given) {
         try {
-            if (given.hasPath(HIDE_COUNTS) && !given.getBoolean(HIDE_COUNTS)) {
-                throw new SettingsException(HIDE_COUNTS + ": restricted API keys never read the counts of the whole node. Remove the"
-                    + " setting, and monitor with a key without restrictions", null);
+            Config rest = given;
+            for (final Map.Entry<String, List<String>> always : ALWAYS.entrySet()) {
+                if (given.hasPath(always.getKey()) && !always.getValue().contains(given.getString(always.getKey()))) {
+                    throw new SettingsException(given.getValue(always.getKey()).origin().description() + ": " + always.getKey()
+                        + ": is always " + always.getValue().get(0) + ", because nothing else is safe. Remove the setting", null);
+                }
+                rest = rest.withoutPath(always.getKey());
             }
-            SettingsReader.refuseUnknown(given.withoutPath(HIDE_COUNTS), REFERENCE);
+            SettingsReader.refuseUnknown(rest, REFERENCE);
             final StandaloneSettings settings = new StandaloneSettings(given);
             settings.validate();
             return settings;
