@@ -99,7 +99,7 @@ public final class MemberThreads {
                 ring(Part.ARCHIVE, isLeader);
                 ring(Part.LEDGER, isLeader || isInUse());
             }
-            case DRIVER, RECEIVER -> {
+            case DRIVER -> {
                 final int kinds = arrivals.take();
                 final boolean hasOther = (kinds & Arrivals.OTHER) != 0;
                 ring(Part.ARCHIVE, !isLeader && (hasOther || (kinds & Arrivals.LOG) != 0));

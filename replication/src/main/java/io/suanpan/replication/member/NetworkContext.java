@@ -3,6 +3,7 @@ package io.suanpan.replication.member;
 import io.suanpan.engine.settings.Context;
 import io.suanpan.replication.driver.MemberThreads;
 import io.suanpan.replication.driver.MemberThreads.Part;
+import io.suanpan.replication.driver.RestingIdleStrategy;
 import io.suanpan.replication.wire.EgressMessage;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -11,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 /** Network settings of a member: its media driver and its streams. Concluded with {@link ClusterMemberContext}. */
@@ -144,6 +146,11 @@ public final class NetworkContext extends Context<NetworkContext> {
 
     public int termBytes() {
         return termBytes;
+    }
+
+    private static IdleStrategy backoff() {
+        return new RestingIdleStrategy(
+            new BackoffIdleStrategy(MAX_SPINS, MAX_YIELDS, TimeUnit.MICROSECONDS.toNanos(1), MAX_PARK_NS));
     }
 
     /** Checks settings that depend on each other. */
