@@ -12,5 +12,4 @@ package io.suanpan.engine.command;
  * @param sequence       sequence of the transfer
  */
 public record BalanceRecord(
-    Id128 transferId, long debitsPending, long debitsPosted, long creditsPending, long creditsPosted, long timestamp, long sequence) {
-}
+    Id128 transferId, long debitsPending, long debitsPosted, long creditsPending, long creditsPosted, long timestamp, long sequence) {}

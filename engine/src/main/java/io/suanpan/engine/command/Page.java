@@ -19,5 +19,4 @@ public record Page(
     List<TrialBalanceRecord> trialBalance,
     long truncatedAt,
     int bookDate,
-    Command next) {
-}
+    Command next) {}

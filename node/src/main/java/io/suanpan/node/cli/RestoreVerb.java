@@ -36,7 +36,7 @@ public final class RestoreVerb extends RestoringVerb {
     /** Verb that asks a running node, and prints its answer. */
     abstract static class OfNode extends Verb {
         private static final int OK = 200;
-    
+
         @Option(names = "--node", paramLabel = "URL", defaultValue = "http://127.0.0.1:8711",
             description = "The running node, or any member of the cluster (default: ${DEFAULT-VALUE}).")
         private URI node;
