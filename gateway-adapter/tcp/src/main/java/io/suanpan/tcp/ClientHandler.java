@@ -8,13 +8,16 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.suanpan.access.AccessKey;
 import io.suanpan.access.Admission;
+import io.suanpan.access.Refusal;
 import io.suanpan.access.Wire;
 import io.suanpan.engine.command.CommandBatch;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,6 +54,8 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     private State state = State.GREETING;
     /** Key of the client; null = it has not greeted yet. */
     private volatile AccessKey key;
+    /** Finds the key of the greeting again; null = the node needed keys already then. */
+    private volatile Supplier<AccessKey> greeted;
     private ByteBuf received;
     /** Size of the request whose header was accepted; 0 = the next header is due. */
     private int expected;
@@ -172,8 +177,19 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     private int refusal() {
         final boolean isKnown = Greetings.readProtocol(received);
         final byte[] sent = Greetings.readKey(received);
-        key = sent != null ? service.keys.find(sent) : service.keys.find(Encryption.certificate(context));
+        final X509Certificate shown = Encryption.certificate(context);
+        final Supplier<AccessKey> finder = () -> sent != null ? service.keys.find(sent) : service.keys.find(shown);
+        greeted = service.keys.areNeeded() ? null : finder;
+        key = finder.get();
         return isKnown ? Greetings.refusal(service.keys.check(key, 0)) : Greetings.OTHER_PROTOCOL;
+    }
+
+    /** A client that has greeted with its key before the node had any goes on with that key. Any thread. */
+    private AccessKey currentKey() {
+        if (greeted != null && key.fault() == Refusal.KEY_MISSING) {
+            key = greeted.get();
+        }
+        return key;
     }
 
     /** Returns whether the next step can follow at once. */
@@ -198,7 +214,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
         expected = 0;
         owesInputSinceNs = 0;
         stage.onRequest();
-        requests.run(key, received, taken);
+        requests.run(currentKey(), received, taken);
         return true;
     }
 
@@ -382,7 +398,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
 
     /** Closes the connection if its client owes something for too long, or its key was revoked. Any thread. */
     void endIfDue(final long patienceNs) {
-        if (key != null && key.fault() != null) {
+        if (key != null && currentKey().fault() != null) {
             stop();
         }
         final long input = owesInputSinceNs;

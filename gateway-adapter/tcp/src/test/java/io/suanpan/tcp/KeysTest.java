@@ -145,7 +145,7 @@ class KeysTest {
             assertEquals(Status.SUCCEEDED, prepared.within(LONG).execute(opening()).status());
             Files.move(later.path(), home.resolve("none"));
             keys.look();
-            assertEquals(Status.SUCCEEDED, prepared.within(LONG).execute(opening()).status(), "it connects again, and fails no call");
+            assertEquals(Status.SUCCEEDED, prepared.within(LONG).execute(opening()).status(), "the key of its greeting counts");
             awaitRefusal(none, "needs a key");
         }
     }
