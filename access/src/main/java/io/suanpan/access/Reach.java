@@ -1,7 +1,6 @@
 package io.suanpan.access;
 
 import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.keys.Bound;
 import io.suanpan.engine.keys.Bounds;
 
