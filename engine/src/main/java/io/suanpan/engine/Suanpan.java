@@ -45,15 +45,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Transaction core in this process: balances in memory, every command journaled before it is answered.
  *
+ * <p>{@code EmbeddedNode.engine()} returns it.
+ *
  * <pre>{@code
- * try (EmbeddedNode node = EmbeddedNode.open(Path.of("data"))) {
- *     Suanpan suanpan = node.engine();
- *     suanpan.execute(Command.of(Operation.OPEN_ACCOUNT).id(1).ledger(156).code(1001).build());
- *     suanpan.execute(Command.of(Operation.OPEN_ACCOUNT).id(2).ledger(156).code(2001).build());
- *     Result paid = suanpan.execute(Command.of(Operation.TRANSFER).id(7)
- *         .debitAccountId(1).creditAccountId(2).amount(9_940).ledger(156).code(1).build());
- *     System.out.println(paid.code().text() + ", balance " + paid.credit().creditsPosted());
- * }
+ * suanpan.execute(Command.of(Operation.OPEN_ACCOUNT).id(1).ledger(156).code(1001).build());
+ * suanpan.execute(Command.of(Operation.OPEN_ACCOUNT).id(2).ledger(156).code(2001).build());
+ * Result paid = suanpan.execute(Command.of(Operation.TRANSFER).id(7)
+ *     .debitAccountId(1).creditAccountId(2).amount(9_940).ledger(156).code(1).build());
+ * System.out.println(paid.code().text() + ", balance " + paid.credit().creditsPosted());
  * }</pre>
  *
  * <p>All methods are thread-safe. {@link #submit(CommandBatch, ResultHandler)} is the fastest one: it allocates only when it

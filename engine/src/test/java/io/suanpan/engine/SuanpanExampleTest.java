@@ -30,15 +30,15 @@ class SuanpanExampleTest {
     }
 
     private static void example() {
-        // <example>
         try (Suanpan suanpan = Suanpan.open(new SuanpanContext())) {
+            // <example>
             suanpan.execute(Command.of(Operation.OPEN_ACCOUNT).id(1).ledger(156).code(1001).build());
             suanpan.execute(Command.of(Operation.OPEN_ACCOUNT).id(2).ledger(156).code(2001).build());
             Result paid = suanpan.execute(Command.of(Operation.TRANSFER).id(7)
                 .debitAccountId(1).creditAccountId(2).amount(9_940).ledger(156).code(1).build());
             System.out.println(paid.code().text() + ", balance " + paid.credit().creditsPosted());
+            // </example>
         }
-        // </example>
     }
 
     @Test

@@ -25,7 +25,7 @@ class ClusterReportTest {
             reports.add(parts[0].equals("-") ? MemberReport.silent(NODE, NodeClient.DOWN) : MemberReport.read(NODE,
                 """
                     {"member":%d,"role":"%s","term":%s,"has_leader":true,"sequence":%s,"digest":"%s","lag_bytes":0,"journal_sequence":%s,\
-                    "snapshots":1,"durability":"cluster"%s}
+                    "snapshots":1,"rules":8,"newest_rules":8,"durability":"cluster"%s}
                     """.formatted(reports.size(), parts[0], parts[1], parts[2], parts[3], parts[2],
                     parts.length > 4 ? ",\"member_list\":\"" + parts[4] + "\",\"lineage\":\"" + parts[5] + '"' : "")));
         }
@@ -67,7 +67,7 @@ class ClusterReportTest {
         assertFalse(same.text().contains("durability"), same.text());
         final MemberReport forcing = MemberReport.read(NODE, """
             {"member":2,"role":"follower","term":3,"has_leader":true,"sequence":7,"digest":"aa","lag_bytes":0,"journal_sequence":7,\
-            "snapshots":1,"durability":"cluster+disk"}""");
+            "snapshots":1,"rules":8,"newest_rules":8,"durability":"cluster+disk"}""");
         final String text = new ClusterReport(List.of(same.nodes().get(0), same.nodes().get(1), forcing)).text();
         assertTrue(text.contains("The members differ in cluster.durability"), text);
     }

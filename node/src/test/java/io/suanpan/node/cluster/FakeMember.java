@@ -58,7 +58,7 @@ final class FakeMember implements AutoCloseable {
         }
         answer(exchange, 200, """
             {"member":%d,"role":"%s","term":%d,"has_leader":true,"sequence":7,"digest":"aa","lag_bytes":0,"journal_sequence":7,\
-            "snapshots":%d,"durability":"cluster"%s}
+            "snapshots":%d,"rules":8,"newest_rules":8,"durability":"cluster"%s}
             """.formatted(id, leads ? "leader" : "follower", term, snapshots.get(),
             obstacle == null ? "" : ",\"obstacle\":\"" + obstacle + '"'));
     }

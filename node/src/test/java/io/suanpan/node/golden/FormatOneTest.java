@@ -99,6 +99,8 @@ class FormatOneTest {
         DataDirectory.delete(data.path("copy/history"));
         data.run(0, "history rebuild --config @suanpan.conf --data @copy --archive @archive");
         try (NodeEngine node = data.opening("copy").open()) {
+            assertTrue(node.engine().isAwaitingOpening());
+            node.engine().openBooks();
             data.books(node).requireWhole();
         }
         data.run(0, "journal archive --data @new --to @archive"); // stops at the first file that is not closed

@@ -42,6 +42,10 @@ class FormatTwoTest {
     @MethodSource(Release.WITHOUT_MIGRATION)
     void shouldKnowPaymentsAndReferencesThatOnlyTheHistoryHas(final Release release) throws Exception {
         final ReleasedData data = ReleasedData.unpack(release.commit(), "standalone", home);
+        if (release.commit().equals(ReleasedData.FORMAT_2)) { // later books can have wrong hashes, see WrongHashesTest
+            assertTrue(data.run(1, "migrate --data @data --to @new").contains("needs no migration"));
+            assertFalse(data.path("new").toFile().exists());
+        }
         try (NodeEngine node = data.opening("data").takingSnapshots().open()) {
             assertEquals(RulesVersion.NEWEST, node.engine().status().ledger().rules());
             assertTrue(node.history().durable() - node.snapshot().transfers() > data.lines("retries.ndjson").size());
@@ -53,10 +57,6 @@ class FormatTwoTest {
         ReleasedJournal.requireAudit(data, JOURNAL);
         ReleasedJournal.requireExports(data, JOURNAL);
         ReleasedJournal.requireResults(data, new JournalFiles(data.path("data"), List.of(data.path("archive")), 0));
-        if (release.commit().equals(ReleasedData.FORMAT_2)) { // later books can have wrong hashes, see WrongHashesTest
-            assertTrue(data.run(1, "migrate --data @data --to @new").contains("needs no migration"));
-            assertFalse(data.path("new").toFile().exists());
-        }
     }
 
     static List<Release> withRestartPoints() {

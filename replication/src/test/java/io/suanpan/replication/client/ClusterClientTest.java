@@ -344,7 +344,7 @@ class ClusterClientTest {
         cluster.principal = Principal.of(1, Role.TRANSACT);
         open();
         final Answer paid = submit(transfers(10, 1));
-        final Answer refused = submit(dayCut(100));
+        final Answer refused = submit(dayCut(2));
         final Answer paidAfter = submit(transfers(11, 1));
         work();
         for (int i = 1; i < cluster.sent.size(); i++) {
@@ -361,7 +361,7 @@ class ClusterClientTest {
     @Test
     void shouldNotGuessWhatBecameOfADayCutThatWasSentTwice() {
         open();
-        final Answer cut = submit(dayCut(100));
+        final Answer cut = submit(dayCut(2));
         work();
         cluster.apply(1);
         cluster.session().elect(1);
@@ -369,7 +369,7 @@ class ClusterClientTest {
         cluster.applyAndAnswer(2);
         work();
         assertInstanceOf(DeadlineException.class, cut.unknown());
-        final Answer again = submit(dayCut(100));
+        final Answer again = submit(dayCut(2));
         work();
         cluster.applyAndAnswer(3);
         work();
