@@ -27,6 +27,7 @@ import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.golden.ReleasedData;
+import io.suanpan.settings.SettingsException;
 import io.suanpan.snapshot.SnapshotContext;
 import io.suanpan.snapshot.Snapshotter;
 import io.suanpan.snapshot.file.SnapshotCatalog;
@@ -166,12 +167,52 @@ class LateHistoryTest {
     }
 
     @Test
-    void shouldGiveRestoredBooksAHistoryOnlyAfterTheirOpening() throws Exception {
+    void shouldGiveRestoredBooksAHistoryBeforeTheyPay() throws Exception {
         runBare(RulesVersion.V7, true, LateHistoryTest::payBeyondMemory);
         RestoreMark.put(data());
-        run("", Suanpan::openBooks);
-        assertFalse(Files.exists(data().resolve("history")));
-        run("", suanpan -> Orders.requireKnown(suanpan, Orders.order(2)));
+        run("", suanpan -> {
+            suanpan.openBooks();
+            Orders.requireKnown(suanpan, Orders.order(2));
+        });
+    }
+
+    /** The first journal file is only in the node's own archive. Each backup gets all that a start or a restore has learned. */
+    @Test
+    void shouldLearnFromItsOwnArchiveAndRestoreTheBackupsBeforeAndAfter() throws Exception {
+        final ReleasedData files = new ReleasedData(home);
+        final String archiving = "journal { archive-to = \"" + home.resolve("archive") + "\", roll-bytes = 64 KiB }\n";
+        Files.writeString(home.resolve("conf"), SETTINGS + archiving);
+        writeWithoutHistory(RulesVersion.V7);
+        run("history.enabled = false", suanpan -> {});
+        new SnapshotCatalog(data()).retire(1);
+        files.run(0, "journal archive --data @data --to @archive");
+        assertTrue(JournalFiles.of(data()).list().get(0).firstSequence() > 1);
+        files.run(0, "backup --config @conf --data @data --to @before");
+
+        run(archiving, suanpan -> {
+            files.run(0, "backup --config @conf --data @data --to @after");
+            Orders.requireKnown(suanpan, Orders.order(1));
+            Orders.pay(suanpan, 100_001, 200_000);
+        });
+
+        files.run(0, "journal archive --data @data --to @archive --keep");
+        for (final String restore : List.of("before", "after --without-archive")) {
+            files.run(0, "restore --config @conf --data @restored --from @" + restore);
+            try (NodeEngine node = new EngineOpening(NodeSettings.parse(SETTINGS)).keptIn(home.resolve("restored"), Durability.PROCESS)
+                .open()) {
+                assertFalse(node.history().lacksReferences(), restore);
+                node.engine().openBooks();
+                Orders.requireKnown(node.engine(), Orders.order(1));
+            }
+            IoUtil.delete(home.resolve("restored").toFile(), false);
+        }
+    }
+
+    @Test
+    void shouldRefuseNewBooksThatForgetAlsoWithAnEmptyArchive() throws IOException {
+        final EngineOpening opening = new EngineOpening(NodeSettings.parse(SETTINGS + TABLES + "history.enabled = false"))
+            .keptIn(data(), Durability.PROCESS).archives(List.of(Files.createDirectory(home.resolve("archive"))));
+        assertThrows(SettingsException.class, opening::open);
     }
 
     @Test

@@ -309,6 +309,20 @@ final class LostPartTest {
         refuse(2, events.get(0), "a backup on which no node has run");
     }
 
+    @Test
+    void shouldBoundADayCutThatAPersonHasWritten() throws IOException {
+        begin();
+        backUp();
+        stop();
+        final String line = "{'request':{'op':'day_cut','book_date':'2024-04-03'%s},"
+            + "'answer':{'result':'ok','timestamp':'2024-03-04T16:00:00Z'}}";
+        Files.writeString(home.resolve("requests"), line.formatted("").replace('\'', '"'));
+        operator.run(1, RESTORE + "--requests @requests", "book_date_too_far");
+
+        Files.writeString(home.resolve("requests"), line.formatted(",'flags':['far_ahead']").replace('\'', '"'));
+        restore("--requests @requests");
+    }
+
     /** The references of a batch move its later commands by some nanoseconds, so the hold now expires between other payments. */
     @Test
     void shouldTakeRetriesScheduledCutsAndAnExpiryWithinABatch() throws IOException {

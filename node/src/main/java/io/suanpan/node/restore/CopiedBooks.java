@@ -35,6 +35,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
@@ -51,8 +52,15 @@ abstract class CopiedBooks implements RestoredBooks, AutoCloseable {
         this.schedule = settings.dayCut();
     }
 
-    static CopiedBooks in(final NodeSettings settings, final Path data) {
-        return new ClusterFiles(data).exist() ? new OfMember(settings, data) : new OfStandalone(settings, data);
+    /** The archive is null if there is none. Later commands can need a history that the backup did not have yet. */
+    static CopiedBooks in(final NodeSettings settings, final Path data, final Path archive, final boolean hasLaterCommands) {
+        if (new ClusterFiles(data).exist()) {
+            return new OfMember(settings, data);
+        }
+        if (hasLaterCommands && !settings.refusesHistory() && !settings.ledger(JournaledParameters.read(data)).remembersAll()) {
+            HistoryRecovery.prepare(data);
+        }
+        return new OfStandalone(settings, data, HistoryRecovery.archives(data, List.of(), archive));
     }
 
     /** Recovers the ledger as a start would, and so checks all that a start needs. */
@@ -83,6 +91,11 @@ abstract class CopiedBooks implements RestoredBooks, AutoCloseable {
     @Override
     public final long scheduledCutNs(final LocalDate bookDate) {
         return TimeUnit.SECONDS.toNanos(schedule.begin(bookDate).getEpochSecond());
+    }
+
+    @Override
+    public final int maxDaysAhead() {
+        return settings.engine().maxDaysAhead();
     }
 
     abstract Ledger recover(JournalProgress progress) throws IOException;
@@ -124,12 +137,14 @@ abstract class CopiedBooks implements RestoredBooks, AutoCloseable {
     }
 
     private static final class OfStandalone extends CopiedBooks {
+        private final List<Path> archives;
         private ChronicleCommandLog log;
         private LedgerRecovery recovery;
         private CommandApplier applier;
 
-        OfStandalone(final NodeSettings settings, final Path data) {
+        OfStandalone(final NodeSettings settings, final Path data, final List<Path> archives) {
             super(settings, data);
+            this.archives = archives;
         }
 
         @Override
@@ -137,12 +152,12 @@ abstract class CopiedBooks implements RestoredBooks, AutoCloseable {
             final LedgerContext context = settings.ledger(JournaledParameters.read(data)).conclude();
             HeapNeed.require(context, Runtime.getRuntime().maxMemory());
             final SnapshotChoice snapshot = new SnapshotChoice(new SnapshotCatalog(data), context.parameters(), facts -> true);
-            log = ChronicleCommandLog.open(
-                settings.journal().directory(data).durability(Durability.PROCESS).parameters(context.parameters()).progress(progress));
+            log = ChronicleCommandLog.open(settings.journal().directory(data).archives(archives).durability(Durability.PROCESS)
+                .parameters(context.parameters()).progress(progress));
             recovery = new LedgerRecovery(context, log, snapshot::load,
                 !FileLookup.isDirectory(data.resolve(MemberParts.HISTORY))
                     ? null : OwnParts.own(new DiskHistory(EngineOpening.history(settings, context, data)), data));
-            final HistoryRecovery books = new HistoryRecovery(log, JournalFiles.of(data));
+            final HistoryRecovery books = new HistoryRecovery(log, new JournalFiles(data, archives, 0));
             final Ledger ledger = books.recover(recovery);
             if (recovery.history() == null && !books.forgets()) {
                 throw new OpeningException("the backup has no history. Put its directory history back, or use another backup", null);

@@ -127,7 +127,7 @@ public final class Restore {
             Files.delete(copy.resolve(BackupFiles.LIST));
         }
         final long archived = archive == null ? 0 : replayArchive(copy);
-        try (CopiedBooks books = CopiedBooks.in(settings, copy)) {
+        try (CopiedBooks books = CopiedBooks.in(settings, copy, archive, archived > 0 || !lost.isEmpty())) {
             try (ProgressReport report = progress.apply("checking the books")) {
                 books.open(report);
             }

@@ -5,6 +5,7 @@ import io.suanpan.engine.acts.Act;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
@@ -240,6 +241,9 @@ final class LostReplay implements Unanswered.Books {
         commands.askedBy(saved.author() & KeyFrames.KEY);
         for (int i = 0; i < commands.count() && ledger.rules().has(RuleChange.KEYS_AND_BOUNDS); i++) {
             Signatures.sign(commands.buffer(), i << CommandFrame.SHIFT, saved.author());
+        }
+        for (int i = 0; i < commands.count() && saved.source() != Saved.Source.EVENT; i++) { // a person can have written a request
+            DayCuts.bound(commands.buffer(), i << CommandFrame.SHIFT, books.maxDaysAhead(), ledger.rules());
         }
         ResultBatch results = books.apply(commands, saved.commandNs());
         for (int rules = ledger.rules().number() + 1; results == null && RulesVersion.isSupported(rules); rules++) {

@@ -26,4 +26,7 @@ public interface RestoredBooks {
 
     /** Time at which that schedule begins a book date. */
     long scheduledCutNs(LocalDate bookDate);
+
+    /** Bound that the node gives day-cuts. */
+    int maxDaysAhead();
 }

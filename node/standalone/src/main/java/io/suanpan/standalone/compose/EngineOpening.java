@@ -5,7 +5,6 @@ import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.acts.Act;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.TableRows;
-import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.ReplayException;
@@ -226,7 +225,7 @@ public final class EngineOpening {
         if (JournaledParameters.areOmitted(data)) {
             return settings.ledger(journaled).remembersAll(false);
         }
-        if (!journaled.isEmpty() || !archives.isEmpty() || !catalog.list().isEmpty()) {
+        if (!journaled.isEmpty() || !catalog.list().isEmpty() || !new JournalFiles(data, archives, 0).list().isEmpty()) {
             return settings.ledger(journaled);
         }
         if (settings.obstacleToNewBooks() != null) {
@@ -248,6 +247,7 @@ public final class EngineOpening {
         if (fromGenesis && (ledger.remembersAll() || FileLookup.isDirectory(data.resolve("history")))) {
             requireReadableUpTo(catalog.list().stream().mapToLong(CatalogEntry::sequence).max().orElse(0));
         }
+        final List<Path> read = HistoryRecovery.archives(data, archives, settings.archiveTo());
         final boolean isOfMember = sendsNoCommand && MemberMark.refusal(data) != null;
         final JournalTrim trim = takesSnapshots && !isOfMember
             ? new JournalTrim(data, settings, ArchiveIdentity.STANDALONE, () -> catalog.oldestComplete(catalog.list())) : null;
@@ -260,18 +260,21 @@ public final class EngineOpening {
             choice.requireOf(LineageNote.ofData(data).identity(), loaded);
         });
         while (true) {
-            final ChronicleCommandLog log = ChronicleCommandLog.open(isOfMember ? journal(ledger).followingLog() : journal(ledger));
+            final JournalContext journal = journal(ledger).archives(read);
+            final ChronicleCommandLog log = ChronicleCommandLog.open(isOfMember ? journal.followingLog() : journal);
             try {
                 final DiskHistory history = history(ledger, log);
                 opened.set(history);
-                final HistoryRecovery recovery = new HistoryRecovery(log, new JournalFiles(data, archives, 0));
+                final HistoryRecovery recovery = new HistoryRecovery(log, new JournalFiles(data, read, 0));
                 final NodeEngine engine = new NodeEngine(Suanpan.open(context.commandLog(log).history(history).recovery(recovery::recover)),
                     history == null ? ledger : ledger.conclude().remembersAll(true), log, history, choice, snapshotter, trim, data);
                 requireSameBooks(engine, choice);
                 if (!isOfMember) { // these can journal a command
                     closeOrSwitch(engine);
-                    if (history == null && (!recovery.forgets() || getsHistory(engine))) {
-                        prepareHistory(engine, ledger);
+                    if (history == null && (!recovery.forgets() || !(keepsRules || settings.refusesHistory()))) {
+                        engine.close();
+                        fitting(ledger.conclude().remembersAll(true));
+                        HistoryRecovery.prepare(data);
                         return null;
                     }
                     grow(engine, settings.sizes(journaled));
@@ -290,22 +293,6 @@ public final class EngineOpening {
             } catch (final SnapshotException e) {
                 choice.refuse(e);
             }
-        }
-    }
-
-    /** Restored books wait, so that lost commands are sent again under their own rules. */
-    private boolean getsHistory(final NodeEngine engine) {
-        return !keepsRules && !settings.refusesHistory() && !engine.engine().isAwaitingOpening();
-    }
-
-    /** Closes the engine. The directory of the history marks its beginning, which no setting undoes. */
-    private void prepareHistory(final NodeEngine engine, final LedgerContext ledger) {
-        engine.close();
-        fitting(ledger.conclude().remembersAll(true));
-        try {
-            DurableFiles.createDirectories(data.resolve("history"));
-        } catch (final IOException e) {
-            throw new UncheckedIOException("cannot begin a history in " + data, e);
         }
     }
 
@@ -397,7 +384,7 @@ public final class EngineOpening {
     }
 
     private JournalContext journal(final LedgerContext ledger) {
-        return settings.journal().directory(data).archives(archives).durability(durability)
+        return settings.journal().directory(data).durability(durability)
             .parameters(JournaledParameters.areOmitted(data) ? new TreeMap<>() : ledger.parameters())
             .closeAfterMs(takesSnapshots ? settings.archiveAfterMs() : 0).progress(progress);
     }

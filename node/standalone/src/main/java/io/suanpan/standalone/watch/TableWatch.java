@@ -1,5 +1,6 @@
 package io.suanpan.standalone.watch;
 
+import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.ring.LedgerProgress;
@@ -19,6 +20,7 @@ final class TableWatch {
     private final boolean remembersAll;
     private final Consumer<String> warnings;
     private final Set<LedgerTable> warned = EnumSet.noneOf(LedgerTable.class);
+    private boolean hasWarnedOfDate;
 
     /**
      * Watches a ledger.
@@ -37,6 +39,10 @@ final class TableWatch {
      * @param reading progress of the ledger
      */
     void look(final LedgerProgress.Reading reading) {
+        if (reading.bookDate() == 0 && reading.used().of(LedgerTable.VELOCITIES) > 0 && !hasWarnedOfDate) {
+            hasWarnedOfDate = true;
+            warnings.accept("DAILY LIMITS NEVER START AGAIN, because " + DayCuts.NO_DATE);
+        }
         for (final LedgerTable table : LedgerTable.values()) {
             final int size = reading.sizes().of(table);
             final int used = reading.used().of(table);

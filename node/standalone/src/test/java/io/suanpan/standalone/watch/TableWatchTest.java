@@ -1,6 +1,7 @@
 package io.suanpan.standalone.watch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.RulesVersion;
@@ -37,6 +38,14 @@ class TableWatchTest {
         look(LedgerTable.ACCOUNTS, 20_000, 16_000, 2);
         look(LedgerTable.ACCOUNTS, 20_000, 15_500, 2);
         look(LedgerTable.ACCOUNTS, 20_000, 16_000, 2);
+    }
+
+    @Test
+    void shouldWarnOnceOfDailyLimitsWithoutADate() {
+        look(LedgerTable.VELOCITIES, 1_000, 0, 0);
+        look(LedgerTable.VELOCITIES, 1_000, 1, 1);
+        look(LedgerTable.VELOCITIES, 1_000, 2, 1);
+        assertTrue(warnings.get(0).contains("day-cut.at"), warnings::toString);
     }
 
     /** Tables that overwrite their oldest rows are full most of the time. */
