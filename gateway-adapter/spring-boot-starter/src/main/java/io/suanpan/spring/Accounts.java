@@ -10,6 +10,7 @@ import io.suanpan.client.Request;
 import io.suanpan.client.Statement;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.client.Subject;
+import io.suanpan.client.Transfer;
 import io.suanpan.client.UnansweredException;
 import java.util.Arrays;
 import java.util.Collections;
@@ -27,7 +28,10 @@ import org.slf4j.LoggerFactory;
 /** Opens and reads the accounts of wallets. Thread-safe. */
 final class Accounts {
     private static final int MAX_LABELLED = 100_000;
+    private static final int FIRST_PAGE = 8;
     private static final int PAGE = 500;
+    /** First 48 bits of the id of each opening balance. */
+    private static final long OPENING_ID = 0x09E7_BA1A_0000L;
     private static final Logger LOG = LoggerFactory.getLogger(Accounts.class);
 
     private final SuanpanClient client;
@@ -116,10 +120,7 @@ final class Accounts {
         if (both.contains(null)) {
             throw new IllegalStateException("the ledger has no wallet " + wallet + "; check suanpan.addresses");
         }
-        final Account main = both.get(0);
-        final Account frozen = both.get(1);
-        return new WalletBalance(main.creditsPosted() - main.debitsPosted(), main.available().orElse(Long.MAX_VALUE),
-            frozen.creditsPosted() - frozen.debitsPosted(), main.version() + frozen.version());
+        return balanceOf(both.get(0), both.get(1));
     }
 
     /** Reads both accounts of each wallet; null = it is not open. */
@@ -128,21 +129,35 @@ final class Accounts {
             .readAll(wallets.stream().flatMapToLong(wallet -> LongStream.of(wallet.accountId(), wallet.frozenAccountId())).toArray()));
     }
 
+    /** Balance of a wallet from its two accounts; null = that one is not open. */
+    static WalletBalance balanceOf(final Account main, final Account frozen) {
+        return new WalletBalance(posted(main), main == null ? 0 : main.available().orElse(Long.MAX_VALUE), posted(frozen),
+            (main == null ? 0 : main.version()) + (frozen == null ? 0 : frozen.version()));
+    }
+
     /** Balance of an account, which can be null. */
     static long posted(final Account account) {
         return account == null ? 0 : account.creditsPosted() - account.debitsPosted();
     }
 
-    /** Whether an account has had a balance after any posting that the node knows. */
-    boolean hasHad(final long accountId, final LongPredicate isBalance) {
-        for (Statement next = Statement.of(accountId).newestFirst().limit(PAGE); next != null;) {
+    /** Whether an account has had a balance after any posting; also true if the node no longer knows all of them. */
+    boolean mayHaveHad(final long accountId, final LongPredicate isBalance) {
+        for (Statement next = Statement.of(accountId).newestFirst().limit(FIRST_PAGE); next != null;) {
             final Statement.Page page = read(next);
-            if (page != null && page.rows().stream().anyMatch(row -> isBalance.test(row.creditsPosted() - row.debitsPosted()))) {
+            if (page != null && (page.truncatedAtNs() != 0
+                || page.rows().stream().anyMatch(row -> isBalance.test(row.creditsPosted() - row.debitsPosted())))) {
                 return true;
             }
-            next = page == null ? null : page.next();
+            next = page == null || page.next() == null ? null : page.next().limit(PAGE);
         }
         return false;
+    }
+
+    /** Posting by which an import has given a wallet all its money, with the frozen part as user data; null = there is none. */
+    Transfer opening(final Wallet wallet) {
+        final Statement.Page page = read(Statement.of(wallet.accountId()).limit(1));
+        final Transfer first = page == null || page.rows().isEmpty() ? null : page.rows().get(0);
+        return first != null && first.id().getMostSignificantBits() >>> Short.SIZE == OPENING_ID ? first : null;
     }
 
     /** Refuses one cluster of a set. */

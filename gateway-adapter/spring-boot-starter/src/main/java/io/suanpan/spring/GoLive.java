@@ -39,8 +39,8 @@ import org.springframework.transaction.TransactionException;
 public final class GoLive implements AutoCloseable {
     static final String IS_DONE = "the mode is done: the tables are only for display, so there is nothing to compare and no way back";
     static final String AFTER_LOSS = "If the ledger has lost payments, the wallet tables are the complete side. Start an instance with "
-        + "suanpan.mode=shadow and suanpan.switch-back-unchecked=true. Then empty suanpan_books, restart all instances, and call "
-        + "GoLive.cureAll()";
+        + "suanpan.mode=shadow and suanpan.switch-back-unchecked=true. Then delete row 1 of suanpan_books, restart all instances, and "
+        + "call GoLive.cureAll()";
     private static final Logger LOG = LoggerFactory.getLogger(GoLive.class);
     private static final long WORK_MS = 200;
     private static final int PAUSE_TRIES = 5;

@@ -369,7 +369,7 @@ final class Outbox implements AutoCloseable {
     private void sweepAndLog() {
         if (client.stopReason() != null && !hasToldStop) {
             hasToldStop = true;
-            LOG.error("THE WALLETS HAVE STOPPED: {}. If an operator has accepted the loss, delete the row of suanpan_books, and restart the"
+            LOG.error("THE WALLETS HAVE STOPPED: {}. If an operator has accepted the loss, delete row 1 of suanpan_books, and restart the"
                 + " application", client.stopReason());
         }
         try {

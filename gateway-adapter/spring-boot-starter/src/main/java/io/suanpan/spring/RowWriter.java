@@ -32,8 +32,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * Copies balances into the application's own wallet tables. Any thread marks wallets; the thread of the outbox writes
  * them. So many payments to one wallet become one update, and no payment waits for the lock of that row.
  *
- * <p>A row with money and without a version is not a copy yet, and can be the only record of that money. It is overwritten only if the
- * ledger has had its amounts, as after an import.
+ * <p>A row can be the only record of its money. So it is overwritten only if its amounts are the ledger's: see {@link Row#isOfLedger}.
  */
 final class RowWriter {
     private static final int MAX_MARKED = 1_000_000;
@@ -47,6 +46,8 @@ final class RowWriter {
 
     /** Whether somebody else keeps the rows. */
     volatile boolean isOff;
+    /** Whether going live has compared all rows with the ledger. They are copies then, also without a version. */
+    volatile boolean hasGoneLive;
     final Accounts accounts;
     private final JdbcTemplate jdbc;
     private final TransactionTemplate transaction;
@@ -59,7 +60,7 @@ final class RowWriter {
     /** Faults that were logged. Each stands for one row with its amounts, so the ledger is searched once for them. */
     private final Set<String> refused = new HashSet<>();
     private boolean isFailing;
-    private boolean hasWarnedOfOwner;
+    private volatile boolean hasWarnedOfOwner;
 
     RowWriter(final Accounts accounts, final JdbcTemplate jdbc, final TransactionTemplate transaction,
         final List<SuanpanProperties.Rows> tables) {
@@ -72,7 +73,7 @@ final class RowWriter {
     }
 
     /**
-     * Stops the start if a row has money that the ledger has never had. The work is bounded. Rows that it leaves out are checked when their
+     * Stops the start if the amounts of a row are not the ledger's. The work is bounded. Rows that it leaves out are checked when their
      * wallets are opened, and before they are written.
      *
      * @param ledgers gives the ledger of a wallet
@@ -80,7 +81,7 @@ final class RowWriter {
     void requireImported(final Function<Wallet, Accounts> ledgers) {
         for (final Target target : isOff ? Collections.<Target>emptyList() : targets) {
             try {
-                target.newest().stream().collect(Collectors.groupingBy(row -> ledgers.apply(row.wallet))).forEach(RowWriter::requireHad);
+                target.newest().stream().collect(Collectors.groupingBy(row -> ledgers.apply(row.wallet))).forEach(RowWriter::requireOwn);
             } catch (final DataAccessException | OutcomeUnknownException e) {
                 LOG.info("The rows of {} are checked only when their wallets are used: {}", target.table, e.getMessage());
             }
@@ -90,9 +91,8 @@ final class RowWriter {
     /** Refuses a wallet without postings whose row has money. Its first posting would stop an import. */
     void requireNoMoney(final Wallet wallet) {
         for (final Target target : targets) {
-            final List<Uncopied> rows = !isOff && target.has(wallet) ? target.uncopied(wallet) : Collections.emptyList();
-            if (!rows.isEmpty()) {
-                requireHad(accounts, rows);
+            if (!isOff && target.has(wallet)) {
+                requireOwn(accounts, target.rows(wallet).stream().filter(row -> !row.isEmpty()).collect(Collectors.toList()));
             }
         }
     }
@@ -164,32 +164,29 @@ final class RowWriter {
     }
 
     private void write(final Target target, final Wallet wallet, final WalletBalance balance) {
-        if (transaction.execute(status -> target.write(wallet, balance, BigDecimal.ZERO, BigDecimal.ZERO)) > 0) {
-            return;
-        }
-        for (final Uncopied row : target.uncopied(wallet)) {
-            if (refused.contains(row.toString())) {
+        for (final Row row : target.rows(wallet)) {
+            if (row.version > balance.version() || (row.version >= 0 && refused.contains(row.toString()))) {
                 continue;
             }
-            if (row.isNow(balance.balance(), balance.frozen()) || row.wasEver(accounts)) {
-                transaction.executeWithoutResult(status -> target.write(wallet, balance, row.balance, row.frozen));
-            } else {
+            if (!row.isOfLedger(accounts, balance)) {
                 if (refused.size() == MAX_REFUSED) {
                     refused.clear();
                 }
                 refused.add(row.toString());
                 LOG.error("{}", row.fault());
+            } else if (row.version < balance.version()) {
+                transaction.executeWithoutResult(status -> target.write(row, balance));
             }
         }
     }
 
-    private static void requireHad(final Accounts ledger, final List<Uncopied> rows) {
+    private static void requireOwn(final Accounts ledger, final List<Row> rows) {
         for (int from = 0; from < rows.size(); from += PAGE) {
-            final List<Uncopied> page = rows.subList(from, Math.min(rows.size(), from + PAGE));
+            final List<Row> page = rows.subList(from, Math.min(rows.size(), from + PAGE));
             final List<Account> found = ledger.both(page.stream().map(row -> row.wallet).collect(Collectors.toList()));
             for (int i = 0; i < page.size(); i++) {
-                final Uncopied row = page.get(i);
-                if (!row.isNow(Accounts.posted(found.get(2 * i)), Accounts.posted(found.get(2 * i + 1))) && !row.wasEver(ledger)) {
+                final Row row = page.get(i);
+                if (!row.isOfLedger(ledger, Accounts.balanceOf(found.get(2 * i), found.get(2 * i + 1)))) {
                     throw new IllegalStateException(row.fault());
                 }
             }
@@ -208,33 +205,69 @@ final class RowWriter {
         }
     }
 
-    /** Row with money and without a version. Its amounts are in the unit of its table. */
-    private static final class Uncopied {
+    /** Row of a wallet. Its amounts are in the unit of its table. */
+    private final class Row {
         private final Target target;
         private final Wallet wallet;
         private final BigDecimal balance;
         private final BigDecimal frozen;
+        private final long version;
 
-        Uncopied(final Target target, final Wallet wallet, final BigDecimal balance, final BigDecimal frozen) {
+        Row(final Target target, final Wallet wallet, final BigDecimal balance, final BigDecimal frozen, final long version) {
             this.target = target;
             this.wallet = wallet;
             this.balance = balance;
             this.frozen = frozen;
+            this.version = version;
         }
 
-        boolean isNow(final long ofLedger, final long frozenInLedger) {
+        boolean isEmpty() {
+            return has(0, 0);
+        }
+
+        /**
+         * Whether the row has the present amounts of its wallet, or older ones. Without a version, these must be the opening balance,
+         * which is 0 if no import has booked one. A version proves nothing alone: it can be the table's own lock, and SQL can change a
+         * copy. So the statement must have the amounts too.
+         */
+        boolean isOfLedger(final Accounts ledger, final WalletBalance now) {
+            if (version < 0 || has(now.balance(), now.frozen())) {
+                return true;
+            }
+            if (version >= now.version()) {
+                return false;
+            }
+            final boolean isCopy = version > 0 || hasGoneLive;
+            try {
+                return isCopy ? wasEver(ledger, now) : isOpening(ledger.opening(wallet));
+            } catch (final OutcomeUnknownException e) {
+                if (isCopy || isEmpty()) { // not each key gets statements
+                    return true;
+                }
+                throw e;
+            }
+        }
+
+        private boolean isOpening(final Transfer opening) {
+            return opening == null ? isEmpty() : has(opening.amount() - opening.userData64(), opening.userData64());
+        }
+
+        private boolean wasEver(final Accounts ledger, final WalletBalance now) {
+            return (is(balance, now.balance()) || (balance.signum() == 0 && ledger.opening(wallet) == null)
+                || ledger.mayHaveHad(wallet.accountId(), had -> is(balance, had)))
+                && (is(frozen, now.frozen()) || frozen.signum() == 0
+                    || ledger.mayHaveHad(wallet.frozenAccountId(), had -> is(frozen, had)));
+        }
+
+        private boolean has(final long ofLedger, final long frozenInLedger) {
             return is(balance, ofLedger) && is(frozen, frozenInLedger);
         }
 
-        boolean wasEver(final Accounts ledger) {
-            return (balance.signum() == 0 || ledger.hasHad(wallet.accountId(), had -> is(balance, had)))
-                && (frozen.signum() == 0 || ledger.hasHad(wallet.frozenAccountId(), had -> is(frozen, had)));
-        }
-
         String fault() {
-            return "suanpan.rows: " + this + ", which the ledger has never had, so the starter does not overwrite that row. First import "
-                + "the table with suanpan.import.query, or go live with suanpan.mode=shadow. Only if the ledger is right, for example "
-                + "after a restore, set " + target.versionColumn + " to -1 in such rows";
+            return "suanpan.rows: " + this + ", which is neither its opening balance nor a copy from the ledger, so the starter does not "
+                + "overwrite that row. First import the table with suanpan.import.query, or go live with suanpan.mode=shadow. No other "
+                + "code may write its amounts or " + target.versionColumn + ". Only if the ledger is right, for example after a restore, "
+                + "set " + target.versionColumn + " to -1 in such rows";
         }
 
         @Override
@@ -253,8 +286,9 @@ final class RowWriter {
         private final String table;
         private final String ownerColumn;
         private final String versionColumn;
-        /** Query for the rows with money and without a version. */
-        private final String selectUncopied;
+        private final String select;
+        /** Condition for the rows with money and without a version. */
+        private final String isUncopied;
         private final int kind;
         private final Currency currency;
         private final boolean isDecimal;
@@ -275,10 +309,10 @@ final class RowWriter {
             final String version = "COALESCE(" + versionColumn + ", 0)";
             final String balance = "COALESCE(" + rows.getBalanceColumn() + ", 0)";
             final String frozen = "COALESCE(" + rows.getFrozenColumn() + ", 0)";
-            selectUncopied = "SELECT " + String.join(", ", ownerColumn, balance, frozen) + " FROM " + table + " WHERE " + version
-                + " = 0 AND (" + balance + " <> 0 OR " + frozen + " <> 0)";
+            select = "SELECT " + String.join(", ", ownerColumn, balance, frozen, version) + " FROM " + table;
+            isUncopied = version + " = 0 AND (" + balance + " <> 0 OR " + frozen + " <> 0)";
             update = "UPDATE " + table + " SET " + rows.getBalanceColumn() + " = ?, " + rows.getFrozenColumn() + " = ?, " + versionColumn
-                + " = ? WHERE " + ownerColumn + " = ? AND " + version + " < ? AND (" + version + " <> 0 OR (" + balance + " = ? AND "
+                + " = ? WHERE " + ownerColumn + " = ? AND " + version + " < ? AND (" + version + " > ? OR (" + balance + " = ? AND "
                 + frozen + " = ?))";
             final String columns = String.join(", ", rows.getOwnerColumn(), rows.getBalanceColumn(), rows.getFrozenColumn(),
                 rows.getVersionColumn());
@@ -299,25 +333,31 @@ final class RowWriter {
                     && new BigInteger(wallet.owner()).bitLength() < Long.SIZE));
         }
 
-        /** Uncopied rows with the highest owners, because an import has most likely missed the newest. */
-        List<Uncopied> newest() {
+        /** Uncopied rows, and a page of all rows, with the highest owners: an import has most likely missed the newest. */
+        List<Row> newest() {
             final JdbcTemplate impatient = new JdbcTemplate(jdbc.getDataSource());
             impatient.setQueryTimeout(CHECK_S);
-            return uncopied(impatient, " ORDER BY " + ownerColumn + " DESC LIMIT " + CHECKED_ROWS);
-        }
-
-        List<Uncopied> uncopied(final Wallet wallet) {
-            final List<Uncopied> rows = uncopied(jdbc, " AND " + ownerColumn + " = ?", owner(wallet));
-            rows.removeIf(row -> !row.wallet.equals(wallet));
+            final String highest = " ORDER BY " + ownerColumn + " DESC LIMIT ";
+            final List<Row> rows = rows(impatient, " WHERE " + isUncopied + highest + CHECKED_ROWS);
+            rows.addAll(rows(impatient, " WHERE NOT (" + isUncopied + ")" + highest + PAGE));
             return rows;
         }
 
-        private List<Uncopied> uncopied(final JdbcTemplate with, final String rest, final Object... arguments) {
-            final List<Uncopied> rows = new ArrayList<>();
-            with.query(selectUncopied + rest, row -> {
+        /** A collation can ignore case, accents and spaces, and a character set can turn letters into question marks. */
+        List<Row> rows(final Wallet wallet) {
+            final List<Row> rows = rows(jdbc, " WHERE " + ownerColumn + " = ?", owner(wallet));
+            if (rows.removeIf(row -> !row.wallet.equals(wallet)) && rows.isEmpty()) {
+                warnOfSpelling(wallet);
+            }
+            return rows;
+        }
+
+        private List<Row> rows(final JdbcTemplate with, final String rest, final Object... arguments) {
+            final List<Row> rows = new ArrayList<>();
+            with.query(select + rest, row -> {
                 try {
                     final Wallet wallet = new Wallet(Tables.owner(row, 1), kind, currency);
-                    rows.add(new Uncopied(this, wallet, row.getBigDecimal(2), row.getBigDecimal(3)));
+                    rows.add(new Row(this, wallet, row.getBigDecimal(2), row.getBigDecimal(3), row.getLong(4)));
                 } catch (final IllegalArgumentException e) {
                     // No wallet can have this owner, so nothing writes its row.
                 }
@@ -325,26 +365,29 @@ final class RowWriter {
             return rows;
         }
 
-        /** Writes a row that is a copy, or has certain amounts. Returns the number of written rows. */
-        int write(final Wallet wallet, final WalletBalance balance, final BigDecimal knownBalance, final BigDecimal knownFrozen) {
+        /** Writes a row, unless other code has changed its amounts since it was read. */
+        void write(final Row known, final WalletBalance balance) {
+            final Wallet wallet = known.wallet;
             final List<Object> values = new ArrayList<>(Arrays.asList(amount(wallet, balance.balance()), amount(wallet, balance.frozen()),
-                balance.version(), owner(wallet), balance.version(), knownBalance, knownFrozen));
-            // A collation can ignore case, accents and spaces, and a character set can turn letters into question marks.
+                balance.version(), owner(wallet), balance.version(), known.version, known.balance, known.frozen));
             final List<Boolean> matches = similar == null ? Collections.emptyList() : jdbc.query(similar,
                 (row, index) -> wallet.owner().equals(Tables.owner(row, 1)), wallet.owner());
             if (!matches.contains(false)) {
-                return jdbc.update(update, values.toArray());
-            }
-            if (matches.contains(true) && exact != null) {
+                jdbc.update(update, values.toArray());
+            } else if (exact != null) {
                 values.add(String.format(Locale.ROOT, "%X", new BigInteger(1, wallet.owner().getBytes(StandardCharsets.UTF_8))));
-                return jdbc.update(update + exact, values.toArray());
+                jdbc.update(update + exact, values.toArray());
+            } else {
+                warnOfSpelling(wallet);
             }
+        }
+
+        private void warnOfSpelling(final Wallet wallet) {
             if (!hasWarnedOfOwner) {
                 hasWarnedOfOwner = true;
                 LOG.warn("The row of the wallet {} is not written, because the database finds a row with another spelling of its owner",
                     wallet);
             }
-            return 0;
         }
 
         private Object owner(final Wallet wallet) {

@@ -124,6 +124,7 @@ final class Sides {
             LOG.info("The wallets are in the mode {}", mode.text());
             counters.isShadow = mode == WalletMode.SHADOW;
             counters.mode = mode.ordinal();
+            outbox.rows.hasGoneLive = mode == WalletMode.DONE;
             outbox.rows.isOff = mode != WalletMode.DONE;
             noticed = mode;
         }

@@ -166,7 +166,7 @@ class ClusterWalletsTest {
             final JdbcTemplate jdbc = new JdbcTemplate(pool);
             jdbc.execute("CREATE TABLE wallet (id VARCHAR(20) PRIMARY KEY, balance BIGINT, frozen BIGINT, suanpan_version BIGINT)");
             jdbc.update("INSERT INTO wallet VALUES ('alice', 5, 0, 0), ('bob', 0, 0, 0), ('shop', 0, 0, 0)");
-            assertTrue(assertThrows(IllegalStateException.class, () -> start(pool, properties)).getMessage().contains("never had"));
+            assertTrue(assertThrows(IllegalStateException.class, () -> start(pool, properties)).getMessage().contains("nor a copy"));
             jdbc.update("UPDATE wallet SET balance = 0");
             try (AnnotationConfigApplicationContext spring = start(pool, properties)) {
                 final WalletOperations wallets = spring.getBean(WalletOperations.class);

@@ -107,22 +107,30 @@ class OutboxTest extends WalletFixture {
     }
 
     @Test
-    void shouldOverwriteOnlyMoneyThatTheLedgerHasHad() {
+    void shouldOverwriteOnlyAmountsOfTheLedger() {
         jdbc.update("UPDATE wallet SET balance = 1, frozen = 0.50");
         pay("A", 10);
         sweep();
         assertEquals("1.00 0.50", row());
         assertTrue(assertThrows(IllegalStateException.class, () -> outbox.rows.requireImported(wallet -> outbox.rows.accounts))
             .getMessage().contains("0.50 frozen in wallet"));
-        jdbc.update("UPDATE wallet SET frozen = 0");
+        jdbc.update("UPDATE wallet SET frozen = 0"); // the amount of a top-up, which is no import
+        wallets.balance(user);
+        sweep();
+        assertEquals("1.00 0.00", row());
+        jdbc.update("UPDATE wallet SET balance = 0");
         outbox.rows.requireImported(wallet -> outbox.rows.accounts);
         pay("B", 10);
         sweep();
         assertEquals("0.80 0.00", row());
-        jdbc.update("UPDATE wallet SET balance = 15, suanpan_version = -1");
+        jdbc.update("UPDATE wallet SET balance = 15"); // other code changes a copy
+        pay("C", 10);
+        sweep();
+        assertEquals("15.00 0.00", row());
+        jdbc.update("UPDATE wallet SET suanpan_version = -1");
         wallets.balance(user);
         sweep();
-        assertEquals("0.80 0.00", row());
+        assertEquals("0.70 0.00", row());
     }
 
     /** The node has started in an empty directory, and the application has started again too. */

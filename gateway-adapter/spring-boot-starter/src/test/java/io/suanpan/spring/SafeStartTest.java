@@ -67,6 +67,30 @@ class SafeStartTest {
     }
 
     @Test
+    void shouldTakeNoVersionAndNoPastBalanceForAnImport() {
+        try (AnnotationConfigApplicationContext spring = start(Map.of())) {
+            final WalletOperations wallets = spring.getBean(WalletOperations.class);
+            wallets.credit("T", wallets.open("7", Wallet.USER, "CNY"), Amount.minor(10_000));
+            wallets.debit("A", wallets.open("7", Wallet.USER, "CNY"), Amount.minor(3_000));
+        }
+        for (final String row : List.of("'7', 10000, 0, NULL", "'7', 88800, 0, 1", "'7', 10000, 0, 9", "'8', 88800, 0, 1")) {
+            jdbc.update("INSERT INTO pay_wallet VALUES (" + row + ")");
+            assertRefused(() -> start(Map.of()), "neither its opening balance nor a copy");
+            jdbc.update("DELETE FROM pay_wallet");
+        }
+        jdbc.update("INSERT INTO pay_wallet VALUES ('7', 10000, 0, 1)"); // a stale copy
+        start(Map.of()).close();
+    }
+
+    @Test
+    void shouldNotGiveBackWhatWasSpentInTheTableAfterItsImport() {
+        jdbc.update("INSERT INTO pay_wallet VALUES ('7', 10000, 0, NULL)");
+        new QueryImport(ledger.client(), pool, "CNY", QUERY).run();
+        jdbc.update("UPDATE pay_wallet SET balance = 0");
+        assertRefused(() -> start(Map.of()), "the balance 0 and 0 frozen");
+    }
+
+    @Test
     void shouldImportOnlyTheOwnersOfAShard() {
         try (TestLedger second = TestLedger.open()) {
             Clusters.create(List.of(ledger.client(), second.client()));
