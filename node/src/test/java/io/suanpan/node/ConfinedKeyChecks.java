@@ -76,7 +76,7 @@ abstract class ConfinedKeyChecks {
         "plain transact no-disputes", "no-scopes transact accounts=100-199", "no-accounts transact scopes=a",
         "blind audit scopes=a");
     /** Routes that show no account, payment or count. */
-    private static final Pattern NEUTRAL = Pattern.compile("/health/.*|/metrics|/openapi.json|/v1/(rules|stop-notice)");
+    private static final Pattern NEUTRAL = Pattern.compile("/health/.*|/metrics|/openapi.json|/v1/(rules|stop-notice|nights)");
     private static final int BATCH = 5_000;
     /** In campaigns, enough to push the first records out of memory. */
     private static final int FILLERS = Campaign.size(BATCH, 350_000);
@@ -225,6 +225,17 @@ abstract class ConfinedKeyChecks {
             assertEquals(403, each.http(texts.get("no-scopes"), "/v1/orders/N/cancel?scope=b", "{}").statusCode());
         }
         assertEquals("ok", send("no-scopes", "account_transfers account_id=101"));
+    }
+
+    @Test
+    @Order(3)
+    void shouldLetAShopOpenNoSourceOfMoney() {
+        final String open = "{\"op\":\"open_account\",\"id\":198,\"ledger\":156,\"code\":1%s}";
+        final String guard = ",\"flags\":[\"debits_must_not_exceed_credits\"]";
+        for (final String more : List.of("", guard + ",\"credit_limit\":1", ",\"flags\":[\"credits_must_not_exceed_debits\"]", guard)) {
+            final String answer = ports.get(0).http(texts.get("scoped"), "/v1/commands", open.formatted(more)).body();
+            assertTrue(answer.contains(more.equals(guard) ? "\"ok\"" : "\"out_of_bounds\""), answer);
+        }
     }
 
     @Test

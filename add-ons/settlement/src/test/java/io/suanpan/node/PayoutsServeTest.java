@@ -70,6 +70,8 @@ class PayoutsServeTest {
                 api.requireDescribed(foreign.startsWith("/") ? LIST + "/{id}" : LIST, "get", get(foreign));
             }
             assertTrue(get("/20261126-22").body().contains("not_found"));
+            assertEquals(List.of(), object(ApiDescription.json(request("/v1/nights").body())).get("nights"));
+            assertTrue(request("/v1/nights").body().matches("(?s).*\"tcp_port\":[1-9].*"), "import needs the port");
             key = unpaid;
             assertEquals(List.of(), ids("?account_id=23"));
             key = ofScope;

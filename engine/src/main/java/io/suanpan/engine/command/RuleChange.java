@@ -141,7 +141,9 @@ public enum RuleChange {
     /** A day-cut from a direct client of a cluster has the default bound of nodes, not one of a year. */
     CLUSTER_BOUNDS_DAY_CUT(8),
     /** A key that names accounts but no scopes cannot tell the ids and order numbers of others from free ones. */
-    NUMBERS_NEED_SCOPES(8);
+    NUMBERS_NEED_SCOPES(8),
+    /** A key that names accounts and scopes opens no account that can be overdrawn. */
+    SHOPS_OPEN_GUARDED(8);
 
     private final int since;
     @SuppressWarnings("ImmutableEnumChecker") // it is immutable, but has no annotation that says so

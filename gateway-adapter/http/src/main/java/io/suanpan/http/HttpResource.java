@@ -14,6 +14,11 @@ public interface HttpResource {
         return CompletableFuture.completedFuture(look());
     }
 
+    /** As {@link #lookLater}, for a restricted key. Most paths refuse such a key before. */
+    default CompletableFuture<HttpAnswer> lookWithinBounds() {
+        return lookLater();
+    }
+
     /**
      * Answers a GET of a path below the resource's. Called on one of the server's threads; must return quickly.
      *

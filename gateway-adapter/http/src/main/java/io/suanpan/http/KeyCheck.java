@@ -30,7 +30,8 @@ final class KeyCheck {
 
     /** Paths that keep a key within its bounds, or that show no account, payment or count. Other paths refuse a key with bounds. */
     private static final Set<String> FOR_BOUNDS = Set.of(Router.COMMANDS, ListPath.ACCOUNTS, ListPath.HOLDS, Summaries.LEDGERS,
-        Summaries.LIMITS, NamePath.PATH, "/metrics", "/v1/key", "/v1/rules", "/v1/stop-notice", SearchPath.ATTEMPTS, SearchPath.OWNERS);
+        Summaries.LIMITS, NamePath.PATH, "/metrics", "/v1/key", "/v1/rules", "/v1/stop-notice", "/v1/nights", SearchPath.ATTEMPTS,
+        SearchPath.OWNERS);
 
     private final Keys keys;
     private final Node node;

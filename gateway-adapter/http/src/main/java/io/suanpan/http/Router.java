@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -169,7 +170,7 @@ final class Router implements Listener.Handler {
             return;
         }
         switch (method) {
-            case "GET", "HEAD" -> resource.lookLater().thenAccept(exchange::send).exceptionally(failure -> {
+            case "GET", "HEAD" -> look(exchange, resource).thenAccept(exchange::send).exceptionally(failure -> {
                 exchange.fail(failure instanceof CompletionException ? failure.getCause() : failure);
                 return null;
             });
@@ -180,6 +181,10 @@ final class Router implements Listener.Handler {
             }
             default -> exchange.problem(Problem.methodNotAllowed(method, READ_METHODS + ", POST"));
         }
+    }
+
+    private CompletableFuture<HttpAnswer> look(final Exchange exchange, final HttpResource resource) {
+        return exchange.key() == null || keys.showsCounts(exchange.key()) ? resource.lookLater() : resource.lookWithinBounds();
     }
 
     /** Answers for a path below that of a resource. Such an answer can be large, so it counts against the limits. */

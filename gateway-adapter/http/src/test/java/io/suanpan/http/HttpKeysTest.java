@@ -137,7 +137,7 @@ class HttpKeysTest {
             "suanpan_rules_version", "suanpan_running", "suanpan_time_seconds"),
             send("GET", "/metrics", null, shop).body().lines().filter(line -> !line.startsWith("#"))
                 .map(line -> line.split("[ {]", 2)[0]).sorted().toList());
-        for (final String path : List.of("trends", "sizes", "snapshots", "cluster", "cluster/members", "standby", "books", "nights")) {
+        for (final String path : List.of("trends", "sizes", "snapshots", "cluster", "cluster/members", "standby", "books")) {
             assertRefused("out_of_bounds", send("GET", "/v1/" + path, null, shop));
         }
         assertTrue(send("GET", "/v1/key", null, shop).body().contains("\"counts_hidden\":true"));

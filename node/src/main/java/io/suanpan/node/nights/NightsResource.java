@@ -12,6 +12,7 @@ import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.host.OwnCommand;
 import io.suanpan.http.ChangeResource;
+import io.suanpan.http.HttpAnswer;
 import io.suanpan.http.HttpContext;
 import io.suanpan.http.RefusedActException;
 import io.suanpan.text.JsonBytes;
@@ -103,12 +104,22 @@ public final class NightsResource extends ChangeResource<List<NightNote>> {
         return "noted";
     }
 
+    /** Verbs find the TCP port here, with any key. The steps have counts of the whole node. */
+    @Override
+    public CompletableFuture<HttpAnswer> lookWithinBounds() {
+        return CompletableFuture.completedFuture(HttpAnswer.of(200, json -> write(json, List.of())));
+    }
+
     @Override
     protected void write(final JsonBytes json) {
+        write(json, node.host().nights());
+    }
+
+    private void write(final JsonBytes json, final List<Night> nights) {
         final int bookDate = node.status().ledger().bookDate();
         json.name("book_date").text(bookDate == 0 ? null : LocalDate.ofEpochDay(bookDate).toString())
             .name("tcp_port").plain(tcpPort.getAsInt()).name("nights").startArray();
-        for (final Night night : node.host().nights()) {
+        for (final Night night : nights) {
             json.startObject().name("book_date").text(LocalDate.ofEpochDay(night.bookDate()).toString());
             for (final NightNote note : night.notes()) {
                 final String step = note.step().text();

@@ -291,9 +291,10 @@ public final class Confinement {
 
     private boolean allowsOpening(final UnsafeBuffer buffer, final int offset) {
         final int flags = CommandFrame.flags(buffer, offset);
+        final boolean isGuarded = (flags & GUARD) != 0 && CommandFrame.creditLimit(buffer, offset) == 0;
         return allowsAccount(CommandFrame.idLo(buffer, offset), CommandFrame.ledger(buffer, offset), CommandFrame.code(buffer, offset))
-            && (((flags & (GUARD | AccountFlags.CLOSED)) == GUARD && CommandFrame.creditLimit(buffer, offset) == 0)
-                || lacks(Bound.GUARDED_ONLY));
+            && ((isGuarded && (flags & AccountFlags.CLOSED) == 0) || lacks(Bound.GUARDED_ONLY))
+            && (isGuarded || !bounds.has(Bound.SCOPES) || !books.rules().has(RuleChange.SHOPS_OPEN_GUARDED) || lacks(Bound.ACCOUNTS));
     }
 
     private boolean allowsRule(final UnsafeBuffer buffer, final int offset) {
