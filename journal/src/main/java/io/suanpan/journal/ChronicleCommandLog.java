@@ -4,6 +4,7 @@ import io.suanpan.engine.JvmFlags;
 import io.suanpan.engine.OwnCaller;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.file.OwnerOnly;
 import io.suanpan.engine.log.CommandLog;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.log.EntryHandler;
@@ -58,6 +59,7 @@ public final class ChronicleCommandLog implements CommandLog {
         }
         final DirectoryLock lock = DirectoryLock.take(context.directory());
         try {
+            OwnerOnly.closeToOthers(context.directory());
             final String refusal = context.followsLog() || context.isMigrating() ? null : MemberMark.refusal(context.directory());
             if (refusal != null) {
                 throw new IllegalStateException(refusal + "Send the commands to the cluster");

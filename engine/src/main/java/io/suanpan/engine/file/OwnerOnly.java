@@ -2,12 +2,13 @@ package io.suanpan.engine.file;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -15,34 +16,45 @@ import java.util.stream.Stream;
 /**
  * Permissions of new files and directories: only their owner can use them, whatever the umask allows. Any thread; waits for the disk.
  *
- * <p>An operator shares a directory by opening it to its group and closing it to others. Below it only the umask decides, because a new
- * file can have another group. The same holds below a closed directory of another user, who must be able to read what root writes there.
- * In a directory with the setgid bit, the group keeps its access.
+ * <p>The one exception is a shared directory, which has the setgid bit and is open only to its group. In it, the group gets what the
+ * umask allows. What root creates belongs to the owner of its directory, so that a service can use it.
  */
 public final class OwnerOnly {
+    private static final String MODE = "unix:mode";
+    private static final String UID = "unix:uid";
+    private static final int OTHERS = 0b000_111;
+    private static final int GROUP = 0b111_000;
+    private static final int GROUP_ENTERS = 0b001_000;
+    private static final int STICKY = 1 << 9;
     private static final int SETGID = 1 << 10;
-    private static final int GROUP_ENTERS = 1 << 3;
-    private static final int OTHERS_ENTER = 1;
-    /** Systems open it to a group without being asked. */
-    private static final Path HOME = Path.of(System.getProperty("user.home"));
+    private static final int ALL_BITS = (1 << 12) - 1;
 
     private OwnerOnly() {}
 
     /** Creates a directory, as {@link Files#createDirectory} does. */
     public static Path createDirectory(final Path directory) throws IOException {
-        return Files.createDirectory(directory, attributes(directory, "rwx"));
+        return handOver(Files.createDirectory(directory, attributes(directory, "rwx")));
     }
 
     /** Creates a directory and its missing parents, as {@link Files#createDirectories} does. */
     public static Path createDirectories(final Path directory) throws IOException {
-        return Files.createDirectories(directory, attributes(directory, "rwx"));
+        if (!FileLookup.isDirectory(directory)) {
+            if (!FileLookup.exists(parent(directory))) {
+                createDirectories(parent(directory));
+            }
+            handOver(Files.createDirectories(directory, attributes(directory, "rwx")));
+        }
+        return directory;
     }
 
-    /** Creates an empty file unless it exists, and returns it. */
+    /** Creates an empty file, and returns it. It replaces a leftover, whose mode would stay. */
     public static Path createFile(final Path file) throws IOException {
         try {
+            if (FileLookup.isRegularFile(file)) {
+                Files.deleteIfExists(file);
+            }
             Files.newByteChannel(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), attributes(file, "rw-")).close();
-            return file;
+            return handOver(file);
         } catch (final NoSuchFileException e) { // the messages of these two have only the path
             throw new NoSuchFileException(file.toString(), null, "its directory does not exist");
         } catch (final AccessDeniedException e) {
@@ -52,49 +64,70 @@ public final class OwnerOnly {
 
     /** Closes a directory that a library has just created, and the directories in it. */
     public static void close(final Path directory) throws IOException {
-        final Set<PosixFilePermission> permissions = permissions(directory, "rwx");
-        if (permissions != null) {
-            try (Stream<Path> all = Files.list(Files.setPosixFilePermissions(directory, permissions))) {
+        if (isUnix(directory)) {
+            final int bits = isShared(parent(directory)) ? OTHERS : GROUP | OTHERS;
+            try (Stream<Path> all = Files.list(remove(directory, bits))) {
                 for (final Path each : all.filter(FileLookup::isDirectory).toList()) {
-                    Files.setPosixFilePermissions(each, permissions);
+                    remove(each, bits);
                 }
             }
         }
     }
 
-    private static FileAttribute<?>[] attributes(final Path path, final String access) throws IOException {
-        final Set<PosixFilePermission> permissions = permissions(path, access);
-        return permissions == null ? new FileAttribute<?>[0] : new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(permissions)};
+    /**
+     * Closes a node's data directory to others, and so also the files that libraries create in it. Its group keeps its access. It leaves
+     * a directory of all users, such as {@code /tmp}, and one whose mode this user may not change, such as the root of a pod's volume.
+     */
+    public static void closeToOthers(final Path directory) {
+        try {
+            if (isUnix(directory) && (mode(directory) & STICKY) == 0) {
+                remove(directory, OTHERS);
+            }
+        } catch (final IOException e) {
+            // Its owner decides. The directories that the node creates in it are closed.
+        }
     }
 
-    /** Null = only the umask decides. */
-    private static Set<PosixFilePermission> permissions(final Path path, final String access) throws IOException {
-        Path parent = path.toAbsolutePath().getParent();
-        if (parent == null || !path.getFileSystem().supportedFileAttributeViews().contains("unix")) {
-            return null;
-        }
-        while (!FileLookup.exists(parent)) {
-            parent = parent.getParent();
-        }
-        if (isShared(parent.toRealPath())) {
-            return null;
-        }
-        return PosixFilePermissions.fromString(access + ((mode(parent) & SETGID) == 0 ? "---" : access) + "---");
+    private static Path remove(final Path path, final int bits) throws IOException {
+        final int mode = mode(path);
+        return (mode & bits) == 0 ? path : Files.setAttribute(path, MODE, mode & ALL_BITS & ~bits);
     }
 
-    /** The nearest directory that others cannot enter decides. */
-    private static boolean isShared(final Path directory) throws IOException {
-        for (Path above = directory; above != null; above = above.getParent()) {
-            final int mode = mode(above);
-            if ((mode & OTHERS_ENTER) == 0) {
-                return ((mode & GROUP_ENTERS) != 0 && !above.equals(HOME))
-                    || !Files.getOwner(above).getName().equals(System.getProperty("user.name"));
+    private static Path handOver(final Path created) throws IOException {
+        if (isUnix(created) && Files.getAttribute(created, UID, LinkOption.NOFOLLOW_LINKS).equals(0)) {
+            final Object owner = Files.getAttribute(parent(created), UID);
+            try {
+                if (!owner.equals(0)) {
+                    Files.setAttribute(created, UID, owner, LinkOption.NOFOLLOW_LINKS);
+                }
+            } catch (final FileSystemException e) {
+                // The root of a container may lack that right. It stays root's alone.
             }
         }
-        return false;
+        return created;
+    }
+
+    private static FileAttribute<?>[] attributes(final Path path, final String access) throws IOException {
+        if (!isUnix(path)) {
+            return new FileAttribute<?>[0];
+        }
+        final String group = isShared(parent(path)) ? access : "---";
+        return new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(access + group + "---"))};
+    }
+
+    private static boolean isShared(final Path directory) throws IOException {
+        return (mode(directory) & (SETGID | GROUP_ENTERS | OTHERS)) == (SETGID | GROUP_ENTERS);
+    }
+
+    private static boolean isUnix(final Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("unix");
+    }
+
+    private static Path parent(final Path path) {
+        return path.toAbsolutePath().getParent();
     }
 
     private static int mode(final Path path) throws IOException {
-        return (Integer) Files.getAttribute(path, "unix:mode");
+        return (Integer) Files.getAttribute(path, MODE);
     }
 }

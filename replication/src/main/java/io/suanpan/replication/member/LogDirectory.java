@@ -3,6 +3,7 @@ package io.suanpan.replication.member;
 import io.aeron.cluster.NodeStateFile;
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
+import io.suanpan.engine.file.OwnerOnly;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.file.Boot;
 import io.suanpan.journal.file.DirectoryLock;
@@ -43,6 +44,7 @@ public final class LogDirectory implements AutoCloseable {
     public LogDirectory(final Path directory) {
         this.directory = directory;
         lock = DirectoryLock.take(directory.resolve(MemberParts.CLUSTER));
+        OwnerOnly.closeToOthers(directory);
         powerFailed = lock.powerMayHaveFailed(Boot.id());
         try {
             if (powerFailed && new ClusterFiles(directory).exist()) {
