@@ -66,7 +66,7 @@ class BankFormsTest extends OnLedger {
         books.pay(1, 101);
         final LocalDate date = books.cut();
         final String message = assertThrows(BadInputException.class, () -> books.settlement().run(date)).getMessage();
-        assertTrue(message.contains("is valid UTF-8") && message.contains("merchants-charset"), message);
+        assertTrue(message.contains("is valid UTF-8") && message.contains("merchants-charset") && message.endsWith("order mark"), message);
 
         final Path list = books.home.resolve("merchants.csv");
         Files.writeString(list, Files.readString(list), Charset.forName(charset));

@@ -86,7 +86,6 @@ public final class InputFile implements Closeable {
         if (isWorkbook(part)) {
             return new InputFile(part.file().toString(), null, new WorkbookRows(part.file(), form), "");
         }
-        requireOneReading(part, form.stated());
         final InputFile text = open(part, form.stated(), "csv");
         return form.widths().isEmpty() ? text : new InputFile(text.name, text.bytes, new FixedRows(text.source, form), text.reading);
     }
@@ -95,9 +94,13 @@ public final class InputFile implements Closeable {
         return part.entry() == null && ZipEntries.names(part.file(), StandardCharsets.UTF_8).contains(WorkbookRows.BOOK);
     }
 
-    /** Most text in UTF-8 is also valid in GBK or a code page, where it has other letters. A pipe can be read only once. */
-    private static void requireOneReading(final Part part, final StatedCharset stated) throws IOException {
-        if (stated.isUnicode() || !FileLookup.isRegularFile(part.file())) {
+    /**
+     * Refuses a text that has other letters in UTF-8 than in its stated charset, and is valid UTF-8. Nobody can tell which are meant. A
+     * pipe can be read only once, and passes.
+     */
+    public static void requireOneReading(final Path file, final StatedCharset stated) throws IOException {
+        final Part part = new Part(file, null);
+        if (stated.isUnicode() || !FileLookup.isRegularFile(file) || isWorkbook(part)) {
             return;
         }
         final Unpacked bytes = Unpacked.open(part, stated.charset(), "csv");
@@ -113,8 +116,8 @@ public final class InputFile implements Closeable {
             return;
         }
         if (!isAscii) {
-            throw new BadInputException(bytes.name() + ": is valid UTF-8, and would have other letters in " + stated.charset().name()
-                + "; save it as UTF-8 with a byte order mark" + (stated.setting().isEmpty() ? "" : ", or " + stated.cure()));
+            throw new BadInputException(bytes.name() + ": is valid UTF-8, but has other letters in " + stated.charset().name() + ", which "
+                + stated.setting() + " states. Open it so that its names are right, and save it as UTF-8 with a byte order mark");
         }
     }
 

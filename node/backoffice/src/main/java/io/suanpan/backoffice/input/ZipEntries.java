@@ -17,8 +17,9 @@ import java.util.zip.ZipFile;
 
 /** Finds the one file of a ZIP archive that is meant, among folders and the files that Windows, macOS and Alipay add. */
 final class ZipEntries {
-    private static final Pattern ADDED = Pattern.compile("(.*/)?(__MACOSX/.*|\\.[^/]*|thumbs\\.db|desktop\\.ini|[^/]*汇总[^/]*)|.*/",
+    private static final Pattern ADDED = Pattern.compile("(.*/)?(__MACOSX/.*|\\.[^/]*|thumbs\\.db|desktop\\.ini)|.*/",
         Pattern.CASE_INSENSITIVE);
+    private static final Pattern OVERVIEW = Pattern.compile("汇总[^/]*$");
     private static final Pattern FOREIGN_BYTES = Pattern.compile("\\p{ASCII}*+[\\x80-\\xff][\\x00-\\xff]*");
     private static final int MOST_LISTED = 5;
 
@@ -60,11 +61,16 @@ final class ZipEntries {
             Unpacked.requireSize(file.toString(),
                 zip.stream().mapToLong(entry -> Math.min(entry.getSize(), InputLimits.UNPACKED_BYTES + 1)).sum(),
                 file.toFile().length());
-            return zip.stream().filter(entry -> !ADDED.matcher(name(entry, charset)).matches())
+            return zip.stream().filter(entry -> !ADDED.matcher(name(entry, charset)).matches() && !isOverview(entry))
                 .sorted(Comparator.comparing(ZipEntry::getName)).toList();
         } catch (final IllegalArgumentException e) {
             throw new BadInputException(file + ": is damaged: a name or comment in it is not valid; download it again");
         }
+    }
+
+    /** Alipay writes names in GBK, and other tools pack them again in UTF-8 without saying so. */
+    private static boolean isOverview(final ZipEntry entry) {
+        return OVERVIEW.matcher(name(entry, InputFile.CHINESE)).find() || OVERVIEW.matcher(name(entry, StandardCharsets.UTF_8)).find();
     }
 
     /** Names of the files in an archive, as its entries have them; empty = this is no archive, or no regular file. */

@@ -48,7 +48,7 @@ class InputFileTest {
         assertEquals(ROWS, rows(("\uFEFF" + TEXT.replace(',', '\t')).getBytes(StandardCharsets.UTF_16LE)));
     }
 
-    /** Also a letter far behind the start of a file is never read as another one. */
+    /** The charset also holds for a letter far behind the start of a file. */
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "GBK", "windows-1252", "UTF-16LE"})
     void shouldReadByTheMarkOrInTheStatedCharset(final String stated) throws IOException {
@@ -59,12 +59,22 @@ class InputFileTest {
         for (final String marked : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
             assertEquals(rows, rows(("\uFEFF" + text).getBytes(marked), stated));
         }
-        for (final String[] wrong : new String[][] {{"UTF-8", stated}, {stated, "UTF-8"}}) {
-            if (!stated.equals("UTF-8")) {
-                final String message = assertThrows(BadInputException.class, () -> rows(text.getBytes(wrong[0]), wrong[1])).getMessage();
-                assertTrue(message.contains(wrong[1]) && message.contains("state its charset with --charset"), message);
-            }
+        if (!stated.equals("UTF-8")) {
+            final String message = assertThrows(BadInputException.class, () -> rows(text.getBytes(stated), "UTF-8")).getMessage();
+            assertTrue(message.contains("UTF-8") && message.contains("state its charset with --charset"), message);
         }
+    }
+
+    @Test
+    void shouldReadGbkThatIsAlsoValidUtf8() throws IOException {
+        assertEquals(List.of("A1 谢平"), rows("order,memo\nA1,谢平\n".getBytes(InputFile.CHINESE), "GBK"));
+    }
+
+    @Test
+    void shouldKnowAnOverviewByItsNameInUtf8() throws IOException {
+        final String[] unmarked = Stream.of("明细(汇总).csv", "明细.csv").map(name -> new String(bytes(name), StandardCharsets.ISO_8859_1))
+            .toArray(String[]::new);
+        assertEquals(ROWS, rows(Archives.zip(TEXT.getBytes(InputFile.CHINESE), StandardCharsets.ISO_8859_1, unmarked), "GBK"));
     }
 
     @Test

@@ -53,7 +53,9 @@ public final class MerchantList implements Closeable {
 
     public static MerchantList read(final Plan plan, final int accountsInMemory) throws IOException {
         final MerchantList list = new MerchantList(plan);
-        try (InputFile file = InputFile.open(plan.merchants(), new StatedCharset(plan.charset(), "merchants-charset"), plan.sheet())) {
+        final StatedCharset charset = new StatedCharset(plan.charset(), "merchants-charset");
+        InputFile.requireOneReading(plan.merchants(), charset); // these names go to the bank
+        try (InputFile file = InputFile.open(plan.merchants(), charset, plan.sheet())) {
             list.copy(CsvTable.open(file, plan.terms().size() == 1 ? List.of("account", "name", "bank_account")
                 : List.of("account", "name", "bank_account", "terms"))); // a misspelt column must not give everybody the default
             if (list.count == 0) {

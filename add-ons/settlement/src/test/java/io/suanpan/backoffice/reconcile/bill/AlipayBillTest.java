@@ -103,7 +103,7 @@ class AlipayBillTest extends BillContract {
 
     @Test
     void shouldReadAFileThatWasSavedAsUtf8WithAMark() throws IOException {
-        assertRefused(BillWriter.write(directory.resolve("utf8.csv"), wholeText()), "is valid UTF-8");
+        assertRefused(BillWriter.write(directory.resolve("utf8.csv"), wholeText()), "line 1: contains bytes that are not GB18030");
         assertEquals(4, read(BillWriter.write(directory.resolve("utf8.csv"), '\uFEFF' + wholeText()), new ArrayList<>()).rows());
     }
 
