@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Writes a folder of perf-reports: {@code report.html} and {@code report.md} for people, {@code results.json} for
@@ -101,6 +102,6 @@ public record ReportFolder(Path root, LocalDate date, String name, String comman
     public static Map<String, Object> results(final List<Report> reports) {
         final Map<String, Object> runs = new LinkedHashMap<>();
         reports.forEach(report -> runs.put(report.name(), report.members()));
-        return Map.of("runs", runs);
+        return new TreeMap<>(Map.of("runs", runs));
     }
 }

@@ -39,7 +39,7 @@ class NodeRunTest {
             new LoadShape(threads, threads, inFlight, batch, 0, () -> YieldingIdleStrategy.INSTANCE, 60,
                 new Traffic(legs, Arrival.CONSTANT, 1, 1)),
             Durability.PROCESS, directory,
-            ThreadingMode.SHARED, IdleStrategyName.DOORBELL, 32_768, 1_024, 2_000, 10_000, 0, 0.3, 1, false, 0, false, via, 0, 0, null,
+            ThreadingMode.SHARED, IdleStrategyName.DOORBELL, 32_768, 1_024, 2_000, 10_000, 0, 0.3, 1, false, 0, true, via, 0, 0, null,
             null),
             (run, logs) -> new NodeTarget(run), LogSource::journal, (phase, done, detail) -> {});
         assertTrue(report.isValid(), report::headline);
