@@ -37,6 +37,7 @@ import io.suanpan.standalone.compose.NodeEngine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -196,7 +197,10 @@ class LateHistoryTest {
         });
 
         files.run(0, "journal archive --data @data --to @archive --keep");
-        for (final String restore : List.of("before", "after --without-archive")) {
+        Files.writeString(home.resolve("requests"), """
+            {"request":{"op":"pay_order","number":"lost","payer":1,"payee":2,"amount":1},"answer":{"result":"ok","timestamp":"%s"}}
+            """.formatted(Instant.now()));
+        for (final String restore : List.of("before", "after --without-archive --requests @requests")) {
             files.run(0, "restore --config @conf --data @restored --from @" + restore);
             try (NodeEngine node = new EngineOpening(NodeSettings.parse(SETTINGS)).keptIn(home.resolve("restored"), Durability.PROCESS)
                 .open()) {

@@ -187,10 +187,11 @@ public final class Ledger {
 
     /** Search for old records on the ledger's thread, for members; null = there is no history. Call {@link #history} first. */
     public Recalls recalls() {
-        if (remembersAll && history == null) {
+        final boolean hasHistory = remembersAll || books.retention.remembersAll(); // it can have begun after the journal
+        if (hasHistory && history == null) {
             throw new IllegalStateException("history: is missing; the ledger cannot know old records without it");
         }
-        return remembersAll ? judge.recalls() : null;
+        return hasHistory ? judge.recalls() : null;
     }
 
     /**
