@@ -14,6 +14,7 @@ import io.suanpan.text.JsonBytes;
 import io.suanpan.text.ResultFormatter;
 import io.suanpan.text.TextFault;
 import io.suanpan.text.TextLine;
+import java.util.Objects;
 
 /**
  * Reply to a request whose commands are in the ring. The egress thread copies the results and passes the reply on. The
@@ -87,7 +88,8 @@ final class PendingReply implements Entrance.Caller {
     public void onRefused(final Submission reason, final CommandBatch batch) {
         exchange.problem(switch (reason) {
             case OVERLOADED ->
-                Problem.overloaded(isLocal ? "the member has too many open reads (cluster.local-reads)" : "the ring is full");
+                Problem.overloaded(isLocal ? "the member has too many open reads (cluster.local-reads)"
+                    : Objects.requireNonNullElse(node.obstacle(), "the ring is full"));
             case STOPPED -> Problem.stopped(node.status().fault());
             case READ_ONLY -> node.host().lineage().isClosed() ? Problem.closed() : Problem.readOnly();
             case ACCEPTED, MALFORMED ->
