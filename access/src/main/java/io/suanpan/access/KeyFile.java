@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.security.cert.CertificateEncodingException;
@@ -215,7 +217,7 @@ public final class KeyFile {
             final KeyRow changed = change.apply(rows);
             final StringBuilder text = new StringBuilder(HEADING).append('\n');
             rows.forEach(row -> text.append(text(row)).append('\n'));
-            keepOwner(Files.writeString(next, text));
+            keepAccess(Files.writeString(next, text));
             DurableFiles.publish(next, path);
             return changed;
         } catch (final IOException | RuntimeException e) {
@@ -224,10 +226,18 @@ public final class KeyFile {
         }
     }
 
-    /** A file that root has written would hide each change from the node's user. */
-    private void keepOwner(final Path next) throws IOException {
+    /** A file with another owner, group or mode could hide each change from the node's user. */
+    private void keepAccess(final Path next) throws IOException {
+        final boolean exists = FileLookup.exists(path);
+        final PosixFileAttributes old = Files.readAttributes(exists ? path : path.toAbsolutePath().getParent(), PosixFileAttributes.class);
         if ((Integer) Files.getAttribute(next, "unix:uid") == 0) {
-            Files.setOwner(next, Files.getOwner(FileLookup.exists(path) ? path : path.toAbsolutePath().getParent()));
+            Files.setOwner(next, old.owner());
+        }
+        if (exists) {
+            if (old.permissions().contains(PosixFilePermission.GROUP_READ)) {
+                Files.setAttribute(next, "posix:group", old.group());
+            }
+            Files.setPosixFilePermissions(next, old.permissions());
         }
     }
 

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.access.KeyFile;
 import io.suanpan.access.KeyRow;
+import io.suanpan.engine.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +43,34 @@ class KeysVerbTest {
         assertEquals(2, refused.exitCode());
         assertTrue(refused.err().contains("--expires: must be in the future"), refused::err);
         assertFalse(Files.exists(home.resolve("keys")));
+    }
+
+    @Test
+    void shouldKeepTheAccessOfTheNodeToAChangedFile() throws IOException {
+        createWith("--role read");
+        final Path file = Files.setPosixFilePermissions(home.resolve("keys"), PosixFilePermissions.fromString("rw-r-----"));
+        assertEquals(0, Program.ask("keys", "revoke", "shop", "--data", home.toString()).exitCode());
+        assertEquals("rw-r-----", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+    }
+
+    @Test
+    void shouldRefuseKeysThatALocalClusterWouldIgnore() throws IOException {
+        createWith("--role read");
+        final Program.Ended started = Program.ask("cluster", "start", "--local", "1", "--data", home.toString());
+        assertTrue(started.exitCode() == 2 && started.complaint().contains("keys.file"), started::toString);
+
+        Files.createFile(home.resolve("member-0.conf"));
+        final Program.Ended revoked = Program.ask("keys", "revoke", "shop", "--data", home.toString());
+        assertTrue(revoked.exitCode() == 2 && revoked.complaint().contains("keys.file"), revoked::toString);
+    }
+
+    @Test
+    void shouldStartNoEmptyMemberThatHasItsOwnKeyButNoFile() throws IOException {
+        final Path settings = Files.writeString(home.resolve("member.conf"),
+            Machines.SETTINGS + "\ncluster.members = [\"127.0.0.1:" + FreePorts.take(10) + "\"]\n");
+        final Program.Ended refused = new Program(home).environment("SUANPAN_KEY", createWith("--role operate").out().strip())
+            .run("serve", "--config", settings.toString(), "--data", home.resolve("emptied").toString(), "--http", "0");
+        assertTrue(refused.exitCode() == 2 && refused.err().contains("would let every client in"), refused::toString);
     }
 
     private Program.Ended createWith(final String options) {

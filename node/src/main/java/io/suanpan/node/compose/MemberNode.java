@@ -28,6 +28,7 @@ import io.suanpan.replication.member.MemberParts;
 import io.suanpan.replication.member.NetworkContext;
 import io.suanpan.replication.service.FaultHandler;
 import io.suanpan.replication.wire.EgressMessage;
+import io.suanpan.settings.SettingsException;
 import io.suanpan.standalone.compose.EngineOpening;
 import io.suanpan.standalone.compose.HeapNeed;
 import io.suanpan.standalone.compose.JournalTrim;
@@ -170,6 +171,11 @@ public final class MemberNode extends WatchedNode {
     /** Refuses at once what {@link #open} would refuse, because a member can wait for a long time before that. */
     public static void check(final NodeSettings settings, final Path directory, final Keys keys) {
         requireOwnKey(keys);
+        final ClusterFiles files = new ClusterFiles(directory);
+        if (!NodeSettings.OWN_KEY.isEmpty() && !keys.areNeeded() && (!files.exist() || files.isCopy())) { // it cannot know that it had keys
+            throw new SettingsException("keys.file: " + settings.keys(directory).path() + " has no keys, but SUANPAN_KEY is set. This new"
+                + " member would let every client in. Copy the cluster's file of keys there; if it has none, unset SUANPAN_KEY", null);
+        }
         ledger(settings, directory);
         Conversion.requireConverted(directory);
     }

@@ -120,10 +120,15 @@ public record NodeBackup(long snapshotSequence, JournalBackup journal, int share
         }
         LineageNote.writeAll(to, LineageNote.ofData(data));
         RestoreMark.put(to);
+        copyKeys(data, to);
+        return new NodeBackup(snapshot, journal, files.shared(), lost);
+    }
+
+    /** Copies the file of keys of a data directory, if it has one. Without it, a node would let every client in. */
+    public static void copyKeys(final Path data, final Path to) throws IOException {
         if (FileLookup.exists(data.resolve("keys"))) {
             Files.copy(data.resolve("keys"), to.resolve("keys"));
         }
-        return new NodeBackup(snapshot, journal, files.shared(), lost);
     }
 
     private static long copySnapshot(final Path data, final Path to, final BackupFiles files) throws IOException {

@@ -122,6 +122,7 @@ public final class Restore {
         final boolean isMember = new ClusterFiles(source).exist();
         if (isMember) {
             MemberSeed.seed(source, copy, settings.journal());
+            NodeBackup.copyKeys(source, copy);
         } else {
             NodeBackup.make(settings, source, copy, null);
             Files.delete(copy.resolve(BackupFiles.LIST));

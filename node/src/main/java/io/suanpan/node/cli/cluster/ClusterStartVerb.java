@@ -1,8 +1,10 @@
 package io.suanpan.node.cli.cluster;
 
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.http.HttpContext;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.Verb;
+import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.config.ClusterSettings;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.config.TimeoutsName;
@@ -48,8 +50,13 @@ public final class ClusterStartVerb extends Verb {
         final NodeSettings settings = NodeSettings.of(config);
         final HttpContext http = settings.http();
         requirePorts(http.port());
-        final LocalMembers members = new LocalMembers(
-            count, data == null ? settings.data() : data, config, basePort, timeouts, http.host(), http.port(), List.of());
+        final Path directory = data == null ? settings.data() : data;
+        final Path keys = settings.keys(directory).path();
+        if (!settings.namesKeys() && FileLookup.exists(keys)) {
+            throw VerbException.badInput(keys + ": no member would read these keys, because each has a directory of its own."
+                + " Set keys.file to this path in --config");
+        }
+        final LocalMembers members = new LocalMembers(count, directory, config, basePort, timeouts, http.host(), http.port(), List.of());
         return new MemberProcesses(members, out(), err()).run() ? ExitCode.OK : ExitCode.FAILED;
     }
 

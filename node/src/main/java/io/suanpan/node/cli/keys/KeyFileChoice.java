@@ -1,6 +1,7 @@
 package io.suanpan.node.cli.keys;
 
 import io.suanpan.access.KeyFile;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.config.NodeSettings;
 import java.io.IOException;
@@ -28,7 +29,12 @@ final class KeyFileChoice {
     <T> T change(final Change<T> change) throws IOException {
         try {
             final NodeSettings settings = NodeSettings.of(config);
-            return change.apply(settings.keys(data == null ? settings.data() : data));
+            final Path directory = data == null ? settings.data() : data;
+            if (!settings.namesKeys() && FileLookup.exists(directory.resolve("member-0.conf"))) {
+                throw VerbException.badInput(directory + ": has the members of a local cluster, and each reads a file of keys of its own."
+                    + " Set keys.file in the --config of both commands");
+            }
+            return change.apply(settings.keys(directory));
         } catch (final IllegalArgumentException e) {
             throw VerbException.badInput(e.getMessage());
         }
