@@ -94,7 +94,7 @@ public enum Operation {
     /** Pays or authorizes an order, see {@link OrderCall}. */
     PAY_ORDER(32, OperationKind.BOOKING, Layout.ORDER,
         Fields.OF_ORDER.and(Field.ORDER_ATTEMPT, Field.PAYER, Field.PAYEE, Field.PAYERS, Field.PAYEES).needs(Field.AMOUNT)
-            .and(Field.RULE, Field.CODE, Field.CAPTURE, Field.TIMEOUT_S, Field.METADATA, Field.BY_CHANNEL)),
+            .and(Field.RULE, Field.CODE, Field.CAPTURE, Field.TIMEOUT_S, Field.METADATA, Field.BY_CHANNEL, Field.INCLUDES_FEES)),
     /** Pays all or part of an authorized order. */
     CAPTURE_ORDER(33, OperationKind.BOOKING, Layout.ORDER,
         Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.AMOUNT, Field.FINAL).and(Fields.OF_PARTY).and(Field.BY_CHANNEL, Field.INCLUDES_FEES)),
@@ -114,11 +114,18 @@ public enum Operation {
     LOOKUP_ORDER(38, OperationKind.READ, Layout.ORDER, Fields.OF_ORDER),
     /** Frees an authorized order that the channel has refused. */
     FAIL_ORDER(39, OperationKind.BOOKING, Layout.ORDER, Fields.OF_ORDER.and(Field.FAILED_ATTEMPT, Field.METADATA)),
-    /** Undoes a refund that the channel has failed, with its fees. That of a cancellation has the number of the order. */
+    /** Undoes a refund that the channel has failed, with its fees. */
     FAIL_REFUND(40, OperationKind.BOOKING, Layout.ORDER, Fields.OF_STEP.and(Field.FAILED_ATTEMPT, Field.METADATA)),
     /** Reserves more for an authorized order, or for a longer time. */
     RAISE_ORDER(41, OperationKind.BOOKING, Layout.ORDER,
-        Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.ADDED_AMOUNT, Field.NEW_TIMEOUT_S).and(Fields.OF_PARTY));
+        Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.ADDED_AMOUNT, Field.NEW_TIMEOUT_S).and(Fields.OF_PARTY)),
+    /** Undoes a capture that the channel has failed. It then counts as never made. */
+    FAIL_CAPTURE(42, OperationKind.BOOKING, Layout.ORDER, Fields.OF_STEP.and(Field.FAILED_ATTEMPT, Field.METADATA)),
+    /** Undoes what a cancellation has given back, because the channel has failed that refund. */
+    FAIL_CANCELLATION(43, OperationKind.BOOKING, Layout.ORDER, Fields.OF_ORDER.and(Field.FAILED_ATTEMPT, Field.METADATA)),
+    /** Lowers a sale by what the channel has reversed: first what is reserved, then what is paid. */
+    REVERSE_ORDER(44, OperationKind.BOOKING, Layout.ORDER,
+        Fields.OF_STEP.and(Field.AMOUNT).and(Fields.OF_PARTY).and(Field.INCLUDES_FEES));
 
     /** SBE message that carries an operation. */
     public enum Layout {

@@ -75,7 +75,7 @@ public enum ResultCode {
     TIMEOUT_RESERVED_FOR_HOLD(36, false),
     /** Only a hold can close an account. */
     CLOSING_TRANSFER_MUST_BE_HOLD(37, false),
-    /** The attempt before this one was made, or may still arrive. The id can be used again. */
+    /** The attempt before this one stands, or may still arrive. Book its failure first, or give a second payment a new number. */
     PREVIOUS_ATTEMPT_NOT_DECLINED(38, false),
     /** The debit account does not exist. */
     DEBIT_ACCOUNT_NOT_FOUND(40, true),
@@ -185,9 +185,9 @@ public enum ResultCode {
     ORDER_DISPUTED(134, false),
     /** The order has no dispute with that number. */
     DISPUTE_NOT_FOUND(135, false),
-    /** Commands with ids have used the number in a way that only they can continue. */
+    /** A command with an id has used the number. Only such commands can change it. */
     ORDER_NEEDS_IDS(136, false),
-    /** The hold is part of an order; capture or cancel the order. */
+    /** The posting, hold or number belongs to an order. Use the calls on that order. */
     BELONGS_TO_ORDER(137, false),
     /** The reversal misses the payment of its order number; cancel the order. */
     ORDER_STILL_PAID(138, false),
@@ -207,6 +207,18 @@ public enum ResultCode {
     PARTY_NOT_FOUND(145, false),
     /** The channel has captured an authorization that a later attempt has replaced; book it by {@code pay_order} with a new number. */
     CAPTURE_NEEDS_NEW_ORDER(146, false),
+    /** This attempt has ended, and a later one stands. See the order's state. */
+    ATTEMPT_REPLACED(147, false),
+    /** The order has had several payers. Name the {@code payer} whose money the channel has moved. */
+    PAYER_MUST_BE_NAMED(148, false),
+    /** The order has a surcharge. Give the channel's {@code amount}, with {@code includes_fees} true for a payer's or false for a payee's. */
+    AMOUNT_IS_AMBIGUOUS(149, false),
+    /** The order has made no capture with that number and attempt. */
+    CAPTURE_NOT_FOUND(150, false),
+    /** The channel has failed this capture, or reversed all of the order. */
+    CAPTURE_FAILED(151, false),
+    /** A UUID as the scope of a new order must be in lowercase. */
+    SCOPE_MUST_BE_LOWERCASE(152, false),
     /** The requested record does not exist. */
     NOT_FOUND(200, false),
     /** The table of accounts is full. Nothing was changed, and the id can be used again. */

@@ -143,7 +143,23 @@ public enum RuleChange {
     /** A key that names accounts but no scopes cannot tell the ids and order numbers of others from free ones. */
     NUMBERS_NEED_SCOPES(8),
     /** A key that names accounts and scopes opens no account that can be overdrawn. */
-    SHOPS_OPEN_GUARDED(8);
+    SHOPS_OPEN_GUARDED(8),
+    /** Only the attempt that was made answers {@code exists}. The next one is refused until its end is recorded. */
+    ATTEMPT_FOLLOWS_END(8),
+    /** A cancellation is no attempt of the refund that has the order's number. */
+    CANCELLATION_FAILS_BY_ITSELF(8, Operation.FAIL_CANCELLATION),
+    /** Only calls change an order, and only commands with ids change what they have paid. */
+    ORDERS_STAND_APART(8),
+    /** A fact says whose money it moves, and whether its amount has the surcharge. A payment can include the surcharge too. */
+    FACTS_HAVE_ONE_MEANING(8),
+    /** The authorization fixes the fees on top. Steps take and return them in proportion to the parts of their payer. */
+    SURCHARGE_IS_FIXED(8),
+    /** A channel can fail a capture, and reverse a sale. The fees follow what is left. */
+    SALE_CAN_SHRINK(8, Operation.FAIL_CAPTURE, Operation.REVERSE_ORDER),
+    /** The channel can take a payment after our cancellation. */
+    PAYMENT_AFTER_CANCELLATION(8),
+    /** No new order has a UUID with capitals as its scope. */
+    LOWERCASE_UUID_SCOPES(8);
 
     private final int since;
     @SuppressWarnings("ImmutableEnumChecker") // it is immutable, but has no annotation that says so

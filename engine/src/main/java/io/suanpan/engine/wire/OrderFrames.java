@@ -20,8 +20,10 @@ public final class OrderFrames {
     public static final int LOST = 1 << 4;
     /** Flag: the merchant has won the dispute. */
     public static final int WON = 1 << 7;
-    /** Flag of a capture or refund by the channel: its amount includes the fees on top. */
+    /** Flag of a fact: its amount includes the fees on top. */
     public static final int INCLUDES_FEES = 1 << 7;
+    /** Flag of a fact: its amount is without the fees on top. */
+    public static final int EXCLUDES_FEES = 1 << 4;
     /** Flag of a dispute: it can also take what was refunded. */
     public static final int DESPITE_REFUNDS = 1 << 8;
     /** Flag of an outcome: the fee of the dispute comes back. */
