@@ -97,11 +97,11 @@ export interface OfOrder {
 
 export interface OfStep extends OfOrder, Change {
     order_number: string;
-    /** 2 after the first attempt was declined, and so on. */
+    /** 2 after the first attempt was declined, has failed or has expired, and so on. */
     attempt?: number;
     /** In the smallest unit of the currency. Where it can be left out, it is then all that remains. */
     amount?: Integer;
-    /** The only payer that the step concerns. The default is all. */
+    /** The only payer that the step concerns. The default is all, but a fact must name one of several. */
     payer?: Integer;
     /** The only payee that the step concerns. The default is all. */
     payee?: Integer;
@@ -231,7 +231,7 @@ export interface Naming extends Subject, Change {
 }
 
 export interface PayOrder extends OfOrder, Change {
-    /** 2 after the first attempt was declined, and so on. */
+    /** 2 after the first attempt was declined, has failed or has expired, and so on. */
     attempt?: number;
     /** Account that pays an order. */
     payer?: Integer;
@@ -254,6 +254,8 @@ export interface PayOrder extends OfOrder, Change {
     metadata?: {[key: string]: string};
     /** True = the channel has already moved the money, so the call can overdraw. */
     by_channel?: boolean;
+    /** True = the amount of a fact is the payer's, with the surcharge; false = the payee's. An order with a surcharge needs it. */
+    includes_fees?: boolean;
 }
 
 export interface CaptureOrder extends OfStep {
@@ -261,7 +263,7 @@ export interface CaptureOrder extends OfStep {
     final?: boolean;
     /** True = the channel has already moved the money, so the call can overdraw. */
     by_channel?: boolean;
-    /** True = the amount of a capture or refund by the channel is all that the payers pay or get, fees on top included. */
+    /** True = the amount of a fact is the payer's, with the surcharge; false = the payee's. An order with a surcharge needs it. */
     includes_fees?: boolean;
 }
 
@@ -272,7 +274,7 @@ export interface RefundOrder extends OfStep {
     by_channel?: boolean;
     /** In place of payee. Their amounts add up to the amount. */
     payees?: Party[];
-    /** True = the amount of a capture or refund by the channel is all that the payers pay or get, fees on top included. */
+    /** True = the amount of a fact is the payer's, with the surcharge; false = the payee's. An order with a surcharge needs it. */
     includes_fees?: boolean;
 }
 
@@ -323,13 +325,13 @@ export interface FailRefund extends OfOrder, Change {
 
 export interface RaiseOrder extends OfOrder, Change {
     order_number: string;
-    /** 2 after the first attempt was declined, and so on. */
+    /** 2 after the first attempt was declined, has failed or has expired, and so on. */
     attempt?: number;
     /** Amount to reserve in addition, in the smallest unit. */
     amount?: Integer;
     /** Seconds from now until the order expires. By default, its time stays. */
     timeout_s?: number;
-    /** The only payer that the step concerns. The default is all. */
+    /** The only payer that the step concerns. The default is all, but a fact must name one of several. */
     payer?: Integer;
     /** The only payee that the step concerns. The default is all. */
     payee?: Integer;
@@ -337,9 +339,39 @@ export interface RaiseOrder extends OfOrder, Change {
     metadata?: {[key: string]: string};
 }
 
+export interface FailCapture extends OfOrder, Change {
+    order_number: string;
+    /** Attempt that has failed. It is needed if several were made. */
+    attempt?: number;
+    /** Texts of the caller about an order or a step. */
+    metadata?: {[key: string]: string};
+}
+
+export interface FailCancellation extends OfOrder, Change {
+    /** Attempt that has failed. It is needed if several were made. */
+    attempt?: number;
+    /** Texts of the caller about an order or a step. */
+    metadata?: {[key: string]: string};
+}
+
+export interface ReverseOrder extends OfOrder, Change {
+    order_number: string;
+    /** In the smallest unit of the currency. Where it can be left out, it is then all that remains. */
+    amount?: Integer;
+    /** The only payer that the step concerns. The default is all, but a fact must name one of several. */
+    payer?: Integer;
+    /** The only payee that the step concerns. The default is all. */
+    payee?: Integer;
+    /** Texts of the caller about an order or a step. */
+    metadata?: {[key: string]: string};
+    /** True = the amount of a fact is the payer's, with the surcharge; false = the payee's. An order with a surcharge needs it. */
+    includes_fees?: boolean;
+}
+
 export interface OrderEvent {
     kind: "payment" | "authorization" | "capture" | "refund" | "dispute" | "dispute_won" | "dispute_lost" |
-        "cancellation" | "expiry" | "raise" | "authorization_failed" | "refund_failed" | "dispute_fee";
+        "cancellation" | "expiry" | "raise" | "authorization_failed" | "refund_failed" | "dispute_fee" |
+        "capture_failed" | "reversal";
     result: string;
     /** Of a step. */
     number?: string;
@@ -467,6 +499,7 @@ export interface Outcome {
      * - `declined`: the ledger has declined. This request has moved no money. After exists_with_different_... or
      *   previous_attempt_not_declined, another one with its id or reference may have.
      * - `not_applied`: this call did not reach the ledger in time. Send it again. Give up only if no earlier call was unknown.
+     *   With a reason, the ledger has refused to evaluate the call: follow the text first.
      * - `unknown`: nobody can know yet whether the money has moved. Do not treat it as failed, and do not pay in another way.
      *   Keep the payment open, and send the same request with the same reference or id until the outcome is another. If the same
      *   reason comes again, repeating does not help: follow the text.
@@ -613,10 +646,16 @@ export class Client {
     lookupOrder(members: LookupOrder): Promise<Outcome>;
     /** Frees an authorized order that the channel has refused. */
     failOrder(members: FailOrder): Promise<Outcome>;
-    /** Undoes a refund that the channel has failed, with its fees. That of a cancellation has the number of the order. */
+    /** Undoes a refund that the channel has failed, with its fees. */
     failRefund(members: FailRefund): Promise<Outcome>;
     /** Reserves more for an authorized order, or for a longer time. */
     raiseOrder(members: RaiseOrder): Promise<Outcome>;
+    /** Undoes a capture that the channel has failed. It then counts as never made. */
+    failCapture(members: FailCapture): Promise<Outcome>;
+    /** Undoes what a cancellation has given back, because the channel has failed that refund. */
+    failCancellation(members: FailCancellation): Promise<Outcome>;
+    /** Lowers a sale by what the channel has reversed: first what is reserved, then what is paid. */
+    reverseOrder(members: ReverseOrder): Promise<Outcome>;
     // End of the generated part
 
     /** Reads an order with its timeline. null = there is none; it may still arrive. Throws an Error if no node shows it. */

@@ -50,7 +50,8 @@ class Status(str, Enum):
     """The ledger has declined. This request has moved no money. After exists_with_different_... or previous_attempt_not_declined,
     another one with its id or reference may have."""
     NOT_APPLIED = "not_applied"
-    """This call did not reach the ledger in time. Send it again. Give up only if no earlier call was unknown."""
+    """This call did not reach the ledger in time. Send it again. Give up only if no earlier call was unknown. With a reason, the
+    ledger has refused to evaluate the call: follow the text first."""
     UNKNOWN = "unknown"
     """Nobody can know yet whether the money has moved. Do not treat it as failed, and do not pay in another way. Keep the
     payment open, and send the same request with the same reference or id until the outcome is another. If the same
@@ -191,11 +192,11 @@ class _OfStep(OfOrder, Change):
 
 class OfStep(_OfStep, total=False):
     attempt: int
-    """2 after the first attempt was declined, and so on."""
+    """2 after the first attempt was declined, has failed or has expired, and so on."""
     amount: int
     """In the smallest unit of the currency. Where it can be left out, it is then all that remains."""
     payer: int
-    """The only payer that the step concerns. The default is all."""
+    """The only payer that the step concerns. The default is all, but a fact must name one of several."""
     payee: int
     """The only payee that the step concerns. The default is all."""
     metadata: Dict[str, str]
@@ -337,7 +338,7 @@ class _PayOrder(OfOrder, Change):
 
 class PayOrder(_PayOrder, total=False):
     attempt: int
-    """2 after the first attempt was declined, and so on."""
+    """2 after the first attempt was declined, has failed or has expired, and so on."""
     payer: int
     """Account that pays an order."""
     payee: int
@@ -358,6 +359,8 @@ class PayOrder(_PayOrder, total=False):
     """Texts of the caller about an order or a step."""
     by_channel: bool
     """True = the channel has already moved the money, so the call can overdraw."""
+    includes_fees: bool
+    """True = the amount of a fact is the payer's, with the surcharge; false = the payee's. An order with a surcharge needs it."""
 
 
 class CaptureOrder(OfStep, total=False):
@@ -366,7 +369,7 @@ class CaptureOrder(OfStep, total=False):
     by_channel: bool
     """True = the channel has already moved the money, so the call can overdraw."""
     includes_fees: bool
-    """True = the amount of a capture or refund by the channel is all that the payers pay or get, fees on top included."""
+    """True = the amount of a fact is the payer's, with the surcharge; false = the payee's. An order with a surcharge needs it."""
 
 
 class RefundOrder(OfStep, total=False):
@@ -377,7 +380,7 @@ class RefundOrder(OfStep, total=False):
     payees: List[Party]
     """In place of payee. Their amounts add up to the amount."""
     includes_fees: bool
-    """True = the amount of a capture or refund by the channel is all that the payers pay or get, fees on top included."""
+    """True = the amount of a fact is the payer's, with the surcharge; false = the payee's. An order with a surcharge needs it."""
 
 
 class CancelOrder(OfOrder, Change, total=False):
@@ -438,22 +441,58 @@ class _RaiseOrder(OfOrder, Change):
 
 class RaiseOrder(_RaiseOrder, total=False):
     attempt: int
-    """2 after the first attempt was declined, and so on."""
+    """2 after the first attempt was declined, has failed or has expired, and so on."""
     amount: int
     """Amount to reserve in addition, in the smallest unit."""
     timeout_s: int
     """Seconds from now until the order expires. By default, its time stays."""
     payer: int
-    """The only payer that the step concerns. The default is all."""
+    """The only payer that the step concerns. The default is all, but a fact must name one of several."""
     payee: int
     """The only payee that the step concerns. The default is all."""
     metadata: Dict[str, str]
     """Texts of the caller about an order or a step."""
 
 
+class _FailCapture(OfOrder, Change):
+    order_number: str
+
+
+class FailCapture(_FailCapture, total=False):
+    attempt: int
+    """Attempt that has failed. It is needed if several were made."""
+    metadata: Dict[str, str]
+    """Texts of the caller about an order or a step."""
+
+
+class FailCancellation(OfOrder, Change, total=False):
+    attempt: int
+    """Attempt that has failed. It is needed if several were made."""
+    metadata: Dict[str, str]
+    """Texts of the caller about an order or a step."""
+
+
+class _ReverseOrder(OfOrder, Change):
+    order_number: str
+
+
+class ReverseOrder(_ReverseOrder, total=False):
+    amount: int
+    """In the smallest unit of the currency. Where it can be left out, it is then all that remains."""
+    payer: int
+    """The only payer that the step concerns. The default is all, but a fact must name one of several."""
+    payee: int
+    """The only payee that the step concerns. The default is all."""
+    metadata: Dict[str, str]
+    """Texts of the caller about an order or a step."""
+    includes_fees: bool
+    """True = the amount of a fact is the payer's, with the surcharge; false = the payee's. An order with a surcharge needs it."""
+
+
 class _OrderEvent(TypedDict):
     kind: Literal["payment", "authorization", "capture", "refund", "dispute", "dispute_won", "dispute_lost",
-        "cancellation", "expiry", "raise", "authorization_failed", "refund_failed", "dispute_fee"]
+        "cancellation", "expiry", "raise", "authorization_failed", "refund_failed", "dispute_fee", "capture_failed",
+        "reversal"]
     result: str
     attempt: int
     amount: int
@@ -632,7 +671,7 @@ class Row(_Row, total=False):
 # may still arrive and be accepted.
 # Generated by GeneratedPartsTest: tables
 _FINAL = frozenset("""accounts_must_be_different accounts_must_have_the_same_ledger already_reversed attempt_must_be_named
-    authorization_failed belongs_to_order closing_transfer_must_be_hold code_must_not_be_zero
+    authorization_failed belongs_to_order capture_failed closing_transfer_must_be_hold code_must_not_be_zero
     credit_account_closed credit_account_frozen credit_account_id_must_not_be_zero credit_account_not_found
     debit_account_closed debit_account_frozen debit_account_id_must_not_be_zero debit_account_not_found
     exceeds_credits exceeds_debits exceeds_velocity_amount exceeds_velocity_count exists
@@ -647,11 +686,12 @@ _FINAL = frozenset("""accounts_must_be_different accounts_must_have_the_same_led
     id_must_not_be_max id_must_not_be_zero id_out_of_range ledger_must_not_be_zero linked_event_chain_open
     not_a_hold ok order_cancelled order_must_not_be_linked original_id_must_be_different
     original_id_must_not_be_max original_id_must_not_be_zero original_not_found original_not_refundable
-    refund_failed rule_not_found timeout_reserved_for_hold transfer_must_have_the_same_ledger_as_accounts""".split())
+    payer_must_be_named refund_failed rule_not_found scope_must_be_lowercase timeout_reserved_for_hold
+    transfer_must_have_the_same_ledger_as_accounts""".split())
 _TEXTS = frozenset("""name number order_number owner reference rule scope""".split())
 _WITH_ID = frozenset("""capture entry hold increment pay refund release reverse transfer""".split())
-_ON_ORDER = frozenset("""cancel_order capture_order close_dispute dispute_order fail_order fail_refund lookup_order pay_order
-    raise_order refund_order""".split())
+_ON_ORDER = frozenset("""cancel_order capture_order close_dispute dispute_order fail_cancellation fail_capture fail_order fail_refund
+    lookup_order pay_order raise_order refund_order reverse_order""".split())
 _WITH_ATTEMPTS = frozenset("""capture capture_order dispute_order hold increment pay pay_order raise_order refund refund_order release
     reverse transfer""".split())
 _ORDER_INTEGERS = frozenset("""amount captured charged_back disputed fee fee_refunded kept net payee payer refunded reserved""".split())
@@ -664,7 +704,9 @@ _INTEGERS = _ORDER_INTEGERS | frozenset("""
     account covered_by step_amount""".split())
 
 # Results of a call on an order after which another call with its number may have moved money.
-_TAKEN = re.compile("exists_with_different_.*|order_needs_ids|previous_attempt_not_declined")
+_TAKEN = re.compile("exists_with_different_.*|order_needs_ids|previous_attempt_not_declined|attempt_replaced")
+# Results of a call on an order that the ledger has not evaluated.
+_REFUSED = ("out_of_bounds", "payer_must_be_named", "amount_is_ambiguous", "scope_must_be_lowercase")
 # An order that needs ids answers exists to the repeat of such a call, although it holds no longer. The values are the reasons.
 _CHARGES = ("pay_order", "capture_order", "raise_order")
 _ENDED = {"expired": "hold_expired", "cancelled": "order_cancelled", "declined": "authorization_failed"}
@@ -738,10 +780,12 @@ class _Call:
         elif result == "id_expired":
             status = Status.UNKNOWN
             text = "id_expired: the node cannot know whether it has applied this id; look in its journal, and check your clock"
-        elif is_on_order and _TAKEN.fullmatch(result) and not answer.get("replayed"):
-            status, text = Status.UNKNOWN, f"{result}: another call with this number may have moved money; read the order"
-        elif result == "legs_exhausted" or (is_on_order and result == "out_of_bounds"):
+        elif is_on_order and _TAKEN.fullmatch(result):
+            status = Status.UNKNOWN
+            text += ": " + answer.get("detail", "another call with this number may have moved money; read the order")
+        elif result == "legs_exhausted" or (is_on_order and result in _REFUSED):
             status = Status.UNKNOWN if self.was_lost else Status.NOT_APPLIED
+            text += f": {answer['detail']}" if "detail" in answer else ""
         elif self.was_lost and not is_final:
             status = Status.UNKNOWN
             text = f"the last attempt was declined as {result}, but an earlier one may still arrive"
@@ -1305,12 +1349,24 @@ class Client:
         return self.execute("fail_order", **members)
 
     def fail_refund(self, **members: Unpack[FailRefund]) -> Outcome:
-        """Undoes a refund that the channel has failed, with its fees. That of a cancellation has the number of the order."""
+        """Undoes a refund that the channel has failed, with its fees."""
         return self.execute("fail_refund", **members)
 
     def raise_order(self, **members: Unpack[RaiseOrder]) -> Outcome:
         """Reserves more for an authorized order, or for a longer time."""
         return self.execute("raise_order", **members)
+
+    def fail_capture(self, **members: Unpack[FailCapture]) -> Outcome:
+        """Undoes a capture that the channel has failed. It then counts as never made."""
+        return self.execute("fail_capture", **members)
+
+    def fail_cancellation(self, **members: Unpack[FailCancellation]) -> Outcome:
+        """Undoes what a cancellation has given back, because the channel has failed that refund."""
+        return self.execute("fail_cancellation", **members)
+
+    def reverse_order(self, **members: Unpack[ReverseOrder]) -> Outcome:
+        """Lowers a sale by what the channel has reversed: first what is reserved, then what is paid."""
+        return self.execute("reverse_order", **members)
     # End of the generated part
 
     def order(self, number: str, scope: Optional[str] = None) -> Optional[Order]:

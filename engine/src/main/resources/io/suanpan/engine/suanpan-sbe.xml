@@ -173,7 +173,7 @@
     <sbe:message name="OrderCommand" id="21" blockLength="120" description="Call on an order. Its extensions follow each other: number, step, metadata, parties">
         <field name="operation" id="1" type="uint8" offset="0"/>
         <field name="control" id="2" type="uint8" offset="1"/>
-        <field name="flags" id="3" type="uint16" offset="2" description="Bit 1: only authorize; 2: has parties; 3: keep fees; 4: lost; 5: not final; 7: won; 8: despite refunds, by the channel, or return the fee; 14: dry run"/>
+        <field name="flags" id="3" type="uint16" offset="2" description="Bit 1: only authorize; 2: has parties; 3: keep fees; 4: lost, or includes_fees is false; 5: not final; 7: won, or includes_fees is true; 8: despite refunds, by the channel, or return the fee; 14: dry run"/>
         <field name="code" id="4" type="uint16" offset="4" description="pay_order; 0: the default"/>
         <field name="attempt" id="5" type="uint16" offset="6" description="0: the first. Of close_dispute: the round"/>
         <field name="stepPayee" id="15" type="int64" offset="8" description="The only payee that a step concerns; 0: all"/>
@@ -197,7 +197,7 @@
         <field name="sequence" id="6" type="int64" offset="112"/>
     </sbe:message>
 
-    <sbe:message name="StepNumberExtension" id="23" blockLength="120" description="Number of a capture, refund or dispute">
+    <sbe:message name="StepNumberExtension" id="23" blockLength="120" description="Number of a step">
         <field name="operation" id="1" type="uint8" offset="0"/>
         <field name="control" id="2" type="uint8" offset="1"/>
         <field name="distance" id="3" type="uint16" offset="2"/>

@@ -50,14 +50,16 @@ public enum FrameFault {
     METADATA_TEXT("metadata: must be text, with the byte 31 behind each key and value, and zeros behind the last"),
     /** The ledger reads all attempts of an order. */
     ATTEMPT_OUT_OF_RANGE("attempt: must be 1 to " + OrderFrames.MOST_ATTEMPTS),
-    /** A refund or dispute takes something back. */
-    ORDER_AMOUNT("amount, fee: must be 0 to 2^63-1, and the amount of a refund or dispute at least 1"),
+    /** A refund, dispute or reversal takes something back. */
+    ORDER_AMOUNT("amount, fee: must be 0 to 2^63-1, and the amount of a refund, dispute or reversal at least 1"),
     /** A dispute ends in one of two ways. */
     OUTCOME_MISSING("outcome: must be won or lost"),
     /** Only a win can be partial. */
     LOST_WITH_AMOUNT("amount: is the part that is won, so the outcome must be won"),
-    /** Only the channel decides what the fees on top return. */
-    FEES_INCLUDED_ALONE("includes_fees: needs by_channel and an amount"),
+    /** Only the amount of a fact is with or without the surcharge. */
+    FEES_INCLUDED_ALONE("includes_fees: needs an amount, and by_channel or a reversal; it has one value"),
+    /** The shares of a payment add up to its sale. */
+    FEES_INCLUDED_IN_SHARES("includes_fees: must be false beside payers or payees, whose shares are without the surcharge"),
     /** A raise changes something. */
     NOTHING_RAISED("amount, timeoutS: one of them must not be 0"),
     /** An order has its accounts in its frame, or in extensions. */

@@ -4,6 +4,7 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.Fields;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.sbe.OrderCommandEncoder;
 import io.suanpan.engine.sbe.OrderNumberExtensionEncoder;
 import io.suanpan.engine.wire.Extension;
@@ -55,7 +56,7 @@ final class OrderCheck {
         if (OrderFrames.attempt(buffer, offset) > OrderFrames.MOST_ATTEMPTS) {
             return FrameFault.ATTEMPT_OUT_OF_RANGE;
         }
-        final boolean takesBack = operation == Operation.REFUND_ORDER || operation == Operation.DISPUTE_ORDER;
+        final boolean takesBack = Operations.takesBack(operation);
         if (amount < (takesBack || operation == Operation.CAPTURE_ORDER ? CommandFrame.ALL : 0) || Field.FEE.lo(buffer, offset) < 0
             || (amount == 0 && takesBack)) {
             return FrameFault.ORDER_AMOUNT;
@@ -69,12 +70,15 @@ final class OrderCheck {
         if (operation == Operation.CLOSE_DISPUTE && Integer.bitCount(flags & Field.OUTCOME.flags()) != 1) {
             return FrameFault.OUTCOME_MISSING;
         }
-        if ((flags & OrderFrames.LOST) != 0 && amount != 0) {
+        if (operation == Operation.CLOSE_DISPUTE && (flags & OrderFrames.LOST) != 0 && amount != 0) {
             return FrameFault.LOST_WITH_AMOUNT;
         }
-        if ((operation == Operation.REFUND_ORDER || operation == Operation.CAPTURE_ORDER) && (flags & OrderFrames.INCLUDES_FEES) != 0
-            && ((flags & OrderFrames.BY_CHANNEL) == 0 || amount == CommandFrame.ALL)) {
+        final int fees = feeFlags(operation, flags);
+        if (fees != 0 && (Integer.bitCount(fees) > 1 || !Operations.hasChannelsAmount(operation, flags, amount))) {
             return FrameFault.FEES_INCLUDED_ALONE;
+        }
+        if (fees == OrderFrames.INCLUDES_FEES && operation == Operation.PAY_ORDER && (flags & OrderFrames.HAS_PARTIES) != 0) {
+            return FrameFault.FEES_INCLUDED_IN_SHARES;
         }
         final long payer = CommandFrame.debitAccountId(buffer, offset);
         final long payee = CommandFrame.creditAccountId(buffer, offset);
@@ -95,6 +99,17 @@ final class OrderCheck {
             | (CommandFrame.flags(buffer, offset) & (OrderFrames.DESPITE_REFUNDS | OrderFrames.RETURN_FEE));
         return Scopes.isUuid(buffer, offset + OrderFrames.SCOPE) || (operation != Operation.PAY_ORDER && ofStep != 0)
             || (operation == Operation.CLOSE_DISPUTE && (CommandFrame.amount(buffer, offset) | Field.ROUND.lo(buffer, offset)) != 0);
+    }
+
+    /** Returns true if a well-formed frame has an {@code includes_fees} that came with {@code FACTS_HAVE_ONE_MEANING}. */
+    static boolean needsOneMeaning(final Operation operation, final UnsafeBuffer buffer, final int offset) {
+        final int fees = feeFlags(operation, CommandFrame.flags(buffer, offset));
+        return fees == OrderFrames.EXCLUDES_FEES || (fees != 0 && operation == Operation.PAY_ORDER);
+    }
+
+    /** Flags of {@code includes_fees}. Other operations give these bits other meanings. */
+    private static int feeFlags(final Operation operation, final int flags) {
+        return Fields.of(operation).has(Field.INCLUDES_FEES) ? flags & Field.INCLUDES_FEES.flags() : 0;
     }
 
     /** First fault of an extension, seen alone. A part of the metadata can end inside a character. */

@@ -62,7 +62,8 @@ public final class VersionCheck {
         }
         if ((!rules.has(RuleChange.ORDER_CALLS) && Extension.FEE_LINE.isAt(buffer, offset) && FeeLines.hasOptions(buffer, offset))
             || (Extension.BOUNDS.isAt(buffer, offset) && !Bounds.areKnown(rules, buffer, offset))
-            || (!rules.has(RuleChange.CHANNEL_FACTS) && OrderCheck.needsFacts(operation, buffer, offset))) {
+            || (!rules.has(RuleChange.CHANNEL_FACTS) && OrderCheck.needsFacts(operation, buffer, offset))
+            || (!rules.has(RuleChange.FACTS_HAVE_ONE_MEANING) && OrderCheck.needsOneMeaning(operation, buffer, offset))) {
             return false;
         }
         if ((operation == Operation.PAY_ORDER || operation == Operation.CAPTURE_ORDER) && Field.BY_CHANNEL.lo(buffer, offset) != 0) {

@@ -105,13 +105,13 @@ public enum Field {
     NAME(FieldType.NAME, CommandFrame.DEBIT_ACCOUNT_ID),
     /** Owner of an account. */
     OWNER(FieldType.NAME, CommandFrame.DEBIT_ACCOUNT_ID),
-    /** Number of the order that a capture, refund or dispute belongs to. */
+    /** Number of the order that a step belongs to. */
     ORDER_NUMBER(FieldType.REFERENCE),
     /** Number of an order, or of a step within its order. */
     NUMBER(FieldType.REFERENCE),
     /** Owner of a series of order numbers, such as a shop. */
     SCOPE(FieldType.SCOPE, OrderFrames.SCOPE),
-    /** 2 after the first attempt was declined, and so on. */
+    /** 2 after the first attempt was declined, has failed or has expired, and so on. */
     ORDER_ATTEMPT(ATTEMPT, FieldType.U16, OrderFrames.ATTEMPT),
     /** Account that pays an order. */
     PAYER(FieldType.U63, CommandFrame.DEBIT_ACCOUNT_ID),
@@ -133,14 +133,14 @@ public enum Field {
     FEE_ACCOUNT(FieldType.U63, CommandFrame.CREDIT_ACCOUNT_ID),
     /** End of a dispute. */
     OUTCOME(FieldType.OUTCOME, OrderFrames.WON | OrderFrames.LOST),
-    /** The only payer that the step concerns. The default is all. */
+    /** The only payer that the step concerns. The default is all, but a fact must name one of several. */
     STEP_PAYER(PAYER, FieldType.U63),
     /** The only payee that the step concerns. The default is all. */
     STEP_PAYEE(PAYEE, FieldType.U63, OrderFrames.STEP_PAYEE),
     /** True = the channel has taken the amount, even if it was refunded. */
     DESPITE_REFUNDS(FieldType.IF_TRUE, OrderFrames.DESPITE_REFUNDS),
-    /** True = the amount of a capture or refund by the channel is all that the payers pay or get, fees on top included. */
-    INCLUDES_FEES(FieldType.IF_TRUE, OrderFrames.INCLUDES_FEES),
+    /** True = the amount of a fact is the payer's, with the surcharge; false = the payee's. An order with a surcharge needs it. */
+    INCLUDES_FEES(FieldType.TRUE_OR_FALSE, OrderFrames.INCLUDES_FEES | OrderFrames.EXCLUDES_FEES),
     /** Part of the dispute that is won. The default is all of it. */
     WON_AMOUNT(AMOUNT, FieldType.U63),
     /** True = the fee of the dispute comes back. */

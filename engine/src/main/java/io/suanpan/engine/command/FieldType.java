@@ -33,6 +33,8 @@ public enum FieldType {
     IF_TRUE(0, 0, "must be true or false"),
     /** Boolean that sets its flag if it is false. */
     IF_FALSE(0, 0, IF_TRUE.rule),
+    /** Boolean that sets the higher of two flags if it is true, and the lower if it is false. Left out, it is neither. */
+    TRUE_OR_FALSE(0, 0, IF_TRUE.rule),
     /** Boolean that selects one side of a statement. If both sides are left out, both are true. */
     PAGE_SIDE(0, 0, IF_TRUE.rule),
     /** One or both flags of a freeze. */

@@ -1,5 +1,7 @@
 package io.suanpan.engine.command;
 
+import io.suanpan.engine.wire.OrderFrames;
+
 /** Traits of operations by their number, 0 to 255, for code that reads frames. They follow from the description of each. */
 public final class Operations {
     /** Numbers that a frame has room for. */
@@ -68,6 +70,16 @@ public final class Operations {
     /** True for a call whose postings have the number of a refund as their reference, not that of the order. */
     public static boolean isOnRefund(final int number) {
         return number == Operation.REFUND_ORDER.number() || number == Operation.FAIL_REFUND.number();
+    }
+
+    /** True for a call that takes back at least 1, and without an amount all that is left. */
+    public static boolean takesBack(final Operation call) {
+        return call == Operation.REFUND_ORDER || call == Operation.DISPUTE_ORDER || call == Operation.REVERSE_ORDER;
+    }
+
+    /** True if a call that has {@link Field#INCLUDES_FEES} is a fact with an amount. Only then has that field a meaning. */
+    public static boolean hasChannelsAmount(final Operation call, final int flags, final long amount) {
+        return (call == Operation.REVERSE_ORDER || (flags & OrderFrames.BY_CHANNEL) != 0) && amount != CommandFrame.ALL;
     }
 
     /** True for a call on an order, also for its lookup. */

@@ -103,6 +103,21 @@ public final class OrderCall {
         return new OrderCall(Operation.FAIL_REFUND, orderNumber, number);
     }
 
+    /** Undoes a capture that the channel has failed. It then counts as never made, and its next attempt is judged anew. */
+    public static OrderCall failCapture(final String orderNumber, final String number) {
+        return new OrderCall(Operation.FAIL_CAPTURE, orderNumber, number);
+    }
+
+    /** Undoes what the cancellation of an order has given back, because the channel has failed that refund. */
+    public static OrderCall failCancellation(final String number) {
+        return new OrderCall(Operation.FAIL_CANCELLATION, number, "");
+    }
+
+    /** Lowers a sale by all of it, or by the {@link #amount} that the channel has reversed. The reversal has a number of its own. */
+    public static OrderCall reverse(final String orderNumber, final String number) {
+        return new OrderCall(Operation.REVERSE_ORDER, orderNumber, number);
+    }
+
     /** Reserves a further amount for an authorized order. With a {@link #timeout}, the amount can be 0. */
     public static OrderCall raise(final String orderNumber, final String number, final long amount) {
         return new OrderCall(Operation.RAISE_ORDER, orderNumber, number).amount(amount);
@@ -122,9 +137,9 @@ public final class OrderCall {
 
     /** Sets the amount in minor units, in place of all that is left. Of a won dispute, it is the part that is won. */
     public OrderCall amount(final long value) {
-        final boolean takesBack = operation == Operation.REFUND_ORDER || operation == Operation.DISPUTE_ORDER
-            || operation == Operation.CLOSE_DISPUTE;
-        require((flags & OrderFrames.LOST) == 0, Field.AMOUNT, "is the part that is won, so the dispute must be won");
+        final boolean takesBack = Operations.takesBack(operation) || operation == Operation.CLOSE_DISPUTE;
+        require(operation != Operation.CLOSE_DISPUTE || (flags & OrderFrames.LOST) == 0, Field.AMOUNT,
+            "is the part that is won, so the dispute must be won");
         command.amount(atLeast(takesBack ? 1 : 0, value, Field.AMOUNT));
         return with(Field.AMOUNT);
     }
@@ -150,10 +165,10 @@ public final class OrderCall {
         return with(Field.CODE);
     }
 
-    /** Only reserves the money, for a number of unsigned seconds; 0 = for ever. */
+    /** Only reserves the money, for a number of seconds; 0 = for ever. */
     public OrderCall authorize(final int timeoutS) {
+        command.timeoutS(seconds(timeoutS));
         flags |= OrderFrames.AUTHORIZE;
-        command.timeoutS(timeoutS);
         return with(Field.CAPTURE);
     }
 
@@ -205,10 +220,10 @@ public final class OrderCall {
         return amount(sum(shares, Field.PAYEES));
     }
 
-    /** Lets a raised order expire a number of unsigned seconds from now. */
+    /** Lets a raised order expire a number of seconds from now. */
     public OrderCall timeout(final int timeoutS) {
         require(operation == Operation.RAISE_ORDER, Field.TIMEOUT_S, "only an incremental authorization has it; a payment has authorize");
-        command.timeoutS(timeoutS);
+        command.timeoutS(seconds(timeoutS));
         return this;
     }
 
@@ -224,10 +239,20 @@ public final class OrderCall {
         return with(Field.BY_CHANNEL);
     }
 
-    /** Lets the amount of a capture or refund {@link #byChannel} be all that the payers pay or get, fees on top included. */
+    /** Short for {@code includesFees(true)}. */
     public OrderCall includesFees() {
-        flags |= OrderFrames.INCLUDES_FEES;
-        return with(Field.INCLUDES_FEES);
+        return includesFees(true);
+    }
+
+    /**
+     * Says whose amount a reversal or a call {@link #byChannel} has. An order with a surcharge needs this.
+     *
+     * @param value true = the payer's, with the surcharge; false = the payee's, as in every decision
+     */
+    public OrderCall includesFees(final boolean value) {
+        with(Field.INCLUDES_FEES);
+        flags = (flags & ~Field.INCLUDES_FEES.flags()) | (value ? OrderFrames.INCLUDES_FEES : OrderFrames.EXCLUDES_FEES);
+        return this;
     }
 
     /** Lets an outcome return the fee of its dispute. */
@@ -251,8 +276,11 @@ public final class OrderCall {
 
     /** Creates the command. */
     public Command build() {
-        return command.flags(flags).order(new OrderTerms(scope, number, stepNumber, attempt, payers, payees, fee, metadata, stepPayee))
-            .build();
+        final Command call = command.flags(flags)
+            .order(new OrderTerms(scope, number, stepNumber, attempt, payers, payees, fee, metadata, stepPayee)).build();
+        final boolean isNeedless = operation.fields().has(Field.INCLUDES_FEES) && (flags & OrderFrames.EXCLUDES_FEES) != 0
+            && !Operations.hasChannelsAmount(operation, flags, call.amount());
+        return isNeedless ? command.flags(flags & ~OrderFrames.EXCLUDES_FEES).build() : call;
     }
 
     private OrderCall with(final Field field) {
@@ -268,6 +296,11 @@ public final class OrderCall {
             require(party.account() > 0 && party.amount() > 0 && sum > 0, field, "accounts, amounts and their sum must be 1 to 2^63-1");
         }
         return sum;
+    }
+
+    private static int seconds(final int timeoutS) {
+        require(timeoutS >= 0, Field.TIMEOUT_S, "must be 0 to 2^31-1");
+        return timeoutS;
     }
 
     private static long atLeast(final long least, final long value, final Field field) {

@@ -1,5 +1,6 @@
 package io.suanpan.engine.command;
 
+import io.suanpan.engine.api.Internal;
 import java.util.Locale;
 
 /**
@@ -282,6 +283,20 @@ public enum ResultCode {
      */
     public boolean isTransient() {
         return isTransient;
+    }
+
+    /** Advice for a call on an order that has this result; null = there is none. JSON and the clients show it. */
+    @Internal
+    public String advice() {
+        return switch (this) {
+            case PREVIOUS_ATTEMPT_NOT_DECLINED -> "an earlier attempt has not ended; read the order. A second real payment needs a new number";
+            case ATTEMPT_REPLACED -> "a later attempt stands; read the order. A second real payment needs a new number";
+            case PAYER_MUST_BE_NAMED -> "the order has had several payers; add the payer whose money the channel has moved";
+            case AMOUNT_IS_AMBIGUOUS ->
+                "add includes_fees: true if the amount has the surcharge, else false. For a dispute, give the channel's amount";
+            case SCOPE_MUST_BE_LOWERCASE -> "write the UUID of the scope in lowercase";
+            default -> null;
+        };
     }
 
     /**

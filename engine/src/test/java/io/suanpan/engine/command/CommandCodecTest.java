@@ -67,7 +67,7 @@ class CommandCodecTest {
 
     @ParameterizedTest
     @EnumSource(value = Operation.class, mode = EnumSource.Mode.MATCH_NONE,
-        names = {".*_ORDER", "CLOSE_DISPUTE", "FAIL_REFUND", "RECORD", "REFERENCE"})
+        names = {".*_ORDER", "CLOSE_DISPUTE", "FAIL_.*", "RECORD", "REFERENCE"})
     void shouldRefuseEveryTruncation(final Operation operation) {
         final UnsafeBuffer whole = frame(new WildCommands(Seeds.next(CommandCodecTest.class)).next(operation));
         for (int length = 0; length < CommandFrame.BYTES; length++) {
@@ -80,7 +80,7 @@ class CommandCodecTest {
 
     @ParameterizedTest
     @EnumSource(value = Operation.class, mode = EnumSource.Mode.MATCH_NONE,
-        names = {".*_ORDER", "CLOSE_DISPUTE", "FAIL_REFUND", "RECORD", "REFERENCE"})
+        names = {".*_ORDER", "CLOSE_DISPUTE", "FAIL_.*", "RECORD", "REFERENCE"})
     void shouldRefuseOrReadBackEveryFlippedBit(final Operation operation) {
         final WildCommands commands = new WildCommands(Seeds.next(CommandCodecTest.class));
         for (int i = 0; i < FLIPPED_FRAMES; i++) {

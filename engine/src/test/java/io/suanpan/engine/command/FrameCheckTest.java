@@ -55,14 +55,14 @@ class FrameCheckTest {
 
     @ParameterizedTest
     @EnumSource(value = Operation.class, mode = EnumSource.Mode.MATCH_NONE,
-        names = {".*_ORDER", "CLOSE_DISPUTE", "FAIL_REFUND", "RECORD", "REFERENCE", "SET_NAME", "LOOKUP_NAME"})
+        names = {".*_ORDER", "CLOSE_DISPUTE", "FAIL_.*", "RECORD", "REFERENCE", "SET_NAME", "LOOKUP_NAME"})
     void shouldPassAFrameOfZerosOfEachOperation(final Operation operation) {
         assertNull(FrameCheck.fault(frame(operation), 0, CommandFrame.BYTES));
     }
 
     @ParameterizedTest
     @EnumSource(value = Operation.class, mode = EnumSource.Mode.MATCH_NONE,
-        names = {".*_ORDER", "CLOSE_DISPUTE", "FAIL_REFUND", "RECORD", "REFERENCE", "SET_NAME", "LOOKUP_NAME"})
+        names = {".*_ORDER", "CLOSE_DISPUTE", "FAIL_.*", "RECORD", "REFERENCE", "SET_NAME", "LOOKUP_NAME"})
     void shouldNameTheFaultOfTheHeader(final Operation operation) {
         assertFault(FrameFault.WRONG_BLOCK_LENGTH, operation, frame -> frame.putShort(0, (short) 119, ORDER));
         assertFault(FrameFault.WRONG_BLOCK_LENGTH, operation, frame -> frame.putShort(0, (short) 0x8078, ORDER));
@@ -83,7 +83,7 @@ class FrameCheckTest {
 
     @ParameterizedTest
     @EnumSource(value = Operation.class, mode = EnumSource.Mode.MATCH_NONE,
-        names = {".*_ORDER", "CLOSE_DISPUTE", "FAIL_REFUND", "RECORD", "REFERENCE", "SET_NAME", "LOOKUP_NAME"})
+        names = {".*_ORDER", "CLOSE_DISPUTE", "FAIL_.*", "RECORD", "REFERENCE", "SET_NAME", "LOOKUP_NAME"})
     void shouldRefuseEveryFlagThatTheOperationDoesNotHave(final Operation operation) {
         final int allowed = switch (operation) {
             case OPEN_ACCOUNT -> 0b111_1111;
@@ -165,7 +165,7 @@ class FrameCheckTest {
      */
     @ParameterizedTest
     @EnumSource(value = Operation.class, mode = EnumSource.Mode.MATCH_NONE,
-        names = {".*_ORDER", "CLOSE_DISPUTE", "FAIL_REFUND", "RECORD", "GROW", "REFERENCE", "SET_NAME", "LOOKUP_NAME", "SET_RULE",
+        names = {".*_ORDER", "CLOSE_DISPUTE", "FAIL_.*", "RECORD", "GROW", "REFERENCE", "SET_NAME", "LOOKUP_NAME", "SET_RULE",
             "LOOKUP_RULE"})
     void shouldRefuseEveryFieldThatTheOperationDoesNotHave(final Operation operation) {
         for (int at = CommandFrame.FLAGS + Short.BYTES; at < CommandFrame.BYTES; at++) {

@@ -16,7 +16,7 @@ final class Description {
 
     private static final String FINAL = "ok|exists.*|.*_must_(not|be|have)_.*|linked_event_chain_open|id_out_of_range|.*already_.*"
         + "|flags_are_mutually_exclusive|timeout_reserved_for_hold|not_a_hold|hold_has_different_(?!amount).*|hold_expired"
-        + "|original_not_refundable|order_cancelled|belongs_to_order|refund_failed|authorization_failed";
+        + "|original_not_refundable|order_cancelled|belongs_to_order|refund_failed|authorization_failed|capture_failed";
     private static final Set<String> LEFT_OUT = Set.of("OrderRecord.rule", "OrderRecord.ruleVersion", "OrderRecord.payers",
         "OrderRecord.payees", "OrderRecord.metadata", "OrderRecord.timeline", "OrderRecord.eventsOmitted", "OrderEvent.number",
         "OrderEvent.fee", "OrderEvent.id", "OrderRecord.kept", "OrderRecord.nextAttempt", "OrderEvent.payer", "OrderEvent.payee",

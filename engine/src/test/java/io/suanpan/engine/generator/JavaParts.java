@@ -42,8 +42,7 @@ final class JavaParts {
         final Source operations = Source.read(CLIENT + "wire/Operation.java").part("operations",
             each(sent, ",\n", JavaParts::operation) + ";\n");
         return List.of(operations, Source.read(CLIENT + "wire/Layout.java").part("constants", constants(operations)),
-            Source.read(CLIENT + "Reason.java").part("results", each(List.of(ResultCode.values()), "",
-                code -> "    " + code + '(' + code.number() + ", " + Description.isFinal(code) + "),\n")),
+            Source.read(CLIENT + "Reason.java").part("results", each(List.of(ResultCode.values()), "", JavaParts::result)),
             Source.read(CLIENT + "OrderState.java").part("states", documented(OrderState.values()).indent(4)),
             Source.read(CLIENT + "OrderEvent.java").part("kinds", documented(OrderEvent.Kind.values()).indent(8)));
     }
@@ -53,6 +52,12 @@ final class JavaParts {
         final String line = "    " + operation + '(' + operation.number() + ", Layout.OF_" + operation.layout()
             + (operation.layout() == Operation.Layout.ORDER ? members : "") + ')';
         return line.length() < COLUMNS ? line : line.replace(", \"", ",\n        \"");
+    }
+
+    private static String result(final ResultCode code) {
+        final String line = "    " + code + '(' + code.number() + ", " + Description.isFinal(code)
+            + (code.advice() == null ? "" : ", \"" + code.advice() + '"') + "),\n";
+        return line.length() <= COLUMNS ? line : line.replace(", \"", ",\n        \"");
     }
 
     private static String documented(final Enum<?>[] constants) {

@@ -10,6 +10,7 @@ import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.Fields;
 import io.suanpan.engine.command.Flag;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.OrderRecord;
 import io.suanpan.engine.command.ResultCode;
@@ -92,8 +93,8 @@ final class OpenApiParts {
     private static String command(final List<Operation> operations, final List<Shape> bases) {
         final Operation operation = operations.get(operations.size() - 1);
         final boolean hasBody = operation.layout() == Operation.Layout.ORDER && !operation.isRead();
-        final Shape body = shape(name(operation) + "Body", operation,
-            Fields.of(operation).list().contains(Field.ORDER_ATTEMPT) ? "(?!order_number|flags).*" : "(?!.*number|flags).*");
+        final boolean hasNewNumber = Fields.of(operation).list().contains(Field.ORDER_ATTEMPT) || operation == Operation.REVERSE_ORDER;
+        final Shape body = shape(name(operation) + "Body", operation, hasNewNumber ? "(?!order_number|flags).*" : "(?!.*number|flags).*");
         final List<Member> members = new ArrayList<>(List.of(op(operations)));
         members.addAll(shape("", operation, ".*").members());
         final Source examples = Source.read("engine/src/test/resources/io/suanpan/engine/generator/examples.ndjson");
@@ -123,7 +124,7 @@ final class OpenApiParts {
 
     private static String type(final Operation operation, final Field field) {
         final boolean isPositive = field.text().matches("paye[re]") || field == Field.WON_AMOUNT
-            || (field == Field.AMOUNT && (operation == Operation.REFUND_ORDER || operation == Operation.DISPUTE_ORDER));
+            || (field == Field.AMOUNT && Operations.takesBack(operation));
         return switch (field.type()) {
             case ID, DETAIL_ID, ACCOUNT -> ref("Id");
             case U63, AMOUNT, ROWS -> ref("Uint63") + (isPositive ? ", \"minimum\": 1" : "");
@@ -132,7 +133,7 @@ final class OpenApiParts {
             case U16 -> ref("Uint16") + (operation.layout() == Operation.Layout.ORDER ? ", \"minimum\": 1" : "")
                 + (field.offset() == OrderFrames.ATTEMPT && operation.layout() == Operation.Layout.ORDER
                     ? ", \"maximum\": " + OrderFrames.MOST_ATTEMPTS : "");
-            case IF_TRUE, IF_FALSE, PAGE_SIDE -> "\"type\": \"boolean\"";
+            case IF_TRUE, IF_FALSE, TRUE_OR_FALSE, PAGE_SIDE -> "\"type\": \"boolean\"";
             case DATE -> ref("Date");
             case TEXT -> ref("Next");
             case REFERENCE -> ref("Reference");

@@ -155,7 +155,7 @@ enum ScriptParts {
             case ID, DETAIL_ID -> "Id";
             case ACCOUNT, U63, U64, AMOUNT -> pick("int", "Integer");
             case U32, U16, ROWS -> pick("int", field == Field.VERSION ? "Integer" : "number");
-            case IF_TRUE, IF_FALSE, PAGE_SIDE -> pick("bool", "boolean");
+            case IF_TRUE, IF_FALSE, TRUE_OR_FALSE, PAGE_SIDE -> pick("bool", "boolean");
             case TEXT, REFERENCE, RULE, NAME, SCOPE -> pick("str", "string");
             case DATE -> pick("Union[str, date]", "string");
             case FEES -> list("Fee");

@@ -2,6 +2,7 @@ package io.suanpan.engine.ledger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.check.BatchCheck;
@@ -50,7 +51,7 @@ class CallFramesTest {
     private static final String UUID = "E3b0c442-98fc-4c14-9afb-f4c8996fb924";
     private static final List<Command> CALLS = Stream.of(
         OrderCall.pay("单".repeat(33), List.of(new Party(1, 70), new Party(2, 30)), List.of(new Party(3, 100))).scope("s".repeat(32))
-            .authorize(-1).code(7).metadata(Map.of("b", "茶".repeat(97), "a", "")),
+            .authorize(Integer.MAX_VALUE).code(7).metadata(Map.of("b", "茶".repeat(97), "a", "")),
         OrderCall.pay("1", 1, 2, 100).authorize(0), OrderCall.capture("1", "C").amount(50).notFinal(),
         OrderCall.refund("1", "R").amount(5).keepFees().attempt(1), OrderCall.dispute("1", "D").fee(3, 4), OrderCall.winDispute("1", "D"),
         OrderCall.read("1"), OrderCall.cancel("1")).map(OrderCall::build).toList();
@@ -60,7 +61,8 @@ class CallFramesTest {
         OrderCall.pay("3", 1, 2, 100).scope(UUID), OrderCall.refund("3", "R").amount(1).metadata(Map.of("a", "b")).scope(UUID),
         OrderCall.failRefund("3", "R").scope(UUID), OrderCall.dispute("3", "D").despiteRefunds().payee(2).scope(UUID),
         OrderCall.loseDispute("3", "D").round(2).returnFee().scope(UUID)).map(OrderCall::build).toList();
-    private static final List<Command> ALL = Stream.concat(CALLS.stream(), FACTS.stream()).toList();
+    private static final Command SPLIT_FACT = splitFact().build();
+    private static final List<Command> ALL = Stream.of(CALLS, FACTS, List.of(SPLIT_FACT)).flatMap(List::stream).toList();
 
     private final Ledger ledger = new Ledger(new LedgerContext().accounts(16).transfers(1_024).holds(64));
 
@@ -69,6 +71,14 @@ class CallFramesTest {
         apply(batch(
             IntStream.rangeClosed(1, 5).mapToObj(id -> Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(1).code(1).build()).toList()));
         apply(batch(List.of(Command.of(Operation.SET_RULE).rule("r").fees(List.of(Fee.to(5, 2).withFixed(1))).build())));
+    }
+
+    private static OrderCall splitFact() {
+        return OrderCall.pay("4", List.of(new Party(1, 2)), List.of(new Party(2, 1), new Party(3, 1))).byChannel();
+    }
+
+    private static boolean isAccepted(final OrderCall call, final RulesVersion rules) {
+        return isAccepted(batch(List.of(call.build())), rules);
     }
 
     private static CommandBatch batch(final List<Command> commands) {
@@ -163,8 +173,52 @@ class CallFramesTest {
         final List<Command> fact = List.of(OrderCall.refund("1", "R").amount(5).byChannel().includesFees().build());
         assertTrue(isAccepted(batch(fact), RulesVersion.V7) && !isAccepted(batch(fact), RulesVersion.V6));
         assertTrue(Stream.of(OrderCall.refund("1", "R").amount(5), OrderCall.refund("1", "R").byChannel(),
-            OrderCall.capture("1", "C").amount(5), OrderCall.capture("1", "C").byChannel())
-            .noneMatch(call -> isAccepted(batch(List.of(call.includesFees().build())), RulesVersion.V7)));
+            OrderCall.capture("1", "C").amount(5), OrderCall.capture("1", "C").byChannel(), OrderCall.pay("1", 1, 2, 5),
+            OrderCall.reverse("1", "V"), splitFact())
+            .noneMatch(call -> isAccepted(call.includesFees(), RulesVersion.V7) || isAccepted(call, RulesVersion.V8)));
+    }
+
+    @Test
+    void shouldRefuseAllThatIsNewUnderVersionSeven() {
+        Stream.of(OrderCall.failCapture("1", "C"), OrderCall.failCancellation("1"), OrderCall.reverse("1", "V"),
+            OrderCall.reverse("1", "V").includesFees(false).amount(5), OrderCall.reverse("1", "V").amount(5).includesFees(),
+            OrderCall.pay("1", 1, 2, 5).byChannel().includesFees(), splitFact().includesFees(false),
+            OrderCall.capture("1", "C").amount(5).byChannel().includesFees(false),
+            OrderCall.refund("1", "R").amount(5).byChannel().includesFees().includesFees(false))
+            .forEach(call -> assertTrue(isAccepted(call, RulesVersion.V8) && !isAccepted(call, RulesVersion.V7), call.build()::toString));
+        assertTrue(isAccepted(OrderCall.loseDispute("1", "D"), RulesVersion.V7), "its flag has the bit of includes_fees:false");
+    }
+
+    @Test
+    void shouldGiveEachValueOfIncludesFeesOneEncoding() {
+        for (final OrderCall call : List.of(OrderCall.pay("1", 1, 2, 5), OrderCall.refund("1", "R").amount(5),
+            OrderCall.capture("1", "C").byChannel(), OrderCall.reverse("1", "V"))) {
+            final Command plain = call.build();
+            assertEquals(plain, call.includesFees(false).build());
+            assertFalse(isAccepted(with(plain, OrderFrames.EXCLUDES_FEES), RulesVersion.NEWEST), plain::toString);
+        }
+        assertFalse(isAccepted(with(OrderCall.reverse("1", "V").amount(5).includesFees().build(), OrderFrames.EXCLUDES_FEES),
+            RulesVersion.NEWEST));
+    }
+
+    private static CommandBatch with(final Command call, final int flag) {
+        return batch(List.of(call.toBuilder().flags(call.flags() | flag).build()));
+    }
+
+    @Test
+    void shouldRefuseANegativeTimeoutAndAReversalOfNothing() {
+        assertThrows(IllegalArgumentException.class, () -> OrderCall.pay("1", 1, 2, 5).authorize(-90));
+        assertThrows(IllegalArgumentException.class, () -> OrderCall.raise("1", "T", 5).timeout(-90));
+        assertThrows(IllegalArgumentException.class, () -> OrderCall.reverse("1", "V").amount(0));
+        assertFalse(isAccepted(batch(List.of(OrderCall.reverse("1", "V").build().toBuilder().amount(0).build())), RulesVersion.NEWEST));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ledgers=1, false", "guarded-only channel-facts, false", "channel-facts, true"})
+    void shouldLetOnlyAKeyForFactsUndoWhatTheChannelHasFailed(final String bounds, final boolean isAllowed) {
+        for (final OrderCall call : List.of(OrderCall.failCapture("1", "C"), OrderCall.failCancellation("1"), OrderCall.reverse("1", "V"))) {
+            assertEquals(isAllowed, !send(bounds, call.dryRun().build()).startsWith("out_of_bounds"), call.build()::toString);
+        }
     }
 
     @ParameterizedTest

@@ -223,8 +223,9 @@ public final class Command extends Request<Outcome> {
         return put("code", contentTemplate(), Layout.CODE, 2, Layout.inRange("code", value, 0, 0xFFFF));
     }
 
-    /** Sets the time after which a hold expires, in unsigned seconds; 0, the default, = never. */
+    /** Sets the time after which a hold expires, in seconds; 0, the default, = never. */
     public Command timeoutS(final int value) {
+        Layout.inRange("timeout_s", value, 0, Integer.MAX_VALUE);
         require("timeout_s", value == 0 || hasTimeout()); // elsewhere its bytes are those of a rule
         return hasTimeout() ? put("timeout_s", Layout.OF_TRANSFER, Layout.TIMEOUT_S, Integer.BYTES, value) : this;
     }

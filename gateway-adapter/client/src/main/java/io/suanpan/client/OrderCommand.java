@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * back.order().state(); // PARTLY_REFUNDED
  * }</pre>
  *
- * <p>A capture, refund or dispute has a number of its own within the order. Numbers have 1 to 100 bytes in UTF-8, and amounts are in the
+ * <p>A step, such as a capture, has a number of its own within the order. Numbers have 1 to 100 bytes in UTF-8, and amounts are in the
  * smallest unit of the currency. {@link OrderRecord#read} reads an order. Not thread-safe; the client copies the command when you send it.
  */
 public final class OrderCommand extends Request<Outcome> {
@@ -54,7 +54,7 @@ public final class OrderCommand extends Request<Outcome> {
 
     private final Operation operation;
     private final String number;
-    /** Null = it is no capture, refund or dispute. */
+    /** Null = it is no step. */
     private String stepNumber;
     /** Null = none. */
     private String scope;
@@ -141,7 +141,22 @@ public final class OrderCommand extends Request<Outcome> {
         return step(Operation.FAIL_REFUND, orderNumber, number);
     }
 
-    /** Sets the owner of the order's number, such as a shop: up to 32 bytes, or a UUID; null = none. */
+    /** Undoes a capture that the channel has failed. It then counts as never made, and its next {@link #attempt} is judged anew. */
+    public static OrderCommand failCapture(final String orderNumber, final String number) {
+        return step(Operation.FAIL_CAPTURE, orderNumber, number);
+    }
+
+    /** Undoes what the cancellation of an order has given back, because the channel has failed that refund. */
+    public static OrderCommand failCancellation(final String number) {
+        return new OrderCommand(Operation.FAIL_CANCELLATION, number);
+    }
+
+    /** Lowers a sale by all of it, or by the {@link #amount} that the channel has reversed: first what is reserved, then what is paid. */
+    public static OrderCommand reverse(final String orderNumber, final String number) {
+        return step(Operation.REVERSE_ORDER, orderNumber, number);
+    }
+
+    /** Sets the owner of the order's number, such as a shop: up to 32 bytes, or a UUID in lowercase; null = none. */
     public OrderCommand scope(final String value) {
         if (value != null && !isUuid(value)) {
             Layout.requireText("scope", value, 1, Layout.SCOPE_BYTES);
@@ -186,12 +201,12 @@ public final class OrderCommand extends Request<Outcome> {
         return this;
     }
 
-    /** Lets a raised order expire a number of unsigned seconds from now. */
+    /** Lets a raised order expire a number of seconds from now. */
     public OrderCommand timeout(final int seconds) {
         if (operation != Operation.RAISE_ORDER) {
             throw new IllegalArgumentException("timeout_s: only an incremental authorization has it; a payment has authorize");
         }
-        timeoutS = seconds;
+        timeoutS = (int) Layout.inRange("timeout_s", seconds, 0, Integer.MAX_VALUE);
         return this;
     }
 
@@ -207,10 +222,20 @@ public final class OrderCommand extends Request<Outcome> {
         return flag(Layout.BY_CHANNEL);
     }
 
-    /** Lets the amount of a capture or refund {@link #byChannel} be all that the payers pay or get, fees on top included. */
+    /** Short for {@code includesFees(true)}. */
     public OrderCommand includesFees() {
+        return includesFees(true);
+    }
+
+    /**
+     * Says whose amount a reversal or a call {@link #byChannel} has. An order with a surcharge needs this.
+     *
+     * @param value true = the payer's, with the surcharge; false = the payee's, as in every decision
+     */
+    public OrderCommand includesFees(final boolean value) {
         require(Member.INCLUDES_FEES);
-        return flag(Layout.INCLUDES_FEES);
+        flags &= (short) ~(Layout.INCLUDES_FEES | Layout.EXCLUDES_FEES);
+        return flag(value ? Layout.INCLUDES_FEES : Layout.EXCLUDES_FEES);
     }
 
     /** Lets an outcome return the fee of its dispute. */
@@ -250,10 +275,10 @@ public final class OrderCommand extends Request<Outcome> {
         return this;
     }
 
-    /** Only reserves the money, for a number of unsigned seconds; 0 = for ever. */
+    /** Only reserves the money, for a number of seconds; 0 = for ever. */
     public OrderCommand authorize(final int timeoutS) {
         require(Member.CAPTURE);
-        this.timeoutS = timeoutS;
+        this.timeoutS = (int) Layout.inRange("timeout_s", timeoutS, 0, Integer.MAX_VALUE);
         return flag(Layout.AUTHORIZE);
     }
 
@@ -427,7 +452,8 @@ public final class OrderCommand extends Request<Outcome> {
             requireSum("payees", payees);
         }
         final int at = message.add(operation);
-        message.frames().putShort(at + Layout.FLAGS, flags).putChar(at + Layout.CALL_CODE, code).putChar(at + Layout.CALL_ATTEMPT, attempt)
+        message.frames().putShort(at + Layout.FLAGS, sentFlags()).putChar(at + Layout.CALL_CODE, code)
+            .putChar(at + Layout.CALL_ATTEMPT, attempt)
             .putLong(at + Layout.CALL_PAYER, payer).putLong(at + Layout.CALL_PAYEE, payee).putLong(at + Layout.CALL_AMOUNT, amount)
             .putLong(at + Layout.CALL_RULE_KEY, ruleKey).putInt(at + Layout.CALL_TIMEOUT_S, timeoutS).putLong(at + Layout.CALL_FEE, fee)
             .putLong(at + Layout.CALL_STEP_PAYEE, stepPayee);
@@ -499,6 +525,12 @@ public final class OrderCommand extends Request<Outcome> {
         if (stepNumber == null) {
             throw new IllegalArgumentException(member.text + ": needs its share in a payment");
         }
+    }
+
+    /** Only a fact with an amount says that it is without the surcharge. All other amounts are. */
+    private short sentFlags() {
+        final boolean hasChannelsAmount = (operation == Operation.REVERSE_ORDER || (flags & Layout.BY_CHANNEL) != 0) && amount != Command.ALL;
+        return hasChannelsAmount || !Member.INCLUDES_FEES.isOf(operation) ? flags : (short) (flags & ~Layout.EXCLUDES_FEES);
     }
 
     private boolean isSplit() {

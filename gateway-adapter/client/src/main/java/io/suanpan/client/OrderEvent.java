@@ -34,10 +34,14 @@ public final class OrderEvent {
         RAISE,
         /** The channel has refused the authorization, and its money is free. */
         AUTHORIZATION_FAILED,
-        /** The channel has failed a refund, and the payees have its money again. */
+        /** The channel has failed a refund or a cancellation, and the payees have its money again. */
         REFUND_FAILED,
         /** Only of postings: an outcome has returned the fee of its dispute, or charged it again. */
         DISPUTE_FEE,
+        /** The channel has failed a capture, and the payers have its money again. */
+        CAPTURE_FAILED,
+        /** The channel has reversed the sale, or a part of it. */
+        REVERSAL,
         // End of the generated part
         /** A kind that this client does not know. */
         OTHER

@@ -25,7 +25,8 @@ public final class Outcome {
         DECLINED,
         /**
          * This call did not reach the ledger before the deadline. Send it again with the same id. Give up only if no earlier
-         * call with this id was {@link #UNKNOWN}: that one may have moved the money.
+         * call with this id was {@link #UNKNOWN}: that one may have moved the money. With a {@link Outcome#reason()}, the ledger has
+         * refused to evaluate the call: follow {@link Outcome#text()} first.
          */
         NOT_APPLIED,
         /**
@@ -140,14 +141,16 @@ public final class Outcome {
 
     private static Outcome ofRefusedCall(final Reason code, final byte[] result, final boolean wasLost, final boolean hasAttempts) {
         final boolean isReplayed = (result[Layout.RESULT_MARKS] & Layout.REPLAYED) != 0;
-        if (code.text().startsWith("exists_") || code == Reason.ORDER_NEEDS_IDS
-            || (code == Reason.PREVIOUS_ATTEMPT_NOT_DECLINED && !isReplayed)) {
+        if (code.text().startsWith("exists_") || code == Reason.ORDER_NEEDS_IDS) {
             return new Outcome(Status.UNKNOWN, code, code.text() + ": another call with this number may have moved money; read the order",
-                0,
-                result, Legs.NONE);
+                0, result, Legs.NONE);
         }
-        if (code == Reason.OUT_OF_BOUNDS) { // the ledger has not looked for a repeat
-            return new Outcome(wasLost ? Status.UNKNOWN : Status.NOT_APPLIED, code, code.text(), 0, result, Legs.NONE);
+        if (code == Reason.PREVIOUS_ATTEMPT_NOT_DECLINED || code == Reason.ATTEMPT_REPLACED) {
+            return new Outcome(Status.UNKNOWN, code, code.advised(), 0, result, Legs.NONE);
+        }
+        if (code == Reason.OUT_OF_BOUNDS || code == Reason.PAYER_MUST_BE_NAMED || code == Reason.AMOUNT_IS_AMBIGUOUS
+            || code == Reason.SCOPE_MUST_BE_LOWERCASE) { // the ledger has not evaluated the call
+            return new Outcome(wasLost ? Status.UNKNOWN : Status.NOT_APPLIED, code, code.advised(), 0, result, Legs.NONE);
         }
         return refused(code, 0, result, wasLost && !isReplayed && !(hasAttempts ? code.isFinal() : code == Reason.ORDER_CANCELLED));
     }

@@ -42,7 +42,7 @@ public enum Reason {
     ACCOUNTS_MUST_BE_DIFFERENT(35, true),
     TIMEOUT_RESERVED_FOR_HOLD(36, true),
     CLOSING_TRANSFER_MUST_BE_HOLD(37, true),
-    PREVIOUS_ATTEMPT_NOT_DECLINED(38, false),
+    PREVIOUS_ATTEMPT_NOT_DECLINED(38, false, "an earlier attempt has not ended; read the order. A second real payment needs a new number"),
     DEBIT_ACCOUNT_NOT_FOUND(40, true),
     CREDIT_ACCOUNT_NOT_FOUND(41, true),
     ACCOUNTS_MUST_HAVE_THE_SAME_LEDGER(42, true),
@@ -108,6 +108,13 @@ public enum Reason {
     OUTCOME_CHANGED(144, false),
     PARTY_NOT_FOUND(145, false),
     CAPTURE_NEEDS_NEW_ORDER(146, false),
+    ATTEMPT_REPLACED(147, false, "a later attempt stands; read the order. A second real payment needs a new number"),
+    PAYER_MUST_BE_NAMED(148, true, "the order has had several payers; add the payer whose money the channel has moved"),
+    AMOUNT_IS_AMBIGUOUS(149, false,
+        "add includes_fees: true if the amount has the surcharge, else false. For a dispute, give the channel's amount"),
+    CAPTURE_NOT_FOUND(150, false),
+    CAPTURE_FAILED(151, true),
+    SCOPE_MUST_BE_LOWERCASE(152, true, "write the UUID of the scope in lowercase"),
     NOT_FOUND(200, false),
     ACCOUNTS_EXHAUSTED(201, false),
     HOLDS_EXHAUSTED(202, false),
@@ -137,11 +144,17 @@ public enum Reason {
 
     private final int number;
     private final boolean isFinal;
+    private final String advice;
     private final String text = name().toLowerCase(Locale.ROOT);
 
     Reason(final int number, final boolean isFinal) {
+        this(number, isFinal, null);
+    }
+
+    Reason(final int number, final boolean isFinal, final String advice) {
         this.number = number;
         this.isFinal = isFinal;
+        this.advice = advice;
     }
 
     /** Name in the documentation and in JSON, such as {@code exceeds_credits}. */
@@ -160,6 +173,11 @@ public enum Reason {
      */
     boolean isFinal() {
         return isFinal;
+    }
+
+    /** Its name, and what to do if a call on an order has it. */
+    String advised() {
+        return advice == null ? text : text + ": " + advice;
     }
 
     /** Finds a reason by its number. */

@@ -82,13 +82,17 @@ class CompletenessTest {
             Balances.at(1, DATE), TrialBalance.at(DATE)));
         Stream.of(OrderCommand.pay("1", 1, 2, 3).attempt(2).rule("r").code(4).authorize(5).metadata(Map.of("k", "v")),
             OrderCommand.pay("1", 3).payer(1, 3).payee(2, 3), step(OrderCommand.capture("1", "2")).notFinal(),
-            OrderCommand.pay("1", 1, 2, 3).byChannel(), OrderCommand.capture("1", "2").byChannel(),
+            OrderCommand.pay("1", 1, 2, 3).byChannel().includesFees(false), OrderCommand.capture("1", "2").byChannel(),
             OrderCommand.capture("1", "2").amount(3).byChannel().includesFees(),
             step(OrderCommand.refund("1", "2")).keepFees().amount(3).byChannel().includesFees(), OrderCommand.cancel("1").attempt(2),
             OrderCommand.refund("1", "2").amount(3).payee(4, 3),
             step(OrderCommand.raise("1", "2", 3)).timeout(4),
             step(OrderCommand.dispute("1", "2")).fee(4, 5).despiteRefunds(), OrderCommand.fail("1").attempt(2).metadata(Map.of("k", "v")),
             OrderCommand.failRefund("1", "2").attempt(2).metadata(Map.of("k", "v")),
+            OrderCommand.failCapture("1", "2").attempt(2).metadata(Map.of("k", "v")),
+            OrderCommand.failCancellation("1").attempt(2).metadata(Map.of("k", "v")),
+            OrderCommand.reverse("1", "2").amount(3).includesFees(false).payer(4).payee(5).metadata(Map.of("k", "v")),
+            OrderCommand.refund("1", "2").amount(3).includesFees(false), OrderCommand.reverse("1", "2").includesFees(false),
             OrderCommand.winDispute("1", "2").amount(3).returnFee().round(2).metadata(Map.of("k", "v")))
             .forEach(call -> requests.add(call.scope("s").dryRun()));
         requests.add(OrderRecord.read("s", "1"));

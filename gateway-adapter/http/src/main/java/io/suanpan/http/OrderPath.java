@@ -15,15 +15,17 @@ import java.util.regex.Pattern;
  *
  * @param operation operation of the call
  * @param order     number of the order, percent-encoded; null = the body has it
- * @param step      number of the dispute that is closed, or of the refund that has failed, percent-encoded; otherwise null
+ * @param step      number of the dispute that is closed, or of the step that has failed, percent-encoded; otherwise null
  */
 record OrderPath(Operation operation, String order, String step) {
     private static final String ORDERS = "/v1/orders";
-    private static final Pattern BELOW = Pattern.compile(ORDERS + "/([^/]+)(?:/([a-z]+)(?:/([^/]+)(/[a-z]+))?)?");
+    private static final Pattern BELOW = Pattern.compile(ORDERS + "/([^/]+)(?:/([a-z]+)(?:(?:/([^/]+))?(/[a-z]+))?)?");
     private static final Map<String, Operation> CALLS = Map.of("captures", Operation.CAPTURE_ORDER, "refunds", Operation.REFUND_ORDER,
-        "cancel", Operation.CANCEL_ORDER, "disputes", Operation.DISPUTE_ORDER, "raises", Operation.RAISE_ORDER, "fail",
-        Operation.FAIL_ORDER,
-        "disputes/close", Operation.CLOSE_DISPUTE, "refunds/fail", Operation.FAIL_REFUND);
+        "cancel", Operation.CANCEL_ORDER, "disputes", Operation.DISPUTE_ORDER, "raises", Operation.RAISE_ORDER,
+        "fail", Operation.FAIL_ORDER, "reversals", Operation.REVERSE_ORDER, "cancel/fail", Operation.FAIL_CANCELLATION);
+    /** Calls whose path has the number of a step between these two words. */
+    private static final Map<String, Operation> ON_STEP = Map.of("disputes/close", Operation.CLOSE_DISPUTE,
+        "refunds/fail", Operation.FAIL_REFUND, "captures/fail", Operation.FAIL_CAPTURE);
     private static final OrderPath PAYMENT = new OrderPath(Operation.PAY_ORDER, null, null);
 
     /** Finds the call of a path; null = the path has none. */
@@ -35,8 +37,9 @@ record OrderPath(Operation operation, String order, String step) {
         if (!parts.matches()) {
             return null;
         }
+        final Map<String, Operation> calls = parts.group(3) == null ? CALLS : ON_STEP;
         final Operation operation = parts.group(2) == null ? Operation.LOOKUP_ORDER
-            : CALLS.get(parts.group(2) + Objects.requireNonNullElse(parts.group(4), ""));
+            : calls.get(parts.group(2) + Objects.requireNonNullElse(parts.group(4), ""));
         return operation == null ? null : new OrderPath(operation, parts.group(1), parts.group(3));
     }
 

@@ -54,6 +54,7 @@ final class CommandEncoding {
             case DATE -> members.has(field) && lo <= 0 ? BEFORE_ALL_BOOK_DATES : lo;
             case IF_TRUE -> lo != 0 ? field.flags() : 0;
             case IF_FALSE, FEE_KEEPING -> members.has(field) && lo == 0 ? field.flags() : 0;
+            case TRUE_OR_FALSE -> lo != 0 ? Integer.highestOneBit(field.flags()) : Integer.lowestOneBit(field.flags());
             case PAGE_SIDE -> lo != 0 || !(members.has(Field.DEBITS) || members.has(Field.CREDITS)) ? field.flags() : 0;
             default -> lo;
         };

@@ -180,6 +180,11 @@ final class CommandMembers {
         seen |= member.bit();
     }
 
+    /** Takes a member away, as if it had been left out. */
+    void remove(final Field member) {
+        seen &= ~member.bit();
+    }
+
     /** Adds a text from the URL of a request. The object may have the same text. */
     void addFromUrl(final Field member, final String text) throws TextFault {
         if (has(member) && !text.equals(text(member))) {
@@ -215,7 +220,7 @@ final class CommandMembers {
             case OP, TEXT, NAME, REFERENCE, RULE, SCOPE -> readText(member, string(json, token, member));
             case FEES -> readFees(json, token);
             case FLAGS -> readFlags(json, token);
-            case IF_TRUE, IF_FALSE, PAGE_SIDE -> readBoolean(token, member);
+            case IF_TRUE, IF_FALSE, TRUE_OR_FALSE, PAGE_SIDE -> readBoolean(token, member);
             case SIDE -> readChoice(member, SIDES.get(string(json, token, member)));
             case OUTCOME -> readChoice(member, OUTCOMES.get(string(json, token, member)));
             case PARTIES -> order.readParties(json, member);

@@ -87,7 +87,7 @@ public final class CommandWriter {
             } else if (operation == Operation.ACT && field == Field.KEY && NightNote.isNote(CommandFrame.idLo(buffer, offset))) {
                 out.name("count").unsigned(field.lo(buffer, offset));
             } else if (isWritten(operation, field, buffer, offset)) {
-                writeValue(field.type(), field.hi(buffer, offset), field.lo(buffer, offset), out.name(field.text()));
+                writeValue(field, field.hi(buffer, offset), field.lo(buffer, offset), out.name(field.text()));
             }
         }
         final int flags = CommandFrame.flags(buffer, offset);
@@ -147,13 +147,14 @@ public final class CommandWriter {
         };
     }
 
-    private static void writeValue(final FieldType type, final long hi, final long lo, final JsonBytes out) {
-        switch (type) {
+    private static void writeValue(final Field field, final long hi, final long lo, final JsonBytes out) {
+        switch (field.type()) {
             case ID, SHORT_ID -> out.id(hi, lo);
             case ROWS -> out.plain(Math.min(lo, RowMemory.MAX_PAGE));
             case DATE -> out.text(LocalDate.ofEpochDay(Math.max(0, (int) lo)).toString());
             case IF_TRUE, PAGE_SIDE -> out.bool(lo != 0);
             case IF_FALSE -> out.bool(lo == 0);
+            case TRUE_OR_FALSE -> out.bool(lo == Integer.highestOneBit(field.flags()));
             case SIDE -> out.text(lo == AccountFlags.DEBIT_FROZEN ? "debit" : lo == AccountFlags.CREDIT_FROZEN ? "credit" : "both");
             case FEE_REFUND -> out.text(CommandMembers.PROPORTIONAL);
             case FEE_KEEPING -> out.text(CommandMembers.NO_FEES);

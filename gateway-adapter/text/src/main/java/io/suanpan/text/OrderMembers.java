@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.FieldType;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.OrderCodec;
 import io.suanpan.engine.command.OrderTerms;
 import io.suanpan.engine.command.Party;
@@ -71,15 +72,14 @@ final class OrderMembers {
         requireRange(Field.CODE, FieldType.U16.most());
         requireRange(Field.PAYER, Long.MAX_VALUE);
         requireRange(Field.PAYEE, Long.MAX_VALUE);
-        if (operation == Operation.REFUND_ORDER || operation == Operation.DISPUTE_ORDER) {
+        if (Operations.takesBack(operation)) {
             require(!isZero(Field.AMOUNT), Field.AMOUNT, "must be at least 1; leave it out for all that is left");
         }
         if (operation == Operation.CLOSE_DISPUTE && members.has(Field.AMOUNT)) {
             require(members.lo(Field.OUTCOME) == OrderFrames.WON && !isZero(Field.AMOUNT), Field.AMOUNT,
                 "is the part that is won, so it must be at least 1, beside \"outcome\":\"won\"; leave it out for all or nothing");
         }
-        require(members.lo(Field.INCLUDES_FEES) == 0 || (members.lo(Field.BY_CHANNEL) != 0 && members.has(Field.AMOUNT)),
-            Field.INCLUDES_FEES, "describes the amount of a fact of the channel; add \"by_channel\":true and an amount");
+        concludeIncludedFees(operation);
         final boolean isRaise = operation == Operation.RAISE_ORDER;
         require(!isRaise || (members.lo(Field.AMOUNT) | members.lo(Field.TIMEOUT_S)) != 0, Field.AMOUNT,
             "must be at least 1, unless the call has a timeout_s");
@@ -94,6 +94,19 @@ final class OrderMembers {
             isPayment ? concludeSide(Field.PAYER, Field.PAYERS, payers) : List.of(),
             isPayment || members.has(Field.PAYEES) ? concludeSide(Field.PAYEE, Field.PAYEES, payees) : List.of(),
             members.lo(Field.FEE), members.has(Field.METADATA) ? metadata : Map.of(), isPayment ? 0 : members.lo(Field.PAYEE));
+    }
+
+    /** No other amount than that of a fact has the surcharge, so there {@code false} is the same as no value. */
+    private void concludeIncludedFees(final Operation operation) throws TextFault {
+        final boolean isTrue = members.lo(Field.INCLUDES_FEES) != 0;
+        final boolean isReversal = operation == Operation.REVERSE_ORDER;
+        if (!members.has(Field.AMOUNT) || (!isReversal && members.lo(Field.BY_CHANNEL) == 0)) {
+            require(!isTrue, Field.INCLUDES_FEES, isReversal ? "describes the amount of a fact of the channel; add an amount"
+                : "describes the amount of a fact of the channel; add \"by_channel\":true and an amount");
+            members.remove(Field.INCLUDES_FEES);
+        }
+        require(!isTrue || operation != Operation.PAY_ORDER || !(members.has(Field.PAYERS) || members.has(Field.PAYEES)),
+            Field.INCLUDES_FEES, "must be false beside payers or payees; give their shares and the amount without the surcharge");
     }
 
     private Party readParty(final JsonParser json, final Field side, final String place) throws IOException, TextFault {

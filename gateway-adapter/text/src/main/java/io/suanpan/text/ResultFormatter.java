@@ -128,6 +128,10 @@ public final class ResultFormatter {
         }
         writeFigures(results, index, out);
         writeBound(results, index, out);
+        final String advice = operation.layout() == Operation.Layout.ORDER ? ResultCode.ofNumber(results.resultCode(index)).advice() : null;
+        if (advice != null) {
+            out.name("detail").text(advice);
+        }
         if (ResultFrame.leg(buffer, offset) != 0) {
             out.name("leg").plain(ResultFrame.leg(buffer, offset));
         }

@@ -40,6 +40,10 @@ class OrderMembersTest {
         'op':'refund_order',STEP,'payees':[{'account':2,'amount':5}] | amount: is missing
         'op':'refund_order',STEP,'amount':5,'payee':2,'payees':[{'account':2,'amount':5}] | payee: cannot be combined with payees
         'op':'refund_order',STEP,'amount':1,'includes_fees':true | includes_fees: describes the amount of a fact of the channel
+        'op':'reverse_order',STEP,'includes_fees':true   | includes_fees: describes the amount of a fact of the channel; add an amount
+        'op':'reverse_order',STEP,'amount':0             | amount: must be at least 1
+        'op':'reverse_order',STEP,'attempt':2            | attempt: is not a field of reverse_order
+        PAY,'payees':[{'account':2,'amount':5}],'by_channel':true,'includes_fees':true | includes_fees: must be false beside payers
         'op':'close_dispute',STEP,'outcome':'open'       | outcome: must be won or lost
         'op':'set_rule','fees':[{'kept':1}]              | fees: fee 1: kept: must be true or false
         """)
@@ -70,6 +74,22 @@ class OrderMembersTest {
         final JsonBytes out = new JsonBytes(64);
         CommandWriter.write(batch, 0, out);
         assertEquals(line, out.toString().replace('"', '\''));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        'op':'refund_order','amount':5,'by_channel':true | true
+        'op':'reverse_order','amount':5                  | true
+        'op':'refund_order','amount':5                   | false
+        'op':'capture_order','by_channel':true           | false
+        'op':'reverse_order'                             | false
+        """)
+    void shouldKeepFalseOnlyForTheAmountOfAFact(final String members, final boolean isKept) throws TextFault {
+        parse("{" + members + ",'includes_fees':false,'number':'2','order_number':'1'}");
+        final JsonBytes out = new JsonBytes(64);
+        CommandWriter.write(batch, 0, out);
+        assertEquals("{" + members + (isKept ? ",'includes_fees':false" : "") + ",'number':'2','order_number':'1'}",
+            out.toString().replace('"', '\''));
     }
 
     private String fault(final String line) {

@@ -70,6 +70,9 @@ final class RandomCommands {
             case CANCEL_ORDER -> OrderCall.cancel(text());
             case FAIL_ORDER -> OrderCall.fail(text());
             case FAIL_REFUND -> OrderCall.failRefund(text(), text());
+            case FAIL_CAPTURE -> OrderCall.failCapture(text(), text());
+            case FAIL_CANCELLATION -> OrderCall.failCancellation(text());
+            case REVERSE_ORDER -> OrderCall.reverse(text(), text());
             case RAISE_ORDER -> OrderCall.raise(text(), text(), amount() | 1);
             default -> OrderCall.read(text());
         };
@@ -97,14 +100,14 @@ final class RandomCommands {
             case STEP_PAYER -> call.payer(amount() | 1);
             case STEP_PAYEE -> call.payee(amount() | 1);
             case BY_CHANNEL -> call.byChannel();
-            case INCLUDES_FEES -> call.amount(amount() | 1).byChannel().includesFees();
+            case INCLUDES_FEES -> includeFees(call);
             case DESPITE_REFUNDS -> call.despiteRefunds();
             case RETURN_FEE -> call.returnFee();
             case ROUND -> call.round(1 + random.nextInt(OrderFrames.MOST_ATTEMPTS));
-            case NEW_TIMEOUT_S -> call.timeout((int) number());
+            case NEW_TIMEOUT_S -> call.timeout((int) number() >>> 1);
             case ORDER_ATTEMPT, FAILED_ATTEMPT -> call.attempt(1 + random.nextInt(OrderFrames.MOST_ATTEMPTS));
             case CODE -> call.code(1 + random.nextInt(0xFFFF));
-            case CAPTURE -> call.authorize((int) number());
+            case CAPTURE -> call.authorize((int) number() >>> 1);
             case METADATA -> call.metadata(Map.of(text(), "货".repeat(random.nextInt(80)), "", ""));
             case FINAL -> call.notFinal();
             case KEPT_FEES -> call.keepFees();
@@ -112,6 +115,17 @@ final class RandomCommands {
             case DRY_RUN -> call.dryRun();
             default -> {}
         }
+    }
+
+    private void includeFees(final OrderCall call) {
+        final Command plain = call.build();
+        if (plain.amount() == CommandFrame.ALL) {
+            call.amount(amount() | 1);
+        }
+        if (plain.operation() != Operation.REVERSE_ORDER) {
+            call.byChannel();
+        }
+        call.includesFees(plain.order().payers().isEmpty() && random.nextBoolean());
     }
 
     private String text() {

@@ -280,8 +280,11 @@ public final class Confinement {
     /** A fact can overdraw any account. */
     private boolean allowsFact(final Operation call, final UnsafeBuffer buffer, final int offset) {
         final boolean isOfDispute = call == Operation.DISPUTE_ORDER || call == Operation.CLOSE_DISPUTE;
-        final boolean isOfChannel = call == Operation.FAIL_REFUND || (!isOfDispute && Field.BY_CHANNEL.lo(buffer, offset) != 0)
-            || (call == Operation.CLOSE_DISPUTE && OrderFrames.attempt(buffer, offset) > 1);
+        final boolean isOfChannel = switch (call) {
+            case FAIL_REFUND, FAIL_CAPTURE, FAIL_CANCELLATION, REVERSE_ORDER -> true;
+            case CLOSE_DISPUTE -> OrderFrames.attempt(buffer, offset) > 1;
+            default -> !isOfDispute && Field.BY_CHANNEL.lo(buffer, offset) != 0;
+        };
         final boolean needsRight = isOfChannel
             || (CommandFrame.flags(buffer, offset) & (OrderFrames.DESPITE_REFUNDS | OrderFrames.RETURN_FEE)) != 0;
         return (!isOfDispute || lacks(Bound.NO_DISPUTES))

@@ -163,6 +163,7 @@ public final class Layout {
     public static final int LOST = 16; // of OrderFrames
     public static final int WON = 128; // of OrderFrames
     public static final int INCLUDES_FEES = 128; // of OrderFrames
+    public static final int EXCLUDES_FEES = 16; // of OrderFrames
     public static final int DESPITE_REFUNDS = 256; // of OrderFrames
     public static final int RETURN_FEE = 256; // of OrderFrames
     public static final int BY_CHANNEL = 256; // of OrderFrames

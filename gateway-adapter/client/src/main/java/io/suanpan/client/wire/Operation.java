@@ -34,7 +34,7 @@ public enum Operation {
     SET_NAME(29, Layout.OF_NAME),
     LOOKUP_NAME(31, Layout.OF_NAME),
     PAY_ORDER(32, Layout.OF_ORDER,
-        "number scope attempt payer payee payers payees amount rule code capture timeout_s metadata by_channel dry_run"),
+        "number scope attempt payer payee payers payees amount rule code capture timeout_s metadata by_channel includes_fees dry_run"),
     CAPTURE_ORDER(33, Layout.OF_ORDER,
         "order_number scope number attempt amount final payer payee metadata by_channel includes_fees dry_run"),
     REFUND_ORDER(34, Layout.OF_ORDER,
@@ -47,6 +47,9 @@ public enum Operation {
     FAIL_ORDER(39, Layout.OF_ORDER, "number scope attempt metadata dry_run"),
     FAIL_REFUND(40, Layout.OF_ORDER, "order_number scope number attempt metadata dry_run"),
     RAISE_ORDER(41, Layout.OF_ORDER, "order_number scope number attempt amount timeout_s payer payee metadata dry_run"),
+    FAIL_CAPTURE(42, Layout.OF_ORDER, "order_number scope number attempt metadata dry_run"),
+    FAIL_CANCELLATION(43, Layout.OF_ORDER, "number scope attempt metadata dry_run"),
+    REVERSE_ORDER(44, Layout.OF_ORDER, "order_number scope number amount payer payee metadata includes_fees dry_run"),
     REFERENCE(18, Layout.OF_REFERENCE);
     // End of the generated part
 
