@@ -141,10 +141,14 @@ test("a decline is reported only if it is certain", async context => {
     const {address} = await proxy(context, response => response.writeHead(answers[0][0]).end(JSON.stringify(answers.shift()[1])));
     for (const row of readFileSync(new URL("../outcomes.table", import.meta.url), "utf8").match(/^\w.*/gm)) {
         const [op, result, ...statuses] = row.split(/ +/);
-        const last = result === "bad_input" ? [400, {applied: "no"}] : [200, [{op, result, sequence: 1}]];
+        const last = result === "bad_input" ? [400, {applied: "no"}] : [200, [{op, result, sequence: 1, detail: "do"}]];
         answers.push(last, [502, {}], last);
         for (const status of statuses) {
-            assert.equal(await new Client(address, {deadlineMs}).execute(op, {id: 1, number: "1"}).then(one => one.status, () => "error"), status, row);
+            const outcome = await new Client(address, {deadlineMs}).execute(op, {id: 1, number: "1"}).catch(() => ({status: "error"}));
+            assert.equal(outcome.status, status, row);
+            if (op.endsWith("_order") && /attempt|must_be|ambiguous/.test(result)) {
+                assert.equal(outcome.text, `${result}: do`);
+            }
         }
     }
 });

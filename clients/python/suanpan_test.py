@@ -118,11 +118,13 @@ class ClientTest(unittest.TestCase):
             client = Client(f"http://127.0.0.1:{node.server_port}", deadline_s=PATIENT_S)
             for row in re.findall(r"(?m)^\w.*", (Path(__file__).resolve().parents[1] / "outcomes.table").read_text()):
                 op, result, *statuses = row.split()
-                last = (400, {"applied": "no"}) if result == "bad_input" else (200, [{"op": op, "result": result, "sequence": 1}])
+                last = (400, {"applied": "no"}) if result == "bad_input" else (200, [{"op": op, "result": result, "sequence": 1, "detail": "do"}])
                 answers = [last, (502, {}), last]
                 for status in statuses:
                     call = client.submit(op, id=1, number="1")
                     self.assertEqual("error" if call.exception() else call.result().status.value, status, row)
+                    if op.endswith("_order") and re.search("attempt|must_be|ambiguous", result):
+                        self.assertEqual(call.result().text, f"{result}: do")
             node.shutdown()
 
     def test_decline_says_why_and_leaves_room_for_another_attempt(self):

@@ -20,8 +20,8 @@ public final class Embedded {
                 for (final OrderCall call : List.of(
                     OrderCall.pay("1001", List.of(new Party(1, 900)), List.of(new Party(2, 600), new Party(3, 300))),
                     OrderCall.refund("1001", "R-1").amount(90).payees(List.of(new Party(2, 20), new Party(3, 70))),
-                    OrderCall.refund("1001", "R-2").amount(30).byChannel(), OrderCall.pay("1002", 1, 2, 9), OrderCall.cancel("1002"),
-                    OrderCall.failRefund("1002", "1002"), OrderCall.cancel("1002").attempt(2))) {
+                    OrderCall.refund("1001", "R-2").amount(30).byChannel(), OrderCall.failRefund("1001", "R-1"),
+                    OrderCall.pay("1002", 1, 2, 9), OrderCall.cancel("1002"))) {
                     final Result result = suanpan.execute(call.build());
                     System.out.println(result.code().text() + " " + result.order().state() + " " + result.order().refunded());
                 }

@@ -5,7 +5,7 @@ import io.suanpan.client.SuanpanClient;
 import io.suanpan.testkit.TestLedger;
 import java.util.List;
 
-/** Refunds in shares, by the channel, and by a cancellation that fails once, with the client on the ledger of the test kit. */
+/** Refunds in shares, by the channel with a failure, and by a cancellation, with the client on the ledger of the test kit. */
 public final class Gateway {
     private static final long CUSTOMER = 1001;
     private static final long MERCHANT = 2001;
@@ -20,8 +20,9 @@ public final class Gateway {
             for (final OrderCommand call : List.of(
                 OrderCommand.pay("1001", 9_000).payer(CUSTOMER, 9_000).payee(MERCHANT, 6_000).payee(COURIER, 3_000),
                 OrderCommand.refund("1001", "R-1").amount(900).payee(MERCHANT, 200).payee(COURIER, 700),
-                OrderCommand.refund("1001", "R-2").amount(300).byChannel(), OrderCommand.cancel("1001"),
-                OrderCommand.failRefund("1001", "1001"), OrderCommand.cancel("1001"), OrderCommand.cancel("1001").attempt(2))) {
+                OrderCommand.refund("1001", "R-2").amount(300).byChannel(), OrderCommand.failRefund("1001", "R-2"),
+                OrderCommand.refund("1001", "R-2").amount(300), OrderCommand.refund("1001", "R-2").amount(300).attempt(2),
+                OrderCommand.cancel("1001"))) {
                 final Outcome outcome = client.execute(call.scope("shop-a"));
                 System.out.println(outcome.status() + " " + outcome.reason() + " " + outcome.id() + " " + outcome.order().state() + " "
                     + outcome.order().kept());

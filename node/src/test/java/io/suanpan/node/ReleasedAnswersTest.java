@@ -11,6 +11,7 @@ import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.DayCuts;
+import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.log.Durability;
@@ -85,7 +86,8 @@ class ReleasedAnswersTest {
 
     /** Removes the members that a release did not have. */
     private static String asOf(final Release release, final String answers) {
-        return RulesVersion.of(release.format()).has(RuleChange.TRUE_FIGURES) ? answers : LATER_MEMBERS.matcher(answers).replaceAll("");
+        final String plain = answers.replace(",\"detail\":\"" + ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED.advice() + '"', "");
+        return RulesVersion.of(release.format()).has(RuleChange.TRUE_FIGURES) ? plain : LATER_MEMBERS.matcher(plain).replaceAll("");
     }
 
     private String record(final Release release) throws IOException, InterruptedException {

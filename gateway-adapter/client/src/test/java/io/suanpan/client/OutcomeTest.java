@@ -1,10 +1,12 @@
 package io.suanpan.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.suanpan.client.wire.Answer;
 import io.suanpan.client.wire.Layout;
 import io.suanpan.client.wire.Message;
+import io.suanpan.engine.command.ResultCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -14,13 +16,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Statuses and ids of outcomes. The clients for Python and Node.js follow the same table. */
 class OutcomeTest {
     private final Map<String, Request<Outcome>> requests = Map.of("transfer", Command.transfer().id(1),
         "reverse", Command.reverse(DerivedIds.of(1)).id(2), "pay_order", OrderCommand.pay("1", 1, 2, 3),
-        "refund_order", OrderCommand.refund("1", "R"), "cancel_order", OrderCommand.cancel("1"));
+        "refund_order", OrderCommand.refund("1", "R"), "cancel_order", OrderCommand.cancel("1"),
+        "capture_order", OrderCommand.capture("1", "C"), "fail_capture", OrderCommand.failCapture("1", "C"),
+        "reverse_order", OrderCommand.reverse("1", "V"));
 
     @Test
     void shouldReportADeclineOnlyIfItIsCertain() throws IOException {
@@ -41,7 +47,25 @@ class OutcomeTest {
             call.future.join().stream().map(Outcome::id).toList());
     }
 
+    @Test
+    void shouldGiveTheAdviceOfTheLedger() {
+        Stream.of(ResultCode.values()).filter(code -> code.advice() != null).forEach(
+            code -> assertEquals(code.text() + ": " + code.advice(), answered("pay_order", code.text(), false).join().text()));
+    }
+
+    @Test
+    void shouldRefuseANegativeTimeout() {
+        assertThrows(IllegalArgumentException.class, () -> OrderCommand.pay("1", 1, 2, 3).authorize(-90));
+        assertThrows(IllegalArgumentException.class, () -> OrderCommand.raise("1", "T", 3).timeout(-90));
+        assertThrows(IllegalArgumentException.class, () -> Command.hold().timeoutS(-90));
+    }
+
     private String status(final String operation, final String result, final boolean wasLost) {
+        final CompletableFuture<Outcome> future = answered(operation, result, wasLost);
+        return future.isCompletedExceptionally() ? "error" : future.join().status().name().toLowerCase(Locale.ROOT);
+    }
+
+    private CompletableFuture<Outcome> answered(final String operation, final String result, final boolean wasLost) {
         final ByteBuffer bytes = ByteBuffer.allocate(Message.HEADER_BYTES + Layout.RESULT_BYTES).order(ByteOrder.LITTLE_ENDIAN);
         bytes.putInt(bytes.capacity()).putShort((short) (result.equals("bad_input") ? Answer.BAD_INPUT : Answer.RESULTS))
             .putShort((short) 1);
@@ -50,6 +74,6 @@ class OutcomeTest {
         }
         final RequestCall<Outcome> call = new RequestCall<>(requests.get(operation), -1, 0, null);
         call.answered(new Answer().wrap(bytes, 0, bytes.capacity()), wasLost).run();
-        return call.future.isCompletedExceptionally() ? "error" : call.future.join().status().name().toLowerCase(Locale.ROOT);
+        return call.future;
     }
 }
