@@ -3,9 +3,10 @@ with moved as (
     select sequence, amount, reference as number, scope, order_number,
         case when role = 'dispute' then if(debit_account_id = :account, 'chargeback_reversal', 'chargeback')
              when step = 'refund_failed' then if(debit_account_id = :account, 'refund', null)
+             when step in ('capture_failed', 'reversal') then if(credit_account_id = :account and kind != 'transfer', 'payment', null)
              when debit_account_id = :account and kind in ('transfer', 'capture') then 'payment'
              when credit_account_id = :account and kind in ('refund', 'reverse') then 'refund' end as kind,
-        if(step = 'refund_failed', 'undone', 'success') as status
+        if(step in ('refund_failed', 'capture_failed', 'reversal'), 'undone', 'success') as status
     from postings
     where book_date = :date and :account in (debit_account_id, credit_account_id) and reference is not null),
 
@@ -14,6 +15,7 @@ held as (
     select scope, reference as number, min(struct(if(kind = 'hold', 'pending', 'failed') as status, amount)) as state
     from hold_changes h
     where book_date = :date and debit_account_id = :account and reference is not null and kind in ('hold', 'release', 'expiry', 'reverse')
+        and (kind = 'hold' or ends_hold)
         and not exists (select 1 from moved m where m.kind = 'payment' and m.scope <=> h.scope and m.number = h.reference)
     group by all),
 
@@ -28,7 +30,7 @@ sides as (
         status, amount
     from bill),
 
--- A bill shows the failure of a refund by lacking the refund, or by a failed row. A failed row beside its paid row takes that back.
+-- A bill shows the failure of a refund or a sale by lacking it, or by a failed row. A failed row beside its paid row takes that back.
 counted as (
     select *, row_number() over (partition by kind, scope, order_number, number, amount, ours, status order by amount) as nth,
         count_if(status = 'undone') over alike as failures, count_if(not ours and status = 'success') over alike as billed,

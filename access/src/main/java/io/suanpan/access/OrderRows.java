@@ -202,18 +202,20 @@ final class OrderRows {
         if (areDisputes()) {
             return step == OrderEvent.Kind.DISPUTE.number() && kind == Operation.REFUND;
         }
-        if ((row.flags() & TransferFlags.HAS_REFERENCE) == 0 || isTooNew(row.bookDate()) || !mayHaveState(kind, row.status())) {
+        if ((row.flags() & TransferFlags.HAS_REFERENCE) == 0 || isTooNew(row.bookDate()) || !mayHaveState(kind, row)) {
             return false;
         }
         return step != 0 ? OrderFrames.hasScope(step)
             : (Payment.isLeg(kind) || kind == Operation.CAPTURE) && ReferenceIds.mayBeDerived(row.idHi(), row.idLo());
     }
 
-    private boolean mayHaveState(final Operation kind, final int status) {
+    /** The order of a payment is declined only after the channel has taken that back. */
+    private boolean mayHaveState(final Operation kind, final TransferResultDecoder row) {
         if (list.state() == OrderState.AUTHORIZED) {
-            return kind == Operation.HOLD && (!list.isOwn() || status == HoldStatus.HELD.number());
+            return kind == Operation.HOLD && (!list.isOwn() || row.status() == HoldStatus.HELD.number());
         }
-        return kind == Operation.HOLD || (list.state() != OrderState.EXPIRED && list.state() != OrderState.DECLINED);
+        return kind == Operation.HOLD
+            || (list.state() != OrderState.EXPIRED && (list.state() != OrderState.DECLINED || row.remaining() != 0));
     }
 
     /** Book dates only rise, so a bisection finds a time shortly behind the last row that is wanted. */

@@ -4,10 +4,13 @@ import io.suanpan.engine.command.Fields;
 import io.suanpan.engine.command.Names.Subject;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RowPage;
+import io.suanpan.engine.ledger.books.PostingRole;
 import io.suanpan.engine.sbe.BalanceRowDecoder;
 import io.suanpan.engine.sbe.PageResultDecoder;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import io.suanpan.engine.sbe.TrialBalanceRowDecoder;
+import io.suanpan.engine.wire.FrameMemory;
+import io.suanpan.engine.wire.OrderFrames;
 
 /** Writes the rows of statements and trial balances, with the data of the page. Stateless. */
 final class PageWriter {
@@ -52,6 +55,10 @@ final class PageWriter {
     private static void writeTransfer(
         final TransferResultDecoder row, final BalanceRowDecoder after, final RecordTexts texts, final JsonBytes out) {
         writeTransfer(row, texts, out);
+        final String role = PostingRole.ofNumber(row.buffer().getByte(row.offset() - FrameMemory.HEADER + OrderFrames.ROW_ROLE)).text();
+        if (role != null && OrderFrames.step(row) != 0) {
+            out.name("role").text(role);
+        }
         writeBalances(after, out);
     }
 

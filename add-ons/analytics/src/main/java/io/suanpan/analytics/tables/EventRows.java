@@ -8,10 +8,12 @@ import io.suanpan.backoffice.events.PaymentEvent;
 import io.suanpan.backoffice.postings.Movement;
 import io.suanpan.engine.command.Balances;
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderRecord;
 import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.ledger.books.Posting;
+import io.suanpan.engine.ledger.books.PostingRole;
 import io.suanpan.engine.ledger.orders.OrderView;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,8 +98,10 @@ final class EventRows {
                 addHoldChange(leg.movement, payment.order(), payment.isCall() ? leg.role : null);
             }
         }
-        if (payment.operation() == Operation.FAIL_REFUND) {
+        if (payment.operation() == Operation.FAIL_REFUND || payment.operation() == Operation.FAIL_CANCELLATION) {
             addFailure(payment, posted);
+        } else if (!posted.isEmpty() && payment.isCall() && PostingRole.failsSale(posted.get(0).posting.order().step())) {
+            addFailedSale(payment, posted);
         } else if (!posted.isEmpty() && posted.get(0).role != Role.NOTE && payment.operation() != Operation.DISPUTE_ORDER
             && payment.operation() != Operation.CLOSE_DISPUTE) {
             addSummary(payment, posted);
@@ -153,6 +157,20 @@ final class EventRows {
         final Balances creditOfRefund = first.debit();
         begin(Table.REFUNDS, legs.get(0).movement, -failure.amount(), debitOfRefund, creditOfRefund).text(failure.operation().text())
             .number(-fees).number(legs.size()).id(first.reference()).order(failure.order()).end();
+    }
+
+    /** The row of the payment again, with negative amounts. So sums show what has really been sold. */
+    private void addFailedSale(final PaymentEvent failure, final List<Leg> legs) {
+        final List<Leg> sales = legs.stream().filter(leg -> leg.role == Role.SALE).toList();
+        final Set<Long> merchants = sales.stream().map(Leg::debit).collect(Collectors.toSet());
+        final long fees = legs.stream().filter(leg -> leg.role == Role.FEE).mapToLong(leg -> {
+            final boolean isNew = leg.posting.kind() == Operation.TRANSFER; // the smaller sale can reach a dearer band
+            return merchants.contains(isNew ? leg.debit() : leg.credit()) ? (isNew ? 1 : -1) * leg.posting.amount() : 0;
+        }).sum();
+        final Leg first = sales.isEmpty() ? legs.get(0) : sales.get(0);
+        final long amount = sales.stream().mapToLong(leg -> leg.posting.amount()).sum();
+        begin(Table.PAYMENTS, first.movement, -amount, first.posting.credit(), first.posting.debit()).text(failure.operation().text())
+            .number(fees).number(legs.size()).id(Id128.ZERO).text(null).numberIf(false, 0).order(failure.order()).end();
     }
 
     private void addHoldChange(final Movement change, final OrderView order, final Role role) {

@@ -1,6 +1,6 @@
 package io.suanpan.analytics.tables;
 
-import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.ledger.books.OrderPosting;
 import io.suanpan.engine.ledger.books.Posting;
 import io.suanpan.engine.ledger.books.PostingRole;
@@ -30,12 +30,12 @@ enum Role {
     static Role ofCall(final Posting posting, final OrderView order) {
         final OrderPosting call = posting.order();
         return switch (PostingRole.of(call.role(), call.step(), false)) { // a role here is the same in both directions
-            case SALE, REFUND, FAILED_REFUND -> SALE;
+            case SALE, REFUND, FAILED_REFUND, FAILED_SALE -> SALE;
             case CHARGEBACK -> DISPUTE;
             case DISPUTE_FEE -> DISPUTE_FEE;
             case COVER -> COVER;
             case FEE, FEE_RETURN, FAILED_FEE_RETURN, PASSED_ON, NONE ->
-                (call.call() == Operation.FAIL_REFUND && order.feeRoles().contains(call.role())) || order.fees().contains(posting.id())
+                (call.step() == OrderEvent.Kind.REFUND_FAILED && order.feeRoles().contains(call.role())) || order.fees().contains(posting.id())
                     || order.fees().contains(posting.reference()) ? FEE : FEE_SHARE;
         };
     }

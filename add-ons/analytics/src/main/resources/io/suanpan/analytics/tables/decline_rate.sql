@@ -5,7 +5,7 @@ with attempts as (
     union all
     select book_date, ledger, arg_min(code, timestamp), null
     from (select book_date, ledger, code, sequence, timestamp, payment_id from payments
-            where operation not in ('capture', 'capture_order')
+            where operation not in ('capture', 'capture_order', 'fail_capture', 'reverse_order')
           union all
           select book_date, ledger, code, sequence, timestamp, payment_id from hold_changes where kind = 'hold')
     group by book_date, ledger, payment_id

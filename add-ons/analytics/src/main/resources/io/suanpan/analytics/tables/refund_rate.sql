@@ -1,8 +1,8 @@
 -- Refunds, reversals and cancellations by day and merchant, as a share of what the merchant has received on the same day.
--- Returned fees, disputes and refunds that have failed do not count.
+-- Returned fees, disputes, and refunds and sales that have failed do not count.
 with back as (
     from postings
-    where kind in ('refund', 'reverse') and step is distinct from 'refund_failed'
+    where kind in ('refund', 'reverse') and coalesce(step, '') not in ('refund_failed', 'capture_failed', 'reversal')
         and transfer_id not in (select reference_id from postings where step = 'refund_failed' and kind = 'refund')
 ), original as ( -- a node that forgets ids can have used one twice
     select transfer_id, arg_max(role, sequence) as role from postings where transfer_id in (select reference_id from back) group by 1

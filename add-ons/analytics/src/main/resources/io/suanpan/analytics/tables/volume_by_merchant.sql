@@ -1,13 +1,18 @@
 -- Volume and fees by day and merchant. A merchant is each account that receives a sale.
--- The transfer code tells sales from top-ups and payouts.
+-- The transfer code tells sales from top-ups and payouts. A failed capture or a reversal lowers the volume of its own day.
 with later_fees as (
     select sequence, if(kind = 'transfer', debit_account_id, credit_account_id) as account_id, if(kind = 'transfer', amount, -amount) as fees
     from postings
-    where role = 'fee' and (step = 'capture' and kind <> 'capture' or step = 'refund_failed' and kind = 'transfer')
+    where role = 'fee' and (step = 'capture' and kind <> 'capture' or step = 'refund_failed' and kind = 'transfer'
+        or step in ('capture_failed', 'reversal'))
 ), sales as (
     select book_date, ledger, credit_account_id, code, amount, fees
     from postings
     where role = 'sale' and kind in ('transfer', 'capture')
+    union all
+    select book_date, ledger, debit_account_id, code, -amount, null
+    from postings
+    where role = 'sale' and step in ('capture_failed', 'reversal')
     union all -- a step can correct the fees of a merchant that it pays nothing
     select o.book_date, o.ledger, f.account_id, o.code, null, f.fees
     from later_fees f
@@ -21,7 +26,7 @@ with later_fees as (
         on p.book_date is not distinct from earlier.book_date
 ), sums as (
     select book_date, ledger, credit_account_id as account_id, code, count(fees) filter (amount is not null) as payments,
-        coalesce(sum(amount), 0) as volume, sum(fees) as fees
+        coalesce(sum(amount), 0) as volume, coalesce(sum(fees), 0) as fees
     from sales
     group by all
 )

@@ -196,7 +196,7 @@ public final class EventWriter {
                 id("id", posting.id());
             }
             if (posting.order() != null) {
-                json.name("step").text(posting.order().step().text());
+                json.name("step").text(posting.order().step().text()).name("role").text(posting.order().roleText());
             }
             links(movement);
             json.name("ledger").plain(Integer.toUnsignedLong(posting.ledger())).name("code").plain(posting.code())

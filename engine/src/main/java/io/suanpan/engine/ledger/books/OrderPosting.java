@@ -19,4 +19,9 @@ public record OrderPosting(Operation call, OrderTerms terms, int role, OrderEven
     public OrderPosting(final Operation call, final OrderTerms terms, final int role) {
         this(call, terms, role, null, 0);
     }
+
+    /** Published name of its role. */
+    public String roleText() {
+        return PostingRole.of(role, step, false).text();
+    }
 }

@@ -3,11 +3,10 @@ package io.suanpan.engine.ledger.books;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.Reversed;
-import java.util.Locale;
 
 /**
- * Meaning of a posting or a hold in its order. Reconciliation, settlement and exports all take it from here. The protocol has the
- * positions of the constants.
+ * Meaning of a posting or a hold in its order. Statements, events, reconciliation and settlement all take it from here. The protocol
+ * has the positions of the constants.
  */
 public enum PostingRole {
     /** Only its code tells its meaning: a command with an id has made it, and it is not the sale of a command with a fee rule. */
@@ -31,13 +30,13 @@ public enum PostingRole {
     /** Gives the receiver of a fee what it lacks for a refund, or takes that back. */
     COVER,
     /** Gives back what an {@code entry} has passed on, or undoes that. Only its code tells a fee from a share. */
-    PASSED_ON;
+    PASSED_ON,
+    /** Takes back a sale that the channel has failed or reversed. It counts as never paid, not as refunded. */
+    FAILED_SALE;
 
     private static final PostingRole[] ALL = values();
     private static final int REFUND_KIND = Operation.REFUND.number();
     private static final int REVERSE_KIND = Operation.REVERSE.number();
-
-    private final String text = name().toLowerCase(Locale.ROOT);
 
     /**
      * Decides the meaning of a posting.
@@ -62,13 +61,21 @@ public enum PostingRole {
         if (step == OrderEvent.Kind.REFUND_FAILED) {
             return role == Roles.SALE ? FAILED_REFUND : FAILED_FEE_RETURN;
         }
+        if (isBack && role == Roles.SALE && failsSale(step)) {
+            return FAILED_SALE;
+        }
         if (isBack) {
             return role == Roles.SALE ? REFUND : FEE_RETURN;
         }
         return role == Roles.SALE ? SALE : FEE;
     }
 
-    /** The same for a record of any table. */
+    /** Returns true if a step, which can be null, makes a sale smaller. */
+    public static boolean failsSale(final OrderEvent.Kind step) {
+        return step == OrderEvent.Kind.CAPTURE_FAILED || step == OrderEvent.Kind.REVERSAL;
+    }
+
+    /** Decides the meaning of a record of any table. */
     public static PostingRole of(final RecordTable records, final int at) {
         final int step = OrderMarks.step(records, at);
         if (step == 0) {
@@ -99,8 +106,15 @@ public enum PostingRole {
         return number < ALL.length ? ALL[number] : NONE;
     }
 
-    /** The name in files. */
+    /** Published name, which is the same in both directions: the step tells the direction. Null = it has none. */
     public String text() {
-        return text;
+        return switch (this) {
+            case NONE -> null;
+            case SALE, REFUND, FAILED_REFUND, FAILED_SALE -> "sale";
+            case FEE, FEE_RETURN, FAILED_FEE_RETURN, PASSED_ON -> "fee";
+            case CHARGEBACK -> "dispute";
+            case DISPUTE_FEE -> "dispute_fee";
+            case COVER -> "cover";
+        };
     }
 }

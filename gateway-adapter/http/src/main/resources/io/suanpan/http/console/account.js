@@ -9,7 +9,7 @@ import {
   accountLink, accountName, badge, codeName, empty, facts, filter, heading, href, keyName, marked, note, pager, panel,
   paymentLink, refreshButton, table, tiles, when,
 } from './parts.js';
-import { term } from './terms.js';
+import { postingName, term } from './terms.js';
 import { amount, balance, count, currency, money, t, time } from './text.js';
 
 const STATEMENT_ROWS = 25;
@@ -77,7 +77,7 @@ function statement({ id, ledger }, until, next) {
   const view = page => [
     !page.transfers.length ? empty(t('No postings.')) : table(t('Statement'), page.transfers, [
       [t('Time'), row => time(row.timestamp).slice(0, -4)],
-      [t('Kind'), row => [term(row.step ?? row.kind), row.status && h('small', ' ', term(row.status)),
+      [t('Kind'), row => [postingName(row), row.status && h('small', ' ', term(row.status)),
         nameOf('transfer_codes', row.code) && [' · ', h('bdi', nameOf('transfer_codes', row.code))]]],
       page.transfers.some(row => row.key) && [t('Key'), keyName],
       [t('Order or id'), paymentLink],

@@ -60,7 +60,7 @@ function ask(key, title, { fields, effect, run, isOfKey = true, wasUnknown = fal
 }
 
 /** Results after which another call with the same number or id may have moved money. */
-const TAKEN = /^(exists_with_different_.*|order_needs_ids|previous_attempt_not_declined|id_expired)$/;
+const TAKEN = /^(exists_with_different_.*|previous_attempt_not_declined|id_expired)$/;
 const isRefusal = ({ status, answer, decline }) =>
   !TAKEN.test(decline?.result) && ((status > 0 && status < 500) || answer?.applied === 'no' || answer?.outcome);
 /** Whether the ledger remembers a decline, so that a lost copy of the call gets it too. */
@@ -126,7 +126,8 @@ function newId(node) {
   return String(BigInt(Math.floor(node.nowS * 1000)) << 80n | 7n << 76n | high >> 52n << 64n | 1n << 63n | low >> 2n);
 }
 
-export const release = (node, hold) => action(node, t('Release'), () => {
+/** Only calls on its order change the hold of an order. */
+export const release = (node, hold) => !hold.step && action(node, t('Release'), () => {
   const id = newId(node); // the same for each attempt
   const closed = [hold.flags?.includes('closing_debit') && hold.debit_account_id,
     hold.flags?.includes('closing_credit') && hold.credit_account_id].filter(Boolean);

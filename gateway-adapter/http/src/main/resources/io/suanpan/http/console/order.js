@@ -9,10 +9,13 @@ import {
   accountLink, badge, facts, filter, heading, href, marked, none, note, panel, payoutLink, refreshButton, table, tiles, when,
 } from './parts.js';
 import { dayOf, loadWay } from './settlement.js';
+import { readInBounds } from './story.js';
 import { term } from './terms.js';
 import { NONE, amount, money, t, time } from './text.js';
 
-const SETBACKS = ['dispute', 'dispute_lost', 'expiry', 'authorization_failed', 'refund_failed'];
+const SETBACKS = ['dispute', 'dispute_lost', 'expiry', 'authorization_failed', 'refund_failed', 'capture_failed', 'reversal'];
+/** Events that commands with ids can have made too. */
+const SALES = ['payment', 'authorization', 'capture', 'expiry'];
 
 /** @typedef {Record<string, any>} Row */
 /** @typedef {Row & {number: string, scope: string, ledger: number, reserved: number,
@@ -48,10 +51,20 @@ function figures(found) {
 /** @type {(found: Order) => bigint} */
 const leftOf = found => BigInt(found.captured) - BigInt(found.refunded) - BigInt(found.disputed) - BigInt(found.charged_back);
 
+/**
+ * Calls do not change a number that a command with an id has paid, unless an earlier call has done so.
+ * @type {(found: Order) => Promise<boolean>}
+ */
+async function needsIds({ scope, id, timeline }) {
+  const record = !scope && id && timeline.every(one => SALES.includes(one.kind)) && await readInBounds(`/v1/transfers/${id}`);
+  return Boolean(record?.kind) && !record.step;
+}
+
 /** @type {(node: any, found: Order) => any} */
 function details(node, found) {
   const { number, scope, payers, payees, ledger, rule, rule_version: version, metadata } = found;
-  const actions = [leftOf(found) > 0 && refund(node, found, leftOf(found)),
+  const { data: isOfIds, error } = useOnce(`ids ${found.id}`, () => needsIds(found));
+  const actions = isOfIds ? h('small', term('order_needs_ids')) : (isOfIds === false || error) && [leftOf(found) > 0 && refund(node, found, leftOf(found)),
     ['authorized', 'paid', 'partly_refunded'].includes(found.state) && cancelOrder(node, found, leftOf(found))];
   /** @type {(title: string, parties: Row[], page: string) => any[]} */
   const side = (title, parties, page) => parties.map(party =>

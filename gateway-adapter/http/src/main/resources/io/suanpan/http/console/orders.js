@@ -26,7 +26,7 @@ const isEventful = attempt => attempt.status || attempt.refunded;
  * @type {Record<string, [string, string, string, (attempt: Row) => boolean]>}
  */
 const STATES = {
-  paid: ['ok', t('Paid'), 'any', attempt => !attempt.declined && !attempt.refunded],
+  paid: ['ok', t('Paid'), 'any', attempt => !attempt.declined],
   authorized: ['warn', t('Authorized'), 'eventful', attempt => attempt.status === 'held'],
   partly_refunded: ['warn', t('Partly refunded'), 'eventful', isEventful],
   refunded: ['unknown', t('Refunded'), 'eventful', isEventful],

@@ -8,7 +8,7 @@ import {
 } from './parts.js';
 import { findPayout, loadPayouts, loadStart } from './settlement.js';
 import { idOf, parentOf } from './story.js';
-import { term } from './terms.js';
+import { postingName } from './terms.js';
 import { NONE, amount, money, t, time } from './text.js';
 
 const STATEMENT_ROWS = 200;
@@ -70,7 +70,7 @@ const reasons = ({ withheld_for: claims, ledger }) => panel(t('Why money is with
 const postings = (calls, ledger) => table(t('Postings'), calls, [
   [t('Order'), ({ order }) => !order?.reference ? NONE
     : h('a.reference', { href: href({ page: 'order', number: order.reference, scope: order.scope }) }, h('bdi', order.reference))],
-  [t('Kind'), ({ first, order }) => [term(first.step ?? first.kind),
+  [t('Kind'), ({ first, order }) => [postingName(first),
     first.reference && first.reference !== order?.reference && h('small', ' ', h('bdi', first.reference))]],
   [t('Book date'), ({ first }) => first.book_date ?? NONE],
   [t('Gross'), call => amount(call.gross, ledger), 'number'],
@@ -81,16 +81,17 @@ const postings = (calls, ledger) => table(t('Postings'), calls, [
 const hasPrefix = (id, prefix) => Boolean(id) && BigInt(idOf(id)).toString(16).padStart(32, '0').startsWith(prefix);
 
 /**
- * Adds up the postings of one command, oldest first. A fee goes the other way than the main one, or has another code or receiver.
- * The main one is the first, but a refund returns its fees before it takes the money.
+ * Adds up the postings of one command, oldest first. Those of a call have roles. Otherwise a fee goes the other way than the main one,
+ * or has another code or receiver. The main one is the first, but a refund returns its fees before it takes the money.
  * @type {(rows: Row[], account: string) => Promise<Row>}
  */
 async function addUp(rows, account) {
   /** @type {(row: Row) => boolean} */
   const isCredit = row => String(row.credit_account_id) === String(account);
-  const first = (['refund', 'reverse'].includes(rows[0].kind) && rows.find(row => !isCredit(row))) || rows[0];
+  const main = rows.find(row => ['sale', 'dispute'].includes(row.role));
+  const first = main || (['refund', 'reverse'].includes(rows[0].kind) && rows.find(row => !isCredit(row))) || rows[0];
   /** @type {(row: Row) => boolean} */
-  const isFee = row => isCredit(row) !== isCredit(first) || row.code !== first.code
+  const isFee = row => main ? row.role !== main.role : isCredit(row) !== isCredit(first) || row.code !== first.code
     || (row.kind === 'transfer' && !isCredit(row) && row.credit_account_id !== first.credit_account_id);
   /** @type {(some: Row[]) => bigint} */
   const total = some => some.reduce((all, row) => all + (isCredit(row) ? BigInt(row.amount) : -BigInt(row.amount)), 0n);

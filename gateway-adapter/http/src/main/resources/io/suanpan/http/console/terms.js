@@ -9,6 +9,8 @@ const TERMS = {
   payment: t('Payment'), authorization: t('Authorization'), dispute: t('Dispute'), dispute_won: t('Dispute won'),
   dispute_lost: t('Dispute lost'), cancellation: t('Cancellation'), expiry: t('Expired'),
   raise: t('Raise'), authorization_failed: t('Refused by the channel'), refund_failed: t('Refund failed'),
+  capture_failed: t('Capture failed'), reversal: t('Reversal'), fee: t('Fee'), cover: t('Cover for a fee'),
+  order_needs_ids: t('A command with an id has paid this number'), belongs_to_order: t('This belongs to an order'),
   dispute_fee: t('Dispute fee'), order_disputed: t('The order has a dispute'), order_cancelled: t('The order is cancelled'),
   held: t('Open'), captured: t('Captured'), released: t('Released'), expired: t('Expired'),
   accounts: t('Accounts'), holds: t('Open holds'), groups: t('Account groups'), velocities: t('Daily limits'),
@@ -45,3 +47,9 @@ const TERMS = {
 };
 
 export const term = name => TERMS[name] ?? name;
+
+/** A posting of an order is called by its step. The node tells the role, by which a fee stands out from the money of that step. */
+export function postingName({ step, role, kind }) {
+  if (role === 'dispute_fee') return term(role);
+  return ['fee', 'cover'].includes(role) ? `${term(step)}: ${term(role)}` : term(step ?? kind);
+}

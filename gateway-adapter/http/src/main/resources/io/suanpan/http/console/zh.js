@@ -119,6 +119,7 @@ export default {
   'Cancel this order': '取消此订单',
   'Candidate': '候选节点',
   'Capture': '请款',
+  'Capture failed': '请款失败',
   'Captured': '已请款',
   'Cause: {0}': '原因：{0}',
   'Change credit limit': '修改信用额度',
@@ -435,6 +436,10 @@ export default {
   'Dispute fee': '争议手续费',
   'Dispute lost': '争议败诉',
   'Dispute won': '争议胜诉',
+  'Cover for a fee': '手续费垫付',
+  'Fee': '手续费',
+  'A command with an id has paid this number': '此单号由带 ID 的命令支付',
+  'This belongs to an order': '此记录属于订单',
   'Disputed': '争议中',
   'Disputes': '争议',
   'Each row has what was due on that date. A later payday pays a failed payout again, once it is back.':

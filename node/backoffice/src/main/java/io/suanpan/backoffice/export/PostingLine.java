@@ -21,7 +21,7 @@ public final class PostingLine {
         "user_data_128", "user_data_64", "user_data_32", "ledger", "code", "account_id", "counter_account_id", "side", "amount",
         "debits_pending", "debits_posted", "credits_pending", "credits_posted", "version", "reference", "ledger_name", "code_name",
         "account_name", "account_owner", "counter_account_name", "counter_account_owner", "payment_id", "rule", "rule_version",
-        "scope", "order_number", "step_number", "order_call", "order_step");
+        "scope", "order_number", "step_number", "order_call", "order_step", "order_role");
 
     /** Number of {@link #COLUMNS} that the exports of every released build have. New columns stand behind them. */
     public static final int LEAST_COLUMNS = COLUMNS.indexOf("version") + 1;
@@ -89,6 +89,7 @@ public final class PostingLine {
         out.label("step_number", call == null ? null : textOrNull(call.terms().stepNumber()));
         out.text("order_call", call == null ? null : call.call().text());
         out.text("order_step", call == null ? null : call.step().text());
+        out.text("order_role", call == null ? null : call.roleText());
     }
 
     private static void writeNames(final PostingNames names, final boolean debit, final LineWriter out) throws IOException {
