@@ -51,10 +51,13 @@ public final class OldOrders {
         }
     }
 
-    /** Reverses each capture. Sends both payments again, reverses one, and refunds the other in two parts. */
+    /** Refunds each seller of the cart. Sends both payments again, reverses one, and refunds the other in two parts. */
     public void giveBack() {
-        assertEquals(List.of(1_000L, 33L), amounts(send(Command.of(Operation.REVERSE).id(52).reference(captures.get(0)).build())));
-        assertEquals(List.of(2_000L, 66L), amounts(send(Command.of(Operation.REVERSE).id(53).reference(captures.get(1)).build())));
+        assertEquals(ResultCode.BELONGS_TO_ORDER, send(Command.of(Operation.REVERSE).id(52).reference(captures.get(0)).build()).code());
+        assertEquals(ResultCode.BELONGS_TO_ORDER, send(Command.of(Operation.HOLD).merchantReference("ORDER-3").debitAccountId(CUSTOMER)
+            .creditAccountId(MERCHANT).amount(1).ledger(156).code(1).build()).code());
+        assertEquals(33, send(OrderCall.refund("ORDER-3", "R-1").payee(MERCHANT).build()).order().feeRefunded());
+        assertEquals(99, send(OrderCall.refund("ORDER-3", "R-2").payee(PARTNER).build()).order().feeRefunded());
         final Command transfer = Command.of(Operation.TRANSFER).merchantReference("ORDER-2").debitAccountId(CUSTOMER)
             .creditAccountId(MERCHANT).amount(10_000).ledger(156).code(1).build();
         assertEquals(ResultCode.EXISTS_WITH_DIFFERENT_FLAGS, send(transfer).code());

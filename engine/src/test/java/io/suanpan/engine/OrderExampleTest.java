@@ -83,16 +83,16 @@ class OrderExampleTest {
     }
 
     @Test
-    void shouldShareANumberWithPay() {
+    void shouldShareNoNumberWithPay() {
         final CommandBuilder pay = Command.of(Operation.PAY).rule("standard").debitAccountId(1).creditAccountId(2).amount(10_000)
             .ledger(156).code(1);
         engine.execute(pay.merchantReference("A").build());
-        assertEquals("exists paid [-10000, 9940, 30, 30, 0]", send(OrderCall.pay("A", 1, 2, 10_000).rule("standard")));
-        assertEquals("ok cancelled [0, 0, 0, 0, 0]", send(OrderCall.cancel("A")));
-        assertEquals("ok cancelled [0, 0, 0, 0, 0]", send(OrderCall.cancel("B")));
+        assertEquals("order_needs_ids paid [-10000, 9940, 30, 30, 0]", send(OrderCall.pay("A", 1, 2, 10_000).rule("standard")));
+        assertEquals("order_needs_ids paid [-10000, 9940, 30, 30, 0]", send(OrderCall.cancel("A")));
+        assertEquals("ok cancelled [-10000, 9940, 30, 30, 0]", send(OrderCall.cancel("B")));
         assertEquals(ResultCode.ALREADY_REVERSED, engine.execute(pay.merchantReference("B").build()).code());
         send(OrderCall.pay("C", 1, 2, 10_000).rule("standard"));
-        assertEquals(ResultCode.EXISTS, engine.execute(pay.merchantReference("C").build()).code());
+        assertEquals(ResultCode.BELONGS_TO_ORDER, engine.execute(pay.merchantReference("C").build()).code());
     }
 
     /** Orders between clusters roll back in this way, and then try again with other ids. */

@@ -143,7 +143,7 @@ class OrderListTest {
         send("hold id=78 from=7 to=8 amount=5");
         client.execute(Command.capture(DerivedIds.of(78)).id(DerivedIds.of("transfer", "WALLET", 1)).reference("WALLET"));
         send("transfer id=79 reference=TWICE from=7 to=8 amount=5");
-        succeed(OrderCommand.dispute("WALLET", "1"), OrderCommand.dispute("TWICE", "2").amount(1));
+        succeed(OrderCommand.dispute("TWICE", "2").amount(1));
         final OrderList all = client.execute(OrderList.of(8).limit(1)).next();
         final String next = NEXT.matcher(ports.http(keys.get("all"), "/v1/orders?account_id=8&limit=1", null).body()).results().findFirst()
             .orElseThrow().group(1);
@@ -153,7 +153,7 @@ class OrderListTest {
         assertEquals(List.of("TWICE", "RETRIED"), overTcp("all", all).stream().map(OrderRecord::number).toList());
         assertEquals(List.of("TWICE", "RETRIED"), overHttp("all", "account_id=8&next=" + next));
         assertEquals(List.of("RETRIED", "WALLET", "TWICE"), overHttp("all", "account_id=8&limit=1"));
-        assertEquals(List.of("WALLET", "TWICE"), overHttp("all", "account_id=8&limit=1&state=disputed&own=true"));
+        assertEquals(List.of("TWICE"), overHttp("all", "account_id=8&limit=1&state=disputed&own=true"));
     }
 
     /** Only the campaign pushes them out of the memory. */

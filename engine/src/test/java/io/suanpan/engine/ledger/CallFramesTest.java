@@ -216,7 +216,8 @@ class CallFramesTest {
     @ParameterizedTest
     @CsvSource({"ledgers=1, false", "guarded-only channel-facts, false", "channel-facts, true"})
     void shouldLetOnlyAKeyForFactsUndoWhatTheChannelHasFailed(final String bounds, final boolean isAllowed) {
-        for (final OrderCall call : List.of(OrderCall.failCapture("1", "C"), OrderCall.failCancellation("1"), OrderCall.reverse("1", "V"))) {
+        for (final OrderCall call : List.of(OrderCall.failCapture("1", "C"), OrderCall.failCancellation("1"),
+            OrderCall.reverse("1", "V"))) {
             assertEquals(isAllowed, !send(bounds, call.dryRun().build()).startsWith("out_of_bounds"), call.build()::toString);
         }
     }
@@ -251,10 +252,10 @@ class CallFramesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         // bounds | a refund by the channel | a refund of the fee by its id | fee that stays after a cancellation
-        "no-disputes               | out_of_bounds      | out_of_bounds | 15",
-        "ledgers=1                 | out_of_bounds      | out_of_bounds | 15",
-        "no-disputes channel-facts | ok partly_refunded | out_of_bounds | 15",
-        "channel-facts             | ok partly_refunded | ok            | 0"})
+        "no-disputes               | out_of_bounds      | out_of_bounds    | 15",
+        "ledgers=1                 | out_of_bounds      | out_of_bounds    | 15",
+        "no-disputes channel-facts | ok partly_refunded | out_of_bounds    | 15",
+        "channel-facts             | ok partly_refunded | belongs_to_order | 0"})
     void shouldLeaveTheFeeOfADisputeUnlessTheKeyHasTheRight(final String bounds, final String fact, final String byId, final long fee) {
         final Id128 dispute = apply(batch(Stream.of(OrderCall.pay("1", 1, 2, 100), OrderCall.dispute("1", "D").fee(15, 5),
             OrderCall.winDispute("1", "D")).map(OrderCall::build).toList())).get(1).id();

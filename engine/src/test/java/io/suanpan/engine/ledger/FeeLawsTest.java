@@ -70,6 +70,7 @@ final class FeeLawsTest {
 
     @Test
     void shouldKeepTheFeesOfARefundByIdInAnySequence() {
+        rules = RulesVersion.V7; // the last that lets a command change an order
         assertKeptOnlyNow(seed -> endsAlike(seed, random -> {
             open(30L * random.nextInt(2), random.nextInt(4) == 0, false);
             final boolean isCart = random.nextBoolean();
@@ -91,6 +92,7 @@ final class FeeLawsTest {
 
     @Test
     void shouldNotChargeAKeptRateAgainAfterAReversal() {
+        rules = RulesVersion.V7;
         assertKeptOnlyNow(seed -> endsAlike(seed, random -> {
             open(0, random.nextBoolean(), true);
             done(OrderCall.pay("A", List.of(new Party(CARD, 10_000)), List.of(new Party(SELLER, 5_000), new Party(OTHER_SELLER, 5_000)))

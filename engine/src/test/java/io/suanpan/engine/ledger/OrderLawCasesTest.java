@@ -127,7 +127,7 @@ class OrderLawCasesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldLetNoRefundByIdGiveAPayerMoreThanItHasPaid(final boolean isCapturedLater) {
-        upgrade();
+        apply(Command.of(Operation.UPGRADE).id(RulesVersion.V7.number()).build()); // the last that lets a command change an order
         done(OrderCall.pay("A", List.of(new Party(1, 1_000)), List.of(new Party(3, 500), new Party(4, 500))).authorize(0),
             OrderCall.capture("A", "3").payee(3), OrderCall.refund("A", "R").amount(400));
         final OrderCall capture = OrderCall.capture("A", "4").payee(4);

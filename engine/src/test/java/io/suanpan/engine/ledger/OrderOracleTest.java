@@ -146,7 +146,7 @@ class OrderOracleTest {
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})
     void shouldReturnAllFeesIfEachCaptureIsUndoneByItsId(final boolean isRefund, final boolean isLastFirst) {
-        final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.NEWEST, 0);
+        final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.V7, 0);
         oracle.apply(List.of(Command.of(Operation.SET_RULE).rule("card").fees(List.of(Fee.to(6, 2).withFixed(30))).build()));
         oracle
             .apply(OrderCall.pay("A", List.of(new Party(1, 300)), List.of(new Party(3, 100), new Party(4, 200))).rule("card").authorize(0));
@@ -187,7 +187,7 @@ class OrderOracleTest {
             .authorize(0));
         final List<Id128> captures = Stream.of(3, 4)
             .map(payee -> oracle.apply(OrderCall.capture("A", "C" + payee).scope("S").payee(payee)).id()).toList();
-        upgrade(oracle);
+        oracle.apply(List.of(Command.of(Operation.UPGRADE).id(RulesVersion.V7.number()).build()));
         oracle.age();
         oracle.apply(List.of(Command.of(Operation.REVERSE).id(1).reference(captures.get((int) undone - 3)).build()));
         assertEquals(List.of(-of3 - of4, 0L, net, fee),
@@ -234,7 +234,7 @@ class OrderOracleTest {
     @ParameterizedTest
     @CsvSource({"0, 10", "45, 5", "90, 0"})
     void shouldReturnOfOtherLegsOnlyTheShareOfThisRefund(final long withoutThem, final long returned) {
-        final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.NEWEST, 0);
+        final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.V7, 0);
         final Id128 id = oracle.apply(OrderCall.pay("A", List.of(new Party(1, 100)), List.of(new Party(2, 90), new Party(3, 10)))).id();
         oracle.apply(List.of(Command.of(Operation.REFUND).id(1).reference(id).amount(withoutThem).build()));
 
@@ -247,7 +247,7 @@ class OrderOracleTest {
 
     @Test
     void shouldReturnAllOtherLegsWithAFirstLegOfZero() {
-        final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.NEWEST, 0);
+        final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.V7, 0);
         oracle.apply(OrderCall.pay("A", List.of(new Party(1, 100)), List.of(new Party(2, 10), new Party(3, 90))).authorize(0));
         final Id128 id = oracle.apply(OrderCall.capture("A", "1").amount(2)).id();
 

@@ -77,7 +77,7 @@ final class ModelAttempts {
         final boolean follows = previous.isEmpty() || (hasPassed && state.rules() >= 3)
             || (!known.isEmpty() && known.stream().allMatch(record -> isOpen(record, stamped.timestamp())));
         if (follows && (origin == null || areEarlierDeclined(stamped, origin))) {
-            return null;
+            return known.stream().anyMatch(state::belongsToOrder) ? stamped.decline(ResultCode.BELONGS_TO_ORDER) : null;
         }
         return stamped.decline(
             ModelChecks.first(isPayment(command) ? ModelPostings.shape(command) : null, ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED));
@@ -101,6 +101,9 @@ final class ModelAttempts {
 
     private Result otherForm(final Stamped stamped, final Origin origin) {
         final ModelRecord other = state.records().known(origin.id(origin.otherForm(), 0), stamped.timestamp());
+        if (state.belongsToOrder(other)) {
+            return stamped.decline(ResultCode.BELONGS_TO_ORDER);
+        }
         if (other != null) {
             return other.has(ModelRecord.BURNT) ? stamped.alreadyFailed(other.declined())
                 : stamped.decline(other.has(ModelRecord.TOMBSTONE) ? ResultCode.ALREADY_REVERSED : ResultCode.EXISTS_WITH_DIFFERENT_FLAGS);

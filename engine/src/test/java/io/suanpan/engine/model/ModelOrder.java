@@ -35,6 +35,7 @@ final class ModelOrder {
     private final ModelState state;
     private final ModelNumber number;
     private final Id128 key;
+    private final boolean givesBack;
     private final List<ModelNote> events = new ArrayList<>();
     private final List<ModelMove> holds = new ArrayList<>();
     private final List<ModelMove> postings = new ArrayList<>();
@@ -63,6 +64,7 @@ final class ModelOrder {
     private int nextHold;
     private long capturedByIds;
     private boolean isReversed;
+    private boolean hasAttemptOfCall;
     private boolean isLastDeclineFollowed;
     /** Whether money of the number may be in neither list. */
     private boolean hasOtherMoney;
@@ -78,6 +80,17 @@ final class ModelOrder {
 
     /** The same from an attempt that was made; null = from the first. */
     ModelOrder(final ModelNumber number, final boolean isWhole, final ModelRecord made) {
+        this(number, isWhole, made, false);
+    }
+
+    /** Reads an order for a call. One that takes no money and does not cancel ignores the money beside its payment. */
+    ModelOrder(final ModelNumber number, final Operation call) {
+        this(number, true, null, number.state().rules() >= 8 && !Set.of(Operation.PAY_ORDER, Operation.RAISE_ORDER, Operation.CAPTURE_ORDER,
+            Operation.CANCEL_ORDER, Operation.LOOKUP_ORDER).contains(call));
+    }
+
+    private ModelOrder(final ModelNumber number, final boolean isWhole, final ModelRecord made, final boolean givesBack) {
+        this.givesBack = givesBack;
         this.state = number.state();
         this.number = number;
         this.key = number.id(ModelNumber.ENTRY, 1);
@@ -86,7 +99,7 @@ final class ModelOrder {
         if (made != null) {
             readAttempt(made, 1);
         }
-        if (hasPlainIds) {
+        if (hasPlainIds && !(givesBack && isMade())) {
             readHold();
         }
         if (isKnown) {
@@ -127,6 +140,12 @@ final class ModelOrder {
 
     boolean needsIds() {
         return hasOtherMoney || holds.stream().anyMatch(hold -> hold.target().role() == 0);
+    }
+
+    /** A cancellation without postings can be that of a {@code reverse}. */
+    boolean hasEventOfCall() {
+        return hasAttemptOfCall || isRetried || events.stream()
+            .anyMatch(note -> !note.isAttemptToPay() && !(note.isDone(Kind.CANCELLATION) && note.event().id().equals(Id128.ZERO)));
     }
 
     boolean hasOtherMoney() {
@@ -525,6 +544,9 @@ final class ModelOrder {
     }
 
     private void readAttempt(final ModelRecord record, final int attempt) {
+        if (givesBack && isMade() && first.isOfCall()) {
+            return;
+        }
         if (record.has(ModelRecord.TOMBSTONE)) {
             isReversed |= attempt <= (opening == null ? 1 : opening.event().attempt() + 1);
             nextPayment = isReversed ? 0 : nextPayment;
@@ -547,6 +569,7 @@ final class ModelOrder {
 
     private void open(final ModelRecord record, final int attempt) {
         first = record;
+        hasAttemptOfCall |= record.isOfCall();
         opening = ModelNote.of(record.kind() == Operation.HOLD ? Kind.AUTHORIZATION : Kind.PAYMENT, record, attempt,
             record.has(ModelRecord.BURNT) ? Math.max(0, record.content().amount()) : sales(ordered(), ModelMove::amount));
         events.add(opening);

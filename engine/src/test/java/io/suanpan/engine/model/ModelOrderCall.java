@@ -56,7 +56,7 @@ final class ModelOrderCall {
         this.stamped = stamped;
         command = stamped.command();
         terms = command.order();
-        order = new ModelOrder(new ModelNumber(state, terms.scope(), terms.number(), stamped.timestamp()));
+        order = new ModelOrder(new ModelNumber(state, terms.scope(), terms.number(), stamped.timestamp()), command.operation());
         isPayment = command.operation() == Operation.PAY_ORDER;
         rule = isPayment ? state.feeRules().find(command.rule(), 0) : order.rule();
         amount = Math.max(0, command.amount());
@@ -79,6 +79,9 @@ final class ModelOrderCall {
         }
         if (order.state() == null && state.records().isOutOfTime(order.number().id(ModelNumber.ENTRY, 1), stamped.timestamp())) {
             return refuse(ResultCode.ID_EXPIRED);
+        }
+        if (state.rules() >= 8 && order.isMade() && !order.hasEventOfCall()) {
+            return refuse(ResultCode.ORDER_NEEDS_IDS);
         }
         if (isFailure() && (terms.attempt() == 0 ? order.made(terms.stepNumber(), subjectKind()).size() > 1 : mayMeanCancellation())) {
             return refuse(ResultCode.ATTEMPT_MUST_BE_NAMED);
@@ -497,11 +500,11 @@ final class ModelOrderCall {
         } else {
             records.pay(id(), moves);
         }
-        return ModelOrderAnswers.of(stamped, new ModelOrder(order.number()), code, note, false);
+        return ModelOrderAnswers.of(stamped, new ModelOrder(order.number(), command.operation()), code, note, false);
     }
 
     private Result refuse(final ResultCode code) {
-        return ModelOrderAnswers.of(stamped, new ModelOrder(order.number()), code, note(code, Id128.ZERO), false);
+        return ModelOrderAnswers.of(stamped, new ModelOrder(order.number(), command.operation()), code, note(code, Id128.ZERO), false);
     }
 
     private ModelNote note(final ResultCode code, final Id128 id) {

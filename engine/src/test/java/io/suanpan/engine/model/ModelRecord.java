@@ -113,6 +113,11 @@ record ModelRecord(
         return marks >> ROLE_SHIFT & 0x1F;
     }
 
+    /** Returns true for a posting, a hold or a decline that a call on an order has made. */
+    boolean isOfCall() {
+        return marks >> STEP_SHIFT != 0;
+    }
+
     boolean sharesFees() {
         return has(ORDER_FEES) && role() != 0;
     }

@@ -135,6 +135,12 @@ final class ModelRecords {
         return hold != null && hold.record().serial() == record.serial();
     }
 
+    /** Whether a record would be forgotten if it were no live hold. */
+    boolean outlastsMemory(final ModelRecord record, final long now) {
+        final boolean isAged = retentionNs.signum() > 0 && BigInteger.valueOf(now - record.timestamp()).compareTo(retentionNs) >= 0;
+        return isLive(record) && (isAged || !remembered.has(record.serial()));
+    }
+
     boolean hasRoomForHolds(final int more) {
         return live.size() + more <= mostHolds;
     }

@@ -19,6 +19,9 @@ final class ModelReferences {
     /** Refuses a command with a new id, or lets the other rules judge it. */
     static Result judge(final ModelState state, final Stamped stamped, final boolean isPaymentOfNumber, final Supplier<Result> others) {
         final Command command = stamped.command();
+        if (state.rules() >= 8 && meetsOrder(state, stamped)) {
+            return stamped.decline(ResultCode.BELONGS_TO_ORDER);
+        }
         if (state.rules() < 4 || command.merchantReference().isEmpty()) {
             return others.get();
         }
@@ -45,6 +48,19 @@ final class ModelReferences {
         return isTwice ? stamped.decline(ResultCode.EXISTS_WITH_DIFFERENT_FLAGS) : others.get();
     }
 
+    /** Returns true if a command names what a call has made, or holds money with the number of an order. */
+    private static boolean meetsOrder(final ModelState state, final Stamped stamped) {
+        final Command command = stamped.command();
+        final ModelNumber number = new ModelNumber(state, "", command.merchantReference(), stamped.timestamp());
+        if (ModelAttempts.isPayment(command)) {
+            return command.operation() == Operation.HOLD && !number.text().isEmpty() && number.gives(ModelNumber.HOLD, command.id())
+                && new ModelOrder(number, false).hasEventOfCall();
+        }
+        final ModelRecord named = number.known(command.reference());
+        return state.belongsToOrder(named)
+            && !(command.operation() == Operation.RELEASE && state.records().outlastsMemory(named, stamped.timestamp()));
+    }
+
     private static boolean isPaid(final ModelNumber number, final ModelRecord hold) {
         final ModelOrder order = new ModelOrder(number, false);
         return order.isMade() && order.hasMoney() && !order.isPaidByCaptureOf(hold.id())
@@ -69,6 +85,9 @@ final class ModelReferences {
                 || Stream.of(ModelNumber.ENTRY, ModelNumber.TRANSFER, ModelNumber.HOLD)
                     .anyMatch(form -> number.gives(form, command.reference())))
             : before.isMade() && before.first().id().equals(original.id()) && !before.hasOtherMoney();
+        if (meansOrder && misses && number.state().rules() >= 8 && before.hasEventOfCall()) {
+            return stamped.decline(ResultCode.BELONGS_TO_ORDER);
+        }
         if (meansOrder && misses && before.hasMoney()) {
             return stamped.decline(ResultCode.ORDER_STILL_PAID);
         }

@@ -99,6 +99,9 @@ final class ModelRules {
         if (record == null) {
             return null;
         }
+        if (state.belongsToOrder(record)) {
+            return stamped.decline(ResultCode.BELONGS_TO_ORDER);
+        }
         if (record.has(ModelRecord.BURNT)) {
             return stamped.alreadyFailed(record.declined());
         }

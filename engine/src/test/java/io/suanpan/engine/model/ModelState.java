@@ -68,6 +68,11 @@ final class ModelState {
         return books;
     }
 
+    /** Returns true if a record, which can be null, is out of the reach of commands with ids. */
+    boolean belongsToOrder(final ModelRecord record) {
+        return rules() >= 8 && record != null && record.isOfCall();
+    }
+
     ModelRecords records() {
         return records;
     }

@@ -129,6 +129,13 @@ public final class Retention {
         return now - since < ageNs;
     }
 
+    /** Returns true if a record is a live hold that is older than all else that the ledger remembers. */
+    public boolean outlastsMemory(final int record, final long now) {
+        final long madeNs = records.words[records.at(record) + RecordTable.TIMESTAMP];
+        return records.isLiveHold(records.at(record))
+            && (remembersAll ? madeNs < historySinceNs() : records.isKept(record) || (ageNs != 0 && now - madeNs >= ageNs));
+    }
+
     /** Whether an id that is not known may be one that was forgotten. */
     public boolean isExpired(final long idHi, final long now) {
         if (!idsHaveTime) {

@@ -1,6 +1,8 @@
 package io.suanpan.engine.ledger.orders;
 
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.ReferenceIds;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RuleChange;
@@ -19,8 +21,14 @@ import io.suanpan.engine.ledger.rules.Idempotency;
 import io.suanpan.engine.ledger.rules.RefundRules;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Rules by which a command with an id heeds the order that has its reference as a number, see {@link NumberUse}. */
+/**
+ * Rules that keep orders and commands with ids apart. Only calls change what a call has made, and only commands with ids change a number
+ * that they have paid. Older rules let both use one number, so a command also heeds the order of its reference, see {@link NumberUse}.
+ */
 public final class NumberRules {
+    private static final int HOLD = Operation.HOLD.number();
+    private static final int RELEASE = Operation.RELEASE.number();
+
     private final Books books;
     private final RecordTable records;
     private final Idempotency idempotency;
@@ -53,6 +61,10 @@ public final class NumberRules {
     /** Judges a command with a new id, right after the rules of attempts have let it pass. */
     public ResultCode judge(final UnsafeBuffer buffer, final int offset, final Attempts attempts) {
         cancels = false;
+        final ResultCode ofWall = standApart() ? judgeWall(buffer, offset) : ResultCode.OK;
+        if (ofWall != ResultCode.OK) {
+            return ofWall;
+        }
         if (attempts.isAlone() || !books.rules().has(RuleChange.NUMBERS_ARE_ORDERS) || batch.reference(offset) == OpenBatch.NONE) {
             return ResultCode.OK;
         }
@@ -98,6 +110,49 @@ public final class NumberRules {
         }
     }
 
+    /** Returns true if no call may change the order that was read. One that a call has already changed stays open to calls. */
+    boolean isPaidByIds() {
+        return order.isMade() && !order.hasEventOfCall && standApart();
+    }
+
+    private boolean standApart() {
+        return books.rules().has(RuleChange.ORDERS_STAND_APART);
+    }
+
+    private ResultCode judgeWall(final UnsafeBuffer buffer, final int offset) {
+        final int operation = CommandFrame.operation(buffer, offset);
+        if (operation == HOLD) {
+            return judgeHold(buffer, offset);
+        }
+        if (!Operations.isOnRecord(operation)) {
+            return ResultCode.OK;
+        }
+        final long now = CommandFrame.timestamp(buffer, offset);
+        final int named = idempotency.known(CommandFrame.referenceLo(buffer, offset), CommandFrame.referenceHi(buffer, offset), now);
+        if (!idempotency.belongsToOrder(named)) {
+            return ResultCode.OK;
+        }
+        // No call can free the hold of an order that the ledger has forgotten.
+        return operation == RELEASE && books.retention.outlastsMemory(named, now) ? ResultCode.OK : ResultCode.BELONGS_TO_ORDER;
+    }
+
+    /** The other payments share their ids with the attempts of an order, so the rules of ids and attempts stop them. */
+    private ResultCode judgeHold(final UnsafeBuffer buffer, final int offset) {
+        if (NumberUse.of(buffer, offset) == NumberUse.NONE || batch.reference(offset) == OpenBatch.NONE) {
+            return ResultCode.OK;
+        }
+        call.read(batch.entry(), batch.reference(offset));
+        reader.read(NumberUse.CAPTURE, null);
+        if ((!order.hasEventOfCall && !recalls.areLegsMissing())
+            || !isOf(OrderIds.Form.HOLD, CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset))) {
+            return ResultCode.OK;
+        }
+        if (recalls.areLegsMissing()) {
+            return ResultCode.LEGS_EXHAUSTED;
+        }
+        return order.isVisible ? ResultCode.BELONGS_TO_ORDER : ResultCode.OUT_OF_BOUNDS;
+    }
+
     private ResultCode judgeRefund(final UnsafeBuffer buffer, final int offset) {
         final long now = CommandFrame.timestamp(buffer, offset);
         final int made = idempotency.known(NumberUse.refundLo(buffer, offset), NumberUse.refundHi(buffer, offset), now);
@@ -123,6 +178,9 @@ public final class NumberRules {
                 || isOf(OrderIds.Form.ORDER, lo, hi) || isOf(OrderIds.Form.TRANSFER, lo, hi) || isOf(OrderIds.Form.HOLD, lo, hi));
         if (cancels && !order.isVisible) {
             return ResultCode.OUT_OF_BOUNDS;
+        }
+        if (cancels && order.hasEventOfCall && standApart()) {
+            return ResultCode.BELONGS_TO_ORDER;
         }
         return cancels && order.hasMoney() ? ResultCode.ORDER_STILL_PAID : ResultCode.OK;
     }

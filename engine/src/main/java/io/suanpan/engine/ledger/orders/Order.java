@@ -87,6 +87,8 @@ final class Order {
     boolean hasTombstone;
     /** Whether commands with ids have done something with the number that no call can continue. */
     boolean needsIds;
+    /** Whether a call has made one of its events. A cancellation without postings does not count, because {@code reverse} notes one too. */
+    boolean hasEventOfCall;
     /** Whether an {@code entry} has made holds. Its program may try again with ids of its own, so it is never undone. */
     boolean isEntryWithHolds;
     /** Whether they may have moved or reserved money that is in none of the lists. */
@@ -142,6 +144,7 @@ final class Order {
         paidHoldLo = 0;
         paidHoldHi = 0;
         needsIds = false;
+        hasEventOfCall = false;
         isEntryWithHolds = false;
         hasOtherMoney = false;
         capturedByIds = 0;

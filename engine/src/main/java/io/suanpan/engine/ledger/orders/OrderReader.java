@@ -64,6 +64,7 @@ final class OrderReader implements NamedRecords.Visitor {
     private boolean skipsLaterDeclines;
     private boolean isFollowed;
     private boolean isHoldFollowed;
+    private boolean isPaidByCall;
     /** Id of the {@code hold} of this number; 0 = there is none. */
     private long holdLo;
     private long holdHi;
@@ -116,6 +117,7 @@ final class OrderReader implements NamedRecords.Visitor {
         textWords = 0;
         isFollowed = false;
         isHoldFollowed = false;
+        isPaidByCall = false;
         holdLo = 0;
         holdHi = 0;
         capturedOfOpenHolds = 0;
@@ -166,6 +168,9 @@ final class OrderReader implements NamedRecords.Visitor {
 
     @Override
     public int visit(final long idLo, final long idHi) {
+        if (walk.leg() == 1 && order.isMade() && isBesidePayment() && givesBack()) {
+            return RecordRows.UNKNOWN;
+        }
         final boolean isFound = finder.start(idLo, idHi, call.now, history, walk.floor());
         records = finder.records();
         at = finder.at();
@@ -192,6 +197,20 @@ final class OrderReader implements NamedRecords.Visitor {
             case HOLD -> onPlainHold();
             case CAPTURE -> onPlainCapture();
             default -> records.isBare(at) ? onUnpaid() : walk.leg() == 1 ? onPayment() : onLeg();
+        };
+    }
+
+    /** Returns true if a command with an id can have taken money with the visited id, beside the payment that was read. */
+    private boolean isBesidePayment() {
+        final OrderIds.Form form = walk.form();
+        return form == OrderIds.Form.HOLD || (isPaidByCall && (form == OrderIds.Form.ORDER || form == OrderIds.Form.TRANSFER));
+    }
+
+    /** Only calls give back what a call has taken. So such money beside an order stops only the calls that take more, or cancel. */
+    private boolean givesBack() {
+        return switch (call.step.kind) {
+            case PAYMENT, AUTHORIZATION, RAISE, CAPTURE, CANCELLATION -> false;
+            default -> books.rules().has(RuleChange.ORDERS_STAND_APART);
         };
     }
 
@@ -279,6 +298,7 @@ final class OrderReader implements NamedRecords.Visitor {
         }
         open();
         order.isVisible = true;
+        isPaidByCall = OrderMarks.step(records, at) != 0;
         takeTermsOfAttempt();
         if (records.kind(at) == Operation.CAPTURE.number()) {
             order.paidHoldLo = records.words[at + RecordTable.REFERENCE_LO];
@@ -296,6 +316,7 @@ final class OrderReader implements NamedRecords.Visitor {
         order.opening = order.steps[order.stepCount++]
             .readPosting(records.kind(at) == HOLD ? OrderEvent.Kind.AUTHORIZATION : OrderEvent.Kind.PAYMENT, records, at);
         order.opening.attempt = walk.attempt();
+        order.hasEventOfCall |= OrderMarks.step(records, at) != 0;
         order.opening.flags = OrderMarks.step(records, at) == 0 ? 0 : records.flags(at) & OrderFrames.BY_CHANNEL;
         order.opening.amount = Math.max(0, order.opening.amount);
         order.ledger = records.ledger(at);
@@ -452,6 +473,7 @@ final class OrderReader implements NamedRecords.Visitor {
     private void onEvent() {
         event = order.steps[order.stepCount++];
         event.read(records, at);
+        order.hasEventOfCall |= event.kind != OrderEvent.Kind.CANCELLATION || (event.idLo | event.idHi) != 0;
         event.opening = order.opening == null ? event : order.opening; // a ledger without a history can have forgotten it
         text = event.number;
         textWords = 0;

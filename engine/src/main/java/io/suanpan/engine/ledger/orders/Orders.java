@@ -263,6 +263,9 @@ public final class Orders {
         if (state == null && books.retention.isExpired(call.ids.hi(OrderIds.Form.ORDER, 1), call.now)) {
             return ResultCode.ID_EXPIRED;
         }
+        if (numbers.isPaidByIds()) {
+            return ResultCode.ORDER_NEEDS_IDS;
+        }
         if (isFailure() && facts.isAmbiguous()) {
             return ResultCode.ATTEMPT_MUST_BE_NAMED;
         }

@@ -46,7 +46,7 @@ public final class IdSieve {
         count = 0;
         untested = 0;
         for (int i = first, frame = 1; i < Math.min(end, first + GROUP); i++, frame <<= 1) {
-            if (frameIds != null && frameIds.has(i)) {
+            if (frameIds != null && frameIds.has(i) && !NamedRecords.isOfHold(commands, i)) {
                 for (int which = 0; which < frameIds.count(i); which++) {
                     add(frameIds.lo(i, which), frameIds.hi(i, which), frame);
                 }

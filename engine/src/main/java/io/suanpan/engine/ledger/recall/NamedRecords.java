@@ -30,6 +30,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class NamedRecords {
     private static final int REFERENCE = Operation.REFERENCE.number();
+    private static final int HOLD = Operation.HOLD.number();
     private static final int LOOKUP = Operation.LOOKUP_TRANSFER.number();
 
     /** Receiver of ids. */
@@ -51,6 +52,7 @@ public final class NamedRecords {
     private boolean failsCancellations;
     private boolean hasFeesByPayee;
     private boolean undoesCaptures;
+    private boolean hasWall;
     private boolean isKeyNote;
     private boolean hasOlderRecords;
     private boolean hasOrders;
@@ -77,6 +79,7 @@ public final class NamedRecords {
         heedsOrders = rules.has(RuleChange.NUMBERS_ARE_ORDERS);
         failsCancellations = rules.has(RuleChange.ALL_FACTS);
         hasFeesByPayee = rules.has(RuleChange.PAYEES_PAY_OWN_FEES);
+        hasWall = rules.has(RuleChange.ORDERS_STAND_APART);
         undoesCaptures = rules.has(RuleChange.CAPTURE_CAN_BE_UNDONE);
         hasOlderRecords = withOlderRecords;
         visitor = target;
@@ -108,7 +111,7 @@ public final class NamedRecords {
 
     /** As {@link #visit(FrameWindow, int)}, with the ids that were prepared for the frame at a place, if it has some. */
     public void visit(final FrameWindow commands, final int index, final FrameIds frameIds, final int place) {
-        if (!frameIds.hasKey(place)) {
+        if (!frameIds.hasKey(place) || (hasWall && isOfHold(commands, index))) {
             visit(commands, index);
         } else if (hasOrders && Extension.ORDER_NUMBER.isAt(commands.buffer(), commands.offset(index))) {
             final int call = index - ReferenceFrames.distance(commands.buffer(), commands.offset(index));
@@ -239,6 +242,12 @@ public final class NamedRecords {
             || (Extension.REFERENCE.isAt(buffer, offset) && command >= 0 && NumberUse.of(buffer, command) != NumberUse.NONE);
     }
 
+    /** Returns true if a number with prepared ids is that of a {@code hold}. They lack the first attempt of its order. */
+    static boolean isOfHold(final FrameWindow commands, final int number) {
+        final int command = number - ReferenceFrames.distance(commands.buffer(), commands.offset(number));
+        return CommandFrame.operation(commands.buffer(), commands.offset(command)) == HOLD;
+    }
+
     /** Lists what a command with a reference reads of the order with that number. */
     private void visitOrder(final FrameWindow commands, final int command, final int reference) {
         final UnsafeBuffer buffer = commands.buffer();
@@ -255,6 +264,8 @@ public final class NamedRecords {
             use.walk(walk, hasOlderRecords);
             if (use == NumberUse.CAPTURE) {
                 NumberUse.PAYMENT.walk(walk, hasOlderRecords);
+            } else if (hasWall && CommandFrame.operation(buffer, offset) == HOLD) {
+                NumberUse.CAPTURE.walk(walk, hasOlderRecords);
             }
         }
     }

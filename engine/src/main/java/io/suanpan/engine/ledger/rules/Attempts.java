@@ -156,7 +156,8 @@ public final class Attempts {
             return ResultCode.OUT_OF_BOUNDS;
         }
         if (other != IdIndex.NONE) {
-            return records.isBare(records.at(other)) ? idempotency.compare(buffer, offset, other) : ResultCode.EXISTS_WITH_DIFFERENT_FLAGS;
+            return records.isBare(records.at(other)) || idempotency.belongsToOrder(other) ? idempotency.compare(buffer, offset, other)
+                : ResultCode.EXISTS_WITH_DIFFERENT_FLAGS;
         }
         final int next = known(AttemptIds.NEXT, now);
         if (next == IdIndex.NONE || (records.marks(records.at(next)) & RecordTable.TOMBSTONE) != 0) {
@@ -199,6 +200,9 @@ public final class Attempts {
             }
             if (!confinement.sees(named) || !confinement.sees(other)) {
                 return ResultCode.OUT_OF_BOUNDS;
+            }
+            if (idempotency.belongsToOrder(named) || idempotency.belongsToOrder(other)) {
+                return ResultCode.BELONGS_TO_ORDER;
             }
         }
         claim(offset, lo, hi);

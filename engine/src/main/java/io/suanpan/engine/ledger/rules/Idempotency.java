@@ -73,10 +73,19 @@ public final class Idempotency {
         return made != IdIndex.NONE && isRefundOfOrder(books.records.at(made)) ? made : record;
     }
 
+    /** Returns true if a call on an order has made a record, so that no command with an id may repeat, follow or change it. */
+    public boolean belongsToOrder(final int record) {
+        return record != IdIndex.NONE && OrderMarks.step(books.records, books.records.at(record)) != 0
+            && books.rules().has(RuleChange.ORDERS_STAND_APART);
+    }
+
     /** Compares a transfer-like command with the record of its id. */
     public ResultCode compare(final UnsafeBuffer buffer, final int offset, final int record) {
         final RecordTable records = books.records;
         final int at = records.at(record);
+        if (belongsToOrder(record)) {
+            return ResultCode.BELONGS_TO_ORDER;
+        }
         if (records.isBurnt(at)) {
             ruling.load(records, record);
             return ResultCode.ID_ALREADY_FAILED;
