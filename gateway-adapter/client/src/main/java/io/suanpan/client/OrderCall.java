@@ -126,7 +126,7 @@ final class OrderCall {
         }) == OrderState.CANCELLED;
     }
 
-    /** The ledger cancels a number that has never had a claim. Otherwise this blocks its next attempt, or refunds its payment. */
+    /** The ledger cancels a number that no command with an id has made. Otherwise this blocks its next attempt, or undoes its payment. */
     private Outcome cancel() {
         final Records.Found first = afterDeclines(client, "entry", order.number);
         if (!Crossing.isHold(first.record)) {
@@ -134,8 +134,7 @@ final class OrderCall {
                 return again("a refund of " + order.number + " is under way; suanpan holds lists it");
             }
             final Outcome outcome = client.execute(OrderCommand.cancel(order.number));
-            return outcome.reason() == Reason.ORDER_NEEDS_IDS && Crossing.isHold(afterDeclines(client, "entry", order.number).record)
-                ? again("another call has order " + order.number) : outcome;
+            return outcome.reason() == Reason.ORDER_NEEDS_IDS ? cancelByIds(outcome) : outcome;
         }
         final Records.Found payment = afterRollbacks(client, first);
         if (payment.record.result() == Reason.NOT_FOUND) {
@@ -143,6 +142,22 @@ final class OrderCall {
         }
         if (Records.isBlocked(payment.record)) {
             return Outcome.succeeded(Reason.EXISTS, payment.id);
+        }
+        final Records.Found attempt = attempt(client, CANCELLATION, order.number);
+        return attempt.record.result() == Reason.OK ? known(attempt) : refund(attempt);
+    }
+
+    /** A {@code hold} with the number is the job of another program, which would go on after the reversal. */
+    private Outcome cancelByIds(final Outcome refusal) {
+        final Records.Found payment = afterDeclines(client, "entry", order.number);
+        if (Crossing.isHold(payment.record)) {
+            return again("another call has order " + order.number);
+        }
+        if (isCancelled()) {
+            return Outcome.succeeded(Reason.EXISTS, payment.id);
+        }
+        if (!Records.isPosting(payment.record) || afterDeclines(client, "hold", order.number).record.result() == Reason.OK) {
+            return refusal;
         }
         final Records.Found attempt = attempt(client, CANCELLATION, order.number);
         return attempt.record.result() == Reason.OK ? known(attempt) : refund(attempt);
@@ -254,9 +269,13 @@ final class OrderCall {
         final List<Command> chain = new ArrayList<>();
         chain.add(Bridges.lock(ledger, home).id(turn.id).userData128(UUID.randomUUID()));
         chain.add(Command.release(turn.id).id(UUID.randomUUID()));
-        Refund.commands(plan.lines, home, id, order.number).forEach(refund -> chain.add(refund.userData64(order.fingerprint())));
-        if (plan.lines.isEmpty()) { // a cancellation that has nothing to give back
+        if (order.isCancellation && Records.isPosting(payment.record)) { // after a reversal, the ledger shows the number as cancelled
+            plan.lines.forEach(line -> line.covers.forEach(cover -> chain.add(cover.command())));
+            chain.add(Command.reverse(payment.id).id(id).reference(order.number).userData64(order.fingerprint()));
+        } else if (plan.lines.isEmpty()) { // a cancellation that has nothing to give back
             chain.add(Records.block(id));
+        } else {
+            Refund.commands(plan.lines, home, id, order.number).forEach(refund -> chain.add(refund.userData64(order.fingerprint())));
         }
         final Outcome outcome = client.execute(Chain.of(chain));
         return outcome.status() == Outcome.Status.SUCCEEDED ? Outcome.succeeded(Reason.OK, id) : unlessOvertaken(outcome, id, turn.id);

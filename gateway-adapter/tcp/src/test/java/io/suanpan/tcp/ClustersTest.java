@@ -332,6 +332,16 @@ class ClustersTest {
     }
 
     @Test
+    void shouldCoverAWithdrawnFeeWhenItCancelsAPaymentInOneCluster() {
+        one.client.execute(Command.setRule("agent", Fee.to(FEES, 2).ratePpm(10_000).coveredBy(CHANNEL)));
+        assertEquals(Reason.OK, reason(local("A", 10_000).rule("agent")));
+        one.client.execute(Bank.pay(FEES, CHANNEL, 70).reference("withdrawal"));
+
+        assertEquals(Reason.OK, clusters.cancel("A", 1).reason());
+        assertEquals(List.of(FUNDS, 0L, 0L), balances(one));
+    }
+
+    @Test
     void shouldCancelForEverInEachStateWithAllFees() {
         two.client.execute(Command.setRule("kept", Fee.to(FEES, 2).fixed(10).kept(), Fee.to(WALLET, 2).shareOf(1).fixed(3)));
         final List<String> numbers = List.of("new", "rolled back", "local", "local later", "paid", "part", "only fees", "nothing");
