@@ -36,6 +36,19 @@ public final class Scopes {
             .insert(20, '-').insert(16, '-').insert(12, '-').insert(8, '-').toString();
     }
 
+    /** Returns true if the scope at an offset is a UUID with a capital letter. */
+    public static boolean hasCapitals(final UnsafeBuffer buffer, final int at) {
+        if (!isUuid(buffer, at)) {
+            return false;
+        }
+        for (int i = 0; i < OrderFrames.SCOPE_BYTES; i++) {
+            if (Character.isUpperCase(buffer.getByte(at + i) & (MARK - 1))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns true if the scope at an offset is a UUID. */
     public static boolean isUuid(final UnsafeBuffer buffer, final int at) {
         boolean isUuid = buffer.getByte(at) < 0 && HexFormat.isHexDigit(buffer.getByte(at) & (MARK - 1));

@@ -8,11 +8,12 @@ import io.suanpan.engine.command.CommandBuilder;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.FeeBand;
+import io.suanpan.engine.command.Field;
+import io.suanpan.engine.command.Fields;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderCall;
-import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.Party;
 import io.suanpan.engine.command.ReferenceIds;
 import io.suanpan.engine.command.Result;
@@ -61,7 +62,8 @@ final class OrderLawsTest {
     private static final int SELLERS = 3;
     private static final int PLATFORM = 4;
     private static final int AGENT = 5;
-    private static final int ACCOUNTS = 6;
+    private static final int WALLET = 6;
+    private static final int ACCOUNTS = 7;
 
     private static final Set<ResultCode> BY_ACCOUNTS = EnumSet.of(ResultCode.DEBIT_ACCOUNT_CLOSED, ResultCode.CREDIT_ACCOUNT_CLOSED,
         ResultCode.DEBIT_ACCOUNT_FROZEN, ResultCode.CREDIT_ACCOUNT_FROZEN, ResultCode.EXCEEDS_VELOCITY_AMOUNT);
@@ -80,8 +82,8 @@ final class OrderLawsTest {
     private final Map<String, Long> gotBack = new HashMap<>();
     /** Amount that the payer has paid or got by the last capture or refund with each number. */
     private final Map<String, Long> moved = new HashMap<>();
-    /** Failures of the attempts that have answered {@code exists}. */
-    private final Set<Command> possibleFailures = new HashSet<>();
+    /** Operation, number and attempt of each call that has answered {@code ok}. */
+    private final Set<String> attempts = new HashSet<>();
     private RandomGenerator random;
     private OrderRig rig;
     private RulesVersion last;
@@ -116,7 +118,7 @@ final class OrderLawsTest {
     private void tell(final long seed, final RulesVersion from, final RulesVersion to) {
         random = new SplittableRandom(seed);
         last = to;
-        for (final Runnable kind : List.<Runnable>of(this::liveThroughAnOrder, this::shipInTwoSequences, this::undoCaptures,
+        for (final Runnable kind : List.<Runnable>of(this::liveThroughAnOrder, this::shipInTwoSequences, this::shrinkASale, this::reportOfOnePayer,
             this::spendUnderALimit, this::reportInTwoSequences, this::refundInBothWays, this::surchargeInTwoSequences,
             this::failARefundOrACancellation)) {
             rig = new OrderRig(OrderOracle.forgetting(1_024), posting -> {}, seed, 64);
@@ -138,7 +140,7 @@ final class OrderLawsTest {
         succeeded.clear();
         gotBack.clear();
         moved.clear();
-        possibleFailures.clear();
+        attempts.clear();
         isAuthorized = false;
         attemptsMade = 0;
         if (!rig.ledger().rules().has(RuleChange.ORDER_CALLS)) {
@@ -158,14 +160,12 @@ final class OrderLawsTest {
                 continue;
             }
             final OrderCall again = sent.get(random.nextInt(sent.size())).get();
-            if (again.build().operation() != Operation.CLOSE_DISPUTE && random.nextBoolean()) {
+            if (Fields.of(again.build().operation()).has(Field.ATTEMPT) && random.nextBoolean()) {
                 again.attempt(2 + random.nextInt(2));
             }
             send(random.nextInt(4) == 0 ? asNotice(again) : again.build());
         }
         sent.forEach(call -> send(asNotice(call.get())));
-        story.stream().filter(call -> call.order() != null).map(OrderLawsTest::failureOf).filter(possibleFailures::contains).toList()
-            .forEach(this::send);
         story.stream().filter(call -> call.order() != null).distinct().toList().forEach(this::send);
     }
 
@@ -181,15 +181,6 @@ final class OrderLawsTest {
         return call.operation() == Operation.CAPTURE_ORDER || call.operation() == Operation.REFUND_ORDER;
     }
 
-    /** Null = the call cannot fail. A refund with the order's number shares its attempts with the cancellations. */
-    private static Command failureOf(final Command call) {
-        final OrderCall failure = call.operation() == Operation.PAY_ORDER ? OrderCall.fail("A")
-            : call.operation() == Operation.REFUND_ORDER && !call.order().stepNumber().equals("A")
-                ? OrderCall.failRefund("A", call.order().stepNumber())
-            : null;
-        return failure == null ? null : failure.attempt(Math.max(1, call.order().attempt())).build();
-    }
-
     /** Before there were calls on orders, a number was paid by a command with the id that follows from it. */
     private void payWithAnId() {
         final boolean hasFees = rig.ledger().rules().has(RuleChange.LEGS_AND_FEES);
@@ -198,6 +189,7 @@ final class OrderLawsTest {
             .debitAccountId(first)
             .creditAccountId(first + 1).amount(SHARE).ledger(156).code(1).rule(hasFees ? "fees" + first : "").build();
         assertEquals(ResultCode.OK, apply(payment).code());
+        attempts.add(attemptOf(OrderCall.pay("A", first, first + 1, SHARE).build()));
     }
 
     /** Sends a call twice, and checks what it has moved. A call without a final answer can still move its money, once. */
@@ -215,7 +207,12 @@ final class OrderLawsTest {
         final long back = net(after.get(PAYER)) - net(before.get(PAYER));
         final long allBack = gotBack.merge(call.order().stepNumber(), back, Long::sum);
         checkNotice(call, code, Math.abs(back));
-        checkFailure(call, code, before.get(PAYER));
+        checkAmount(call, code, moved(call, before.get(PAYER), after.get(PAYER)));
+        if (code == ResultCode.OK) {
+            attempts.add(attemptOf(call));
+        }
+        require(code != ResultCode.EXISTS || !WITH_ATTEMPTS.contains(call.operation()) || attempts.contains(attemptOf(call)),
+            Law.SUCCESS_HAS_HAPPENED);
         if (done.contains(call)) {
             return;
         }
@@ -237,6 +234,29 @@ final class OrderLawsTest {
         checkFact(call, result, -net(before.get(PAYER)), back);
     }
 
+    private static String attemptOf(final Command call) {
+        return call.operation() + " " + call.order().stepNumber() + " " + Math.max(1, call.order().attempt());
+    }
+
+    /** Amount that a call has charged the payer. Only an authorization and a reversal count what is reserved. */
+    private static long moved(final Command call, final Balances before, final Balances after) {
+        final boolean reserves = call.operation() == Operation.PAY_ORDER || call.operation() == Operation.REVERSE_ORDER;
+        return net(before) - net(after) + (reserves ? after.debitsPending() - before.debitsPending() : 0);
+    }
+
+    /** A fact moves the payer's account by its amount, unless it says that this is the payees'. A failure undoes its subject. */
+    private void checkAmount(final Command call, final ResultCode code, final long charged) {
+        final boolean isFact = call.operation() == Operation.REVERSE_ORDER
+            || (WITH_ATTEMPTS.contains(call.operation()) && (call.flags() & OrderFrames.BY_CHANNEL) != 0);
+        final boolean endsHolds = call.operation() == Operation.REVERSE_ORDER && balances().get(PAYER).debitsPending() == 0;
+        if (code == ResultCode.OK && isFact && call.amount() > 0 && (call.flags() & OrderFrames.EXCLUDES_FEES) == 0) {
+            require(Math.abs(charged) == call.amount() || (endsHolds && -charged > call.amount()), Law.FACT_MOVES_ITS_AMOUNT);
+        }
+        if (code == ResultCode.OK && call.operation() == Operation.FAIL_CAPTURE) {
+            require(-charged == moved.get(call.order().stepNumber()), Law.FACT_MOVES_ITS_AMOUNT);
+        }
+    }
+
     private boolean isHigher(final Command call) {
         return call.order().attempt() > 1 && done.stream()
             .noneMatch(other -> other.operation() == call.operation() && other.order().attempt() > call.order().attempt());
@@ -253,16 +273,6 @@ final class OrderLawsTest {
                 .anyMatch(other -> other.operation() == Operation.REFUND_ORDER && !other.order().payees().isEmpty()),
                 Law.FACT_MOVES_ITS_AMOUNT);
         }
-    }
-
-    /** Older rules have kept no note of such an attempt. */
-    private void checkFailure(final Command call, final ResultCode code, final Balances payer) {
-        if (code == ResultCode.EXISTS && isHigher(call) && failureOf(call) != null && rig.ledger().rules() == last) {
-            possibleFailures.add(failureOf(call));
-        }
-        final boolean isRefused = code == ResultCode.REFUND_NOT_FOUND
-            || (code == ResultCode.ORDER_NOT_AUTHORIZED && payer.debitsPending() > 0);
-        require(!isRefused || !possibleFailures.contains(call), Law.FACT_MOVES_ITS_AMOUNT);
     }
 
     private void checkFact(final Command call, final Result result, final long paid, final long back) {
@@ -302,11 +312,15 @@ final class OrderLawsTest {
     private OrderCall call(final RandomGenerator draw, final boolean isFirst) {
         final int step = draw.nextInt(3);
         final String refund = step == 0 ? "A" : "R" + step;
-        return switch (isFirst ? 0 : draw.nextInt(18)) {
+        return switch (isFirst ? 0 : draw.nextInt(last == RulesVersion.NEWEST ? 24 : 18)) {
             case 0 -> {
-                final OrderCall pay = draw.nextBoolean() ? cart() : OrderCall.pay("A", first, first + 1, SHARE).rule("fees" + first);
-                if (draw.nextInt(8) == 0 && !isFirst) {
+                final boolean isCart = draw.nextBoolean();
+                final OrderCall pay = isCart ? cart() : OrderCall.pay("A", first, first + 1, SHARE).rule("fees" + first);
+                if (draw.nextInt(4) == 0) {
                     pay.byChannel();
+                    if (draw.nextInt(4) > 0) {
+                        pay.includesFees(!isCart);
+                    }
                 }
                 yield draw.nextBoolean() ? pay.authorize(100) : pay;
             }
@@ -331,6 +345,11 @@ final class OrderLawsTest {
             case 12 -> OrderCall.winDispute("A", "D" + step % 2);
             case 13 -> OrderCall.loseDispute("A", "D" + step % 2).round(1 + draw.nextInt(2));
             case 14 -> OrderCall.fail("A");
+            case 18, 19 -> OrderCall.failCapture("A", "C" + step);
+            case 20 -> OrderCall.failCancellation("A");
+            case 21 -> part(OrderCall.reverse("A", "V" + step), draw);
+            case 22 -> OrderCall.reverse("A", "V" + step).amount(1 + draw.nextLong(SHARE)).includesFees(draw.nextBoolean());
+            case 23 -> OrderCall.capture("A", "C" + step).byChannel().amount(1 + draw.nextLong(2 * SHARE)).includesFees();
             default -> OrderCall.cancel("A");
         };
     }
@@ -386,7 +405,7 @@ final class OrderLawsTest {
         require(last != RulesVersion.NEWEST || before.equals(balances()), Law.REPEAT_MOVES_NOTHING);
     }
 
-    /** A refund and a cancellation share the order's number. A failure of either is refused, or moves what that one has moved. */
+    /** A refund has the order's number. Its failure and that of the cancellation each move what their own subject has moved. */
     private void failARefundOrACancellation() {
         if (!rig.ledger().rules().has(RuleChange.ALL_FACTS)) {
             upgrade();
@@ -394,30 +413,49 @@ final class OrderLawsTest {
         open(List.of());
         done(OrderCall.pay("A", first, first + 1, SHARE));
         final long part = 1 + random.nextLong(SHARE / 3);
-        final OrderCall refund = OrderCall.refund("A", "A").amount(part);
-        done(random.nextBoolean() ? refund.byChannel() : refund);
-        final boolean hasFailed = random.nextBoolean();
-        if (hasFailed) {
-            apply(refund.attempt(2).build());
+        done(OrderCall.refund("A", "A").amount(part));
+        if (random.nextBoolean()) {
             upgrade();
-            done(OrderCall.failRefund("A", "A").attempt(1));
-            apply(refund.build());
-            require(net(balances().get(PAYER)) == -SHARE, Law.REPEAT_MOVES_NOTHING);
         }
+        done(OrderCall.cancel("A"));
         upgrade();
-        final long before = net(balances().get(PAYER));
-        done(OrderCall.cancel("A").attempt(1));
-        final boolean isOfRefund = !hasFailed && random.nextBoolean();
-        if (apply(OrderCall.failRefund("A", "A").attempt(1).build()).code() == ResultCode.ATTEMPT_MUST_BE_NAMED) {
-            apply((isOfRefund ? refund : OrderCall.cancel("A")).attempt(9).build());
-            done(OrderCall.failRefund("A", "A").attempt(9));
+        final boolean isOfRefund = random.nextBoolean();
+        applyIfKnown((isOfRefund ? OrderCall.failRefund("A", "A") : OrderCall.failCancellation("A")).build());
+        require(last != RulesVersion.NEWEST || net(balances().get(PAYER)) == (isOfRefund ? -part : part - SHARE),
+            Law.FACT_MOVES_ITS_AMOUNT);
+    }
+
+    /** A card and a wallet pay together. Whatever the card's channel reports, the wallet neither pays nor gets anything. */
+    private void reportOfOnePayer() {
+        upgrade();
+        if (last != RulesVersion.NEWEST) {
+            return;
         }
-        require(net(balances().get(PAYER)) == (isOfRefund ? -part : before), Law.FACT_MOVES_ITS_AMOUNT);
+        open(fees());
+        final boolean isCardFirst = random.nextBoolean();
+        final List<Party> payers = new ArrayList<>(List.of(new Party(first + WALLET, SHARE)));
+        payers.add(isCardFirst ? 0 : 1, new Party(first, 2 * SHARE));
+        done(OrderCall.pay("A", payers, shares(SHARE)).rule("fees" + first).authorize(0));
+        done(OrderCall.capture("A", "ours").amount(1 + random.nextLong(2 * SHARE)).notFinal());
+        for (int i = 0; i < 8; i++) {
+            final long amount = 1 + random.nextLong(SHARE / 2);
+            final OrderCall fact = switch (random.nextInt(4)) {
+                case 0 -> OrderCall.capture("A", "F" + i).byChannel().amount(amount).includesFees().notFinal();
+                case 1 -> OrderCall.refund("A", "F" + i).byChannel().amount(amount).includesFees();
+                case 2 -> OrderCall.reverse("A", "F" + i).amount(amount).includesFees();
+                default -> OrderCall.dispute("A", "F" + i).amount(amount);
+            };
+            final List<Balances> before = balances();
+            final boolean isDone = apply((random.nextInt(4) == 0 ? fact : fact.payer(first)).build()).code() == ResultCode.OK;
+            final List<Balances> after = balances();
+            require(before.get(WALLET).equals(after.get(WALLET))
+                && Math.abs(moved(fact.build(), before.get(PAYER), after.get(PAYER))) == (isDone ? amount : 0), Law.FACT_MOVES_ITS_AMOUNT);
+        }
     }
 
     // Law 4
 
-    /** A fee on top that is no mere rate. A failure moves all of its refund, and the channel then returns what it shows as overpaid. */
+    /** A fee on top that is no mere rate. A failure moves all of its refund. */
     private void surchargeInTwoSequences() {
         upgrade();
         if (last != RulesVersion.NEWEST) {
@@ -433,7 +471,6 @@ final class OrderLawsTest {
             final List<List<OrderCall>> steps = new ArrayList<>();
             IntStream.rangeClosed(1, SELLERS).forEach(seller -> steps.add(stepsOf(number, first + seller, draw)));
             done(cart(number).authorize(0));
-            long overpaid = 0;
             while (!steps.isEmpty()) {
                 final OrderCall step = steps.get(random.nextInt(steps.size())).remove(0);
                 steps.removeIf(List::isEmpty);
@@ -443,16 +480,10 @@ final class OrderLawsTest {
                 final Long earlier = moved.put(step.build().order().stepNumber(), back);
                 if (step.build().operation() == Operation.FAIL_REFUND) {
                     require(earlier == -back, Law.FACT_MOVES_ITS_AMOUNT);
-                    final List<OrderEvent> timeline = apply(OrderCall.read(number).build()).order().timeline();
-                    overpaid = timeline.get(timeline.size() - 1).fee();
-                } else if (hasNotice(step.build()) && (step.build().flags() & OrderFrames.KEEP_FEES) == 0) {
-                    overpaid = 0;
                 }
             }
             if (draw.nextBoolean()) {
                 IntStream.rangeClosed(1, SELLERS).forEach(i -> done(OrderCall.capture(number, "rest" + i).payee(first + i)));
-            } else if (overpaid > 0) {
-                done(OrderCall.refund(number, "overpaid").amount(overpaid).byChannel().includesFees());
             }
             ends.add(balances());
             first += ACCOUNTS;
@@ -468,15 +499,13 @@ final class OrderLawsTest {
         final long feesSeed = random.nextLong();
         final long stepsSeed = random.nextLong();
         final long fixedOnTop = rig.ledger().rules() == last ? random.nextInt(2) * 100L : 0;
+        final boolean hasSurcharge = rig.ledger().rules().has(RuleChange.FEES_FOLLOW_SUMS); // no step corrects that of older rules
         final List<List<Balances>> ends = new ArrayList<>();
         for (final String number : List.of("A", "B")) {
-            open(fees(new SplittableRandom(feesSeed), fixedOnTop));
+            open(fees(new SplittableRandom(feesSeed), fixedOnTop).stream().filter(fee -> hasSurcharge || !fee.onTop()).toList());
             final RandomGenerator draw = new SplittableRandom(stepsSeed);
             final List<List<OrderCall>> steps = new ArrayList<>();
             IntStream.rangeClosed(1, SELLERS).forEach(seller -> steps.add(stepsOf(number, first + seller, draw)));
-            if (fixedOnTop != 0) { // a failure moves the amount of its refund, whatever was captured since
-                steps.forEach(own -> own.removeIf(step -> step.build().operation() == Operation.FAIL_REFUND));
-            }
             if (!rig.ledger().rules().has(RuleChange.CHANNEL_FACTS)) {
                 upgrade();
             }
@@ -516,10 +545,7 @@ final class OrderLawsTest {
         return steps;
     }
 
-    /**
-     * The channel reports the same captures and refunds of two carts in different sequences, and then pays back the rest. A fixed fee on
-     * top is returned by the captures so far, so then only the payer ends the same.
-     */
+    /** The channel reports the same captures and refunds of two carts in different sequences, and then pays back the rest. */
     private void reportInTwoSequences() {
         upgrade();
         if (last != RulesVersion.NEWEST) {
@@ -548,75 +574,49 @@ final class OrderLawsTest {
             first += ACCOUNTS;
         }
         require(net(ends.get(0).get(PAYER)) == net(ends.get(1).get(PAYER)), Law.FACT_MOVES_ITS_AMOUNT);
-        require(fixed != 0 || areAlike(ends.get(0), ends.get(1)), Law.FEES_IGNORE_THE_ORDER);
+        require(areAlike(ends.get(0), ends.get(1)), Law.FEES_IGNORE_THE_ORDER);
     }
 
     private static List<OrderCall> reportsOf(final String number, final long seller, final RandomGenerator draw) {
         final String step = "S" + seller;
         final long amount = 1_000 + draw.nextLong(SHARE / 3);
         final OrderCall refund = OrderCall.refund(number, step).byChannel().includesFees();
-        return new ArrayList<>(List.of(OrderCall.capture(number, step).payee(seller).amount(amount).notFinal().byChannel(),
+        return new ArrayList<>(List.of(OrderCall.capture(number, step).payee(seller).amount(amount).notFinal().byChannel().includesFees(),
             draw.nextBoolean() ? refund.payee(seller).amount(amount / 2) : refund.payees(List.of(new Party(seller, amount / 2))),
             OrderCall.failRefund(number, step)).subList(0, 1 + draw.nextInt(3)));
     }
 
-    /** Two orders have the same captures. Commands with ids undo those of one, and {@code refund_order} those of the other. */
-    private void undoCaptures() {
+    /** The channel fails captures of one cart, and reverses parts of it. Another cart has only what stays, and all must end the same. */
+    private void shrinkASale() {
         upgrade();
         if (last != RulesVersion.NEWEST) {
             return;
         }
-        final long storySeed = random.nextLong();
-        final List<List<Balances>> byIds = shipAndUndo("A", new SplittableRandom(storySeed), true);
+        final long feesSeed = random.nextLong();
+        final long fixedOnTop = random.nextInt(2) * 100L;
+        open(fees(new SplittableRandom(feesSeed), fixedOnTop));
+        final boolean isPaidAtOnce = random.nextInt(3) == 0;
+        done(isPaidAtOnce ? cart() : cart().authorize(0));
+        final long[] stays = new long[SELLERS + 1];
+        for (int seller = 1; seller <= SELLERS; seller++) {
+            stays[seller] = isPaidAtOnce ? SHARE : 1_000 + random.nextLong(SHARE / 2);
+            if (!isPaidAtOnce) {
+                done(OrderCall.capture("A", "lost" + seller).payee(first + seller).amount(1 + random.nextLong(SHARE / 3)).notFinal());
+                done(OrderCall.capture("A", "C" + seller).payee(first + seller).amount(stays[seller]));
+                done(OrderCall.failCapture("A", "lost" + seller));
+            }
+        }
+        for (int seller = 1; seller <= SELLERS; seller++) {
+            final long amount = random.nextInt(4) == 0 ? stays[seller] : 1 + random.nextLong(stays[seller]);
+            done(OrderCall.reverse("A", "V" + seller).payee(first + seller).amount(amount).includesFees(false));
+            stays[seller] -= amount;
+        }
+        final List<Balances> shrunk = balances();
         first += ACCOUNTS;
-        final List<List<Balances>> byCalls = shipAndUndo("B", new SplittableRandom(storySeed), false);
-        for (int i = 0; i < byIds.size(); i++) {
-            require(areAlike(byIds.get(i), byCalls.get(i)), Law.FEES_IGNORE_THE_ORDER);
-        }
-    }
-
-    /** Returns the balances after each capture that was undone. The last one is reversed or cancelled, which must leave nothing. */
-    private List<List<Balances>> shipAndUndo(final String number, final RandomGenerator draw, final boolean hasIds) {
-        final List<Fee> fees = fees(draw, 0);
-        final Fee fee = fees.get(0);
-        if (fee.fixed() == 0 && fee.min() == 0 && fee.max() == 0 && fee.bands().isEmpty()) {
-            return List.of();
-        }
-        open(fees);
-        final int sellers = draw.nextBoolean() ? SELLERS : 1;
-        final OrderCall order = sellers > 1 ? cart(number) : OrderCall.pay(number, first, first + 1, SELLERS * SHARE).rule("fees" + first);
-        if (draw.nextInt(3) == 0) { // attempt 1 is declined
-            apply(Command.of(Operation.FREEZE).id(first).flags(AccountFlags.DEBIT_FROZEN).build());
-            apply(order.authorize(0).build());
-            apply(Command.of(Operation.UNFREEZE).id(first).flags(AccountFlags.DEBIT_FROZEN).build());
-            order.attempt(2);
-        }
-        done(order.authorize(0));
-        final List<Command> undos = new ArrayList<>();
-        for (int parcel = draw.nextInt(3); parcel < 4; parcel++) {
-            final long seller = first + 1 + draw.nextInt(sellers);
-            final long amount = 1_000 + draw.nextLong(SHARE / 6);
-            final Id128 capture = done(OrderCall.capture(number, "C" + parcel).payee(seller).amount(amount).notFinal()).id();
-            final CommandBuilder undo = draw.nextBoolean() ? Command.of(Operation.REVERSE)
-                : Command.of(Operation.REFUND).amount(CommandFrame.ALL).flags(TransferFlags.PROPORTIONAL);
-            undos.add(draw.nextInt(undos.size() + 1), hasIds ? undo.id(newId()).reference(capture).build()
-                : OrderCall.refund(number, "R" + parcel).payee(seller).amount(amount).build());
-        }
-        final List<List<Balances>> after = new ArrayList<>();
-        for (final Command undo : undos) {
-            final boolean isLast = after.size() == undos.size() - 1;
-            final Command ending = hasIds ? Command.of(Operation.REVERSE).id(newId()).reference(undo.reference()).build()
-                : OrderCall.cancel(number).build();
-            assertEquals(ResultCode.OK, apply(isLast ? ending : undo).code(), story::toString);
-            after.add(balances());
-        }
-        require(balances().stream().allMatch(account -> net(account) == 0), Law.FEES_IGNORE_THE_ORDER);
-        return after;
-    }
-
-    /** Books of version 1 refuse low ids after their switch. */
-    private Id128 newId() {
-        return new Id128(Long.MAX_VALUE, ++ids);
+        open(fees(new SplittableRandom(feesSeed), fixedOnTop));
+        done(cart("B").authorize(0));
+        IntStream.rangeClosed(1, SELLERS).forEach(i -> done(OrderCall.capture("B", "C" + i).payee(first + i).amount(stays[i])));
+        require(areAlike(shrunk, balances()), Law.FEES_IGNORE_THE_ORDER);
     }
 
     private static boolean areAlike(final List<Balances> one, final List<Balances> other) {

@@ -67,7 +67,7 @@ class OrderOracleTest {
     @Test
     void shouldRecallAllThatItReadsOfOldOrders() {
         forSeeds(Campaign.size(1, 2), seed -> {
-            final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.of(3 + Math.floorMod(seed, 4)), seed);
+            final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.of(3 + Math.floorMod(seed, 5)), seed);
             final OrderStream stream = new OrderStream(seed).withCalls();
             send(oracle, stream, BATCHES / 3);
             upgrade(oracle);
@@ -90,7 +90,7 @@ class OrderOracleTest {
         oracle.apply(List.of(Command.of(Operation.DAY_CUT).bookDate(8).build()));
         oracle.age();
 
-        assertEquals(ResultCode.OK, oracle.apply(OrderCall.failRefund("A", "A")).code());
+        assertEquals(ResultCode.OK, oracle.apply(OrderCall.failCancellation("A")).code());
         assertEquals(7, oracle.apply(OrderCall.read("B")).order().timeline().get(1).bookDate());
         oracle.requireSameState();
     }
@@ -195,11 +195,11 @@ class OrderOracleTest {
         oracle.requireSameState();
     }
 
-    /** Each second world begins under version 6, and is switched in the middle of an order. */
+    /** Two of three worlds begin under older rules, and are switched in the middle of an order. */
     @Test
     void shouldAgreeWithModelOnLongStoriesOfOneOrder() {
         forSeeds(Campaign.size(20, 200), seed -> {
-            final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.of(6 + Math.floorMod(seed, 2)), seed);
+            final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.of(6 + Math.floorMod(seed, 3)), seed);
             final OrderStream stream = new OrderStream(seed).withCalls();
             final List<Id128> captures = new ArrayList<>();
             oracle.apply(OrderCall.pay("FUNDS", 1, 2, 20_000));
@@ -359,6 +359,8 @@ class OrderOracleTest {
             unseen(Operation.REFUND_ORDER, ResultCode.EXCEEDS_ORIGINAL_AMOUNT, ResultCode.ORDER_NOT_PAID),
             unseen(Operation.CANCEL_ORDER),
             unseen(Operation.FAIL_REFUND, ResultCode.REFUND_NOT_FOUND),
+            unseen(Operation.FAIL_CAPTURE, ResultCode.CAPTURE_NOT_FOUND),
+            unseen(Operation.REVERSE_ORDER, ResultCode.PAYER_MUST_BE_NAMED, ResultCode.EXCEEDS_ORIGINAL_AMOUNT),
             unseen(Operation.FAIL_ORDER, ResultCode.ORDER_NOT_AUTHORIZED)).flatMap(each -> each).toList();
     }
 

@@ -96,7 +96,8 @@ final class ModelFacts {
     private long shareOnTop(final Command call, final long amount) {
         final long paid = inProportion(call).stream().mapToLong(ModelMove::amount).sum();
         return paid == 0 ? 0 : Math.min(inProportion(call).stream().mapToLong(ModelMove::left).sum(),
-            ModelMove.part(amount, paid, order.captured() + paid, RoundingMode.DOWN));
+            ModelMove.part(amount, paid, paid + (order.number().state().rules() < 8 ? order.captured()
+                : new ModelSurcharges(order).ofPayer(order.postings(), ModelMove::amount)), RoundingMode.DOWN));
     }
 
     boolean isOnTop(final ModelMove leg) {
@@ -150,7 +151,7 @@ final class ModelFacts {
 
     /** Returns true if the amount of a capture sets what the first payer pays on top, or a later one still can. */
     boolean setsFeesOnTop(final Command capture) {
-        return isOfChannel(capture) && (order.openHolds().stream().allMatch(ModelMove::isSale)
+        return isOfChannel(capture) && (order.number().state().rules() >= 8 || order.openHolds().stream().allMatch(ModelMove::isSale)
             || order.postings().stream().noneMatch(leg -> leg.isSale() && leg.debit() == order.holds().get(0).debit())
             || Stream.concat(Stream.of(capture), order.events().stream().filter(note -> note.isDone(Kind.CAPTURE)).map(ModelNote::call))
                 .anyMatch(call -> isOfChannel(call) && chargesFirstPayer(call)));

@@ -73,6 +73,10 @@ record ModelNote(OrderEvent event, Command call, Figures figures, int ledger, lo
         return event.kind() == OrderEvent.Kind.PAYMENT || event.kind() == OrderEvent.Kind.AUTHORIZATION;
     }
 
+    boolean shrinksSale() {
+        return isDone(OrderEvent.Kind.CAPTURE_FAILED) || isDone(OrderEvent.Kind.REVERSAL);
+    }
+
     boolean isOutcome() {
         return event.kind() == OrderEvent.Kind.DISPUTE_WON || event.kind() == OrderEvent.Kind.DISPUTE_LOST;
     }
@@ -88,7 +92,8 @@ record ModelNote(OrderEvent event, Command call, Figures figures, int ledger, lo
     /** Returns true if later calls need its postings. */
     boolean hasPostings() {
         return isDone(OrderEvent.Kind.CAPTURE) || isDone(OrderEvent.Kind.DISPUTE) || isDone(OrderEvent.Kind.RAISE)
-            || (isDone() && isAttemptToPay()) || ((isDone(OrderEvent.Kind.REFUND_FAILED) || isDone(OrderEvent.Kind.REFUND)) && leads);
+            || (isDone() && isAttemptToPay()) || ((isDone(OrderEvent.Kind.REFUND_FAILED) || isDone(OrderEvent.Kind.REFUND)) && leads)
+            || (shrinksSale() && !event.id().equals(Id128.ZERO));
     }
 
     /** Sale of a declined attempt, between its first parties. */

@@ -55,6 +55,12 @@ final class ModelOrder {
     private final Set<Long> oldNotes = new HashSet<>();
     /** For each authorization from before version 7: whether a call is like it. */
     private final List<Predicate<Command>> oldAuthorizations = new ArrayList<>();
+    /** Timestamps of the notes from version 8 on, and of the cancellations that have given money back. */
+    private final Set<Long> newNotes = new HashSet<>();
+    private final Set<Long> givingBack = new HashSet<>();
+    /** Payers of all attempts, as far as their records tell. */
+    private final Set<Long> payers = new HashSet<>();
+    private long lastReversalNs;
     private boolean isRetried;
     private long raisedDueNs;
     private Map<String, String> metadata = Map.of();
@@ -109,7 +115,7 @@ final class ModelOrder {
         hasOtherMoney |= !isMade() && isLastDeclineFollowed && cancellation() == null;
         hasOtherMoney |= state.rules() >= 6 && !isMade()
             && events.stream().anyMatch(note -> note.isDone(Kind.REFUND) || note.isDone(Kind.DISPUTE));
-        hasOtherMoney |= sales(openHolds(), hold -> hold.target().role() == 0 ? 0 : number.captured(hold.target())) > captured();
+        hasOtherMoney |= sales(openHolds(), hold -> hold.target().role() == 0 ? 0 : number.captured(hold.target())) - undone() > captured();
     }
 
     OrderState state() {
@@ -125,7 +131,7 @@ final class ModelOrder {
         if (!openHolds().isEmpty()) {
             return OrderState.AUTHORIZED;
         }
-        if (postings.isEmpty() && end(opening) != null) {
+        if (isTakenBack() || (postings.isEmpty() && hasFailed(opening))) {
             return OrderState.DECLINED;
         }
         if (postings.isEmpty() && !hasOtherMoney) {
@@ -136,6 +142,44 @@ final class ModelOrder {
 
     boolean isMade() {
         return opening != null && opening.isDone();
+    }
+
+    /** Part of the sale that the channel has failed or reversed after it was paid. */
+    long undone() {
+        return sales(postings, leg -> leg.target().content().amount() - leg.amount());
+    }
+
+    boolean isTakenBack() {
+        return undone() > 0 && captured() == 0;
+    }
+
+    /** Shows a posting as it is once an amount of it counts as never paid. */
+    void takeBack(final Id128 id, final long amount) {
+        postings.replaceAll(leg -> !leg.target().id().equals(id) ? leg : new ModelMove(leg.kind(), leg.role(), leg.debit(), leg.credit(),
+            leg.amount() - amount, leg.code(), leg.target().refunded(amount)));
+    }
+
+    /** Returns true if a reversal after an event has taken back paid money. */
+    boolean isReversedAfter(final ModelNote note) {
+        return lastReversalNs > note.event().timestamp();
+    }
+
+    boolean hasHadSeveralPayers() {
+        return payers.size() > 1 || parties(ModelMove::debit, false).size() > 1;
+    }
+
+    /** Returns true if its fees no longer have the postings of one payment. */
+    boolean hasChangedSale() {
+        return standingCaptures().count() > 1 || undone() > 0;
+    }
+
+    Stream<ModelNote> standingCaptures() {
+        return events.stream().filter(note -> note.isDone(Kind.CAPTURE) && end(note) == null);
+    }
+
+    private boolean hasFailed(final ModelNote attempt) {
+        return end(attempt) != null || (attempt.equals(opening) && amount() == 0
+            && events.stream().anyMatch(note -> note.isDone(Kind.REVERSAL) && attemptOf(note).equals(opening)));
     }
 
     boolean needsIds() {
@@ -170,17 +214,21 @@ final class ModelOrder {
     boolean hasEnded(final ModelNote attempt) {
         if (attempt.isDone() && attempt.isAttemptToPay()) {
             return state.rules() >= 5 && !needsIds() && openHolds().isEmpty() && postings.isEmpty()
-                && (hasExpired() || end(attempt) != null);
+                && (hasExpired() || hasFailed(attempt));
         }
         if (attempt.isDone(Kind.RAISE)) {
             return state.rules() >= 6 && !needsIds() && (!attemptOf(attempt).equals(opening) || hasEnded(opening));
         }
-        return !attempt.isDone() || ((attempt.isDone(Kind.REFUND) || attempt.isDone(Kind.CANCELLATION)) && end(attempt) != null);
+        return !attempt.isDone() || (Stream.of(Kind.CAPTURE, Kind.REFUND, Kind.CANCELLATION).anyMatch(attempt::isDone) && end(attempt) != null);
     }
 
     /** Result of the repeat of an event, with the same content and any attempt. */
     ResultCode repeat(final ModelNote done, final int attempt) {
         final boolean reserves = done.isDone(Kind.AUTHORIZATION) || done.isDone(Kind.RAISE);
+        if (isTakenBack() && !needsIds() && state() != OrderState.CANCELLED
+            && (done.isDone(Kind.CAPTURE) || ((reserves || done.isAttemptToPay()) && openHolds().isEmpty()))) {
+            return ResultCode.CAPTURE_FAILED;
+        }
         if (state.rules() < 6 || needsIds() || !(reserves || done.isDone(Kind.CAPTURE))) {
             return ResultCode.EXISTS;
         }
@@ -188,7 +236,7 @@ final class ModelOrder {
             return state() == OrderState.CANCELLED ? ResultCode.ORDER_CANCELLED : ResultCode.EXISTS;
         }
         final boolean renews = done.isAttemptToPay() && attempt > done.event().attempt() && openHolds().isEmpty() && captured() < amount();
-        return ModelChecks.first(end(attemptOf(done)) != null ? ResultCode.AUTHORIZATION_FAILED : null,
+        return ModelChecks.first(hasFailed(attemptOf(done)) ? ResultCode.AUTHORIZATION_FAILED : null,
             hasExpired() || !attemptOf(done).equals(opening) ? ResultCode.HOLD_EXPIRED : null,
             isMade() && ordered().stream().anyMatch(hold -> hold.target().status() == HoldStatus.RELEASED)
                 ? ResultCode.HOLD_ALREADY_RELEASED : null,
@@ -211,7 +259,7 @@ final class ModelOrder {
         final boolean givesBack = done.isDone(Kind.CANCELLATION) || (done.isDone(Kind.REFUND) && events.contains(done));
         final boolean canFail = done.isDone(Kind.AUTHORIZATION) && !openHolds().isEmpty();
         final boolean canBeOvertaken = done.isDone(Kind.CANCELLATION) && wasAuthorized();
-        return state.rules() >= 7 && !needsIds() && (postings.isEmpty() ? reserves || canBeOvertaken : givesBack || canFail);
+        return state.rules() == 7 && !needsIds() && (postings.isEmpty() ? reserves || canBeOvertaken : givesBack || canFail);
     }
 
     /** Event that a failure with an attempt is about, or with 0 the first; null = there is none. */
@@ -249,7 +297,7 @@ final class ModelOrder {
 
     /** Returns true if a later call can need the sums of each payee. */
     boolean hasFeesByPayee() {
-        return state.rules() >= 7 && !holds.isEmpty() && !postings.isEmpty() && parties(ModelMove::credit, false).size() > 1
+        return state.rules() >= (holds.isEmpty() ? 8 : 7) && !postings.isEmpty() && parties(ModelMove::credit, false).size() > 1
             && rule() != null;
     }
 
@@ -260,7 +308,7 @@ final class ModelOrder {
 
     /** Returns true if each payee's fees follow from its own sums. */
     boolean knowsFeesByPayee() {
-        return hasFeesByPayee() && (hasMoreThanRates() || refunded() > refundedWithoutFees())
+        return hasFeesByPayee() && (hasMoreThanRates() || refunded() > refundedWithoutFees() || undone() > 0)
             && events.stream().filter(note -> note.isDone(Kind.REFUND) && note.has(OrderFrames.KEEP_FEES) && !note.hasPostings()).skip(16)
                 .allMatch(note -> note.call().order().stepPayee() != 0 || end(note) != null);
     }
@@ -336,7 +384,7 @@ final class ModelOrder {
     }
 
     long refunded() {
-        return sales(postings, leg -> leg.target().settled()) - takenByDisputes();
+        return sales(postings, leg -> leg.target().settled()) - undone() - takenByDisputes();
     }
 
     long refundedWithoutFees() {
@@ -415,7 +463,9 @@ final class ModelOrder {
 
     ModelNote lastAttemptToRefund(final String step) {
         final ModelNote own = last(step, Kind.REFUND);
-        return cancellation() == null && (own == null || hasEnded(own)) ? last(step, Kind.REFUND, Kind.CANCELLATION) : own;
+        return cancellation() != null || (own != null && !hasEnded(own)) ? own
+            : events.stream().filter(note -> note.event().kind() == Kind.REFUND || givingBack.contains(note.event().timestamp()))
+                .filter(note -> numberOf(note).equals(step)).reduce(null, (earlier, later) -> later);
     }
 
     Stream<ModelNote> disputes() {
@@ -424,9 +474,15 @@ final class ModelOrder {
 
     /** Attempts with a number that were made. */
     List<ModelNote> made(final String step, final Kind kind) {
-        return events.stream()
-            .filter(note -> note.isDone(kind) || (kind == Kind.REFUND && !step.isEmpty() && note.isDone(Kind.CANCELLATION)))
-            .filter(note -> note.event().number().equals(step)).toList();
+        return events.stream().filter(note -> note.isDone(kind) || (kind == Kind.REFUND && givingBack.contains(note.event().timestamp())))
+            .filter(note -> numberOf(note).equals(step)).toList();
+    }
+
+    /** From version 8 on, a cancellation has the order's number only if it has failed by that. */
+    String numberOf(final ModelNote note) {
+        final boolean hasNone = state.rules() >= 8 && note.isDone(Kind.CANCELLATION)
+            && (end(note) == null || newNotes.contains(end(note).event().timestamp()));
+        return hasNone ? "" : note.event().number();
     }
 
     /** Last outcome of a dispute, or the failure of a refund or an authorization; null = there is none. */
@@ -434,8 +490,14 @@ final class ModelOrder {
         if (made.isDone(Kind.DISPUTE)) {
             return last(made.event().number(), Kind.DISPUTE_WON, Kind.DISPUTE_LOST);
         }
-        return made(made.event().number(), made.isAttemptToPay() ? Kind.AUTHORIZATION_FAILED : Kind.REFUND_FAILED).stream()
-            .filter(failure -> failure.event().attempt() == made.event().attempt()).findAny().orElse(null);
+        final Kind kind = made.isAttemptToPay() ? Kind.AUTHORIZATION_FAILED
+            : made.isDone(Kind.CAPTURE) ? Kind.CAPTURE_FAILED : Kind.REFUND_FAILED;
+        return events.stream().filter(failure -> failure.isDone(kind) && failure.event().attempt() == made.event().attempt())
+            .filter(failure -> !newNotes.contains(made.event().timestamp()) || newNotes.contains(failure.event().timestamp()))
+            .filter(failure -> made.isDone(Kind.CANCELLATION) && newNotes.contains(failure.event().timestamp())
+                ? failure.event().number().isEmpty() && givingBack.contains(made.event().timestamp())
+                : failure.event().number().equals(made.event().number()))
+            .findFirst().orElse(null);
     }
 
     /** Postings that an event has made, with their roles. */
@@ -457,7 +519,7 @@ final class ModelOrder {
         final long amount = state.rules() < 5 || needsIds() ? Math.max(0, opening.event().amount() - captured())
             : sales(holds, hold -> hold.target().status() != HoldStatus.EXPIRED ? 0 : hold.target().settled()
                 - sales(postings, leg -> leg.target().content().reference().equals(hold.target().id())
-                    && leg.target().hasFlag(TransferFlags.NOT_FINAL) ? leg.amount() : 0));
+                    && leg.target().hasFlag(TransferFlags.NOT_FINAL) ? leg.target().content().amount() : 0));
         return Stream.concat(expiries.stream(), Stream.of(new OrderEvent(Kind.EXPIRY, ResultCode.OK, "",
             state.rules() < 5 ? 1 : opening.event().attempt(), amount, 0, Id128.ZERO, dueNs,
             holds.stream().mapToInt(hold -> state.expiryDate(hold.target())).max().orElseThrow(),
@@ -494,7 +556,8 @@ final class ModelOrder {
         if (first == null || first.has(ModelRecord.BURNT)) {
             return first != null && Payment.isLeg(first.kind()) ? List.of(ModelMove.of(first, ModelMove.SALE)) : List.of();
         }
-        return (first.kind() == Operation.HOLD ? holds : postings).stream().filter(ModelMove::isSale).toList();
+        return (first.kind() == Operation.HOLD ? holds : postings).stream().filter(ModelMove::isSale)
+            .map(leg -> leg.again(leg.kind(), leg.target().content().amount())).toList();
     }
 
     List<Party> parties(final ToLongFunction<ModelMove> side, final boolean withRaises) {
@@ -557,6 +620,7 @@ final class ModelOrder {
             nextPayment = nextPayment == 0 || attempt == ModelNumber.MOST_ATTEMPTS ? 0 : attempt + 1;
             if (!isMade()) {
                 open(record, attempt);
+                ordered().forEach(asked -> payers.add(asked.debit()));
             }
         } else if (isMade() || !(record.isPosting() || record.kind() == Operation.HOLD)) {
             hasOtherMoney = true;
@@ -609,6 +673,9 @@ final class ModelOrder {
                 if (!record.has(ModelRecord.NOTES_REPEATS)) {
                     oldNotes.add(record.timestamp());
                 }
+                if (record.has(ModelRecord.OWN_ATTEMPTS)) {
+                    newNotes.add(record.timestamp());
+                }
                 read(note);
             } else if (record.content().code() == ModelNote.REPEAT) {
                 repeats.put(record.content().amount(), record.content().ledger());
@@ -628,6 +695,9 @@ final class ModelOrder {
         }
         if (note.isAttemptToPay()) {
             noteOldAuthorization();
+            if (!note.isDone()) {
+                payers.add(note.asked().debit());
+            }
             resumption = note.isDone() ? null : isMade() ? resumption() : resumption;
             final List<OrderEvent> before = List.copyOf(expiries());
             expiries.clear();
@@ -643,13 +713,20 @@ final class ModelOrder {
         }
         final boolean isRefund = state.rules() >= 6 && note.isDone(Kind.CANCELLATION) && !postings.isEmpty()
             && (note.event().amount() > 0 || note.event().fee() > 0 || mayHaveReturnedOnTop(note)) && !note.event().id().equals(Id128.ZERO);
+        if (isRefund) {
+            givingBack.add(note.event().timestamp());
+        }
         final ModelNote earlier = isRefund ? last(number.text(), Kind.REFUND, Kind.CANCELLATION) : null;
-        events.add(isRefund
+        events.add(isRefund && !newNotes.contains(note.event().timestamp())
             ? note.asAttempt(number.text(), Math.max(note.event().attempt(), earlier == null ? 1 : earlier.event().attempt() + 1)) : note);
         raisedDueNs = note.dueNs() == 0 ? raisedDueNs : note.dueNs();
         add(legs.stream().filter(leg -> (leg.isPosting() && leg.role() != ModelMove.COVER) || leg.kind() == Operation.HOLD).toList(),
             first);
-        legs.stream().filter(leg -> note.isDone(Kind.CAPTURE) && leg.kind() == Operation.REFUND).forEach(back -> postings.replaceAll(
+        if (note.isDone(Kind.REVERSAL) && legs.stream().anyMatch(leg -> leg.kind() == Operation.REFUND)) {
+            lastReversalNs = note.event().timestamp();
+        }
+        final boolean undoes = note.isDone(Kind.CAPTURE) || note.shrinksSale();
+        legs.stream().filter(leg -> undoes && leg.kind() == Operation.REFUND).forEach(back -> postings.replaceAll(
             fee -> fee.target().id().equals(back.content().reference()) ? fee.again(fee.kind(), fee.amount() - back.content().amount())
                 : fee));
     }
@@ -726,6 +803,8 @@ final class ModelOrder {
         final List<ModelRecord> legs = all.stream().filter(leg -> head != null && leg.content().ledger() == head.content().ledger())
             .toList();
         hasOtherMoney |= legs.size() < all.size();
+        all.stream().filter(leg -> leg.role() == ModelMove.SALE || (leg.rule() != 0 && leg.equals(head)))
+            .forEach(leg -> payers.add(leg.content().debitAccountId()));
         postings.addAll(withRoles(legs.stream().filter(ModelRecord::isPosting).toList()));
         holds.addAll(withRoles(legs.stream().filter(leg -> !leg.isPosting()).toList()));
         for (final ModelRecord leg : legs) {

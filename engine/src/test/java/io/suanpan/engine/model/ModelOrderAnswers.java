@@ -38,7 +38,8 @@ final class ModelOrderAnswers {
         return new Result(call.command().operation(), code, call.sequence(), call.timestamp(), replayed,
             about == null ? Id128.ZERO : about.event().id(), about == null ? 0 : about.event().amount(), null, null, null, null, null, null,
             null,
-            order.state() != OrderState.DECLINED ? null : order.isMade() ? ResultCode.AUTHORIZATION_FAILED
+            order.state() != OrderState.DECLINED ? null : order.isTakenBack() ? ResultCode.CAPTURE_FAILED
+                : order.isMade() ? ResultCode.AUTHORIZATION_FAILED
                 : order.opening().event().result(),
             null, null,
             about == null || about.figures() == null ? null : new Figures(about.figures().available(), 0), null,
@@ -48,12 +49,12 @@ final class ModelOrderAnswers {
 
     private static int nextAttempt(final Command call, final ModelOrder order, final ResultCode code) {
         final ModelNote last = switch (call.operation()) {
-            case CAPTURE_ORDER -> order.last(call.order().stepNumber(), Kind.CAPTURE);
+            case CAPTURE_ORDER, FAIL_CAPTURE -> order.last(call.order().stepNumber(), Kind.CAPTURE);
             case RAISE_ORDER -> order.last(call.order().stepNumber(), Kind.RAISE);
             case DISPUTE_ORDER -> order.last(call.order().stepNumber(), Kind.DISPUTE);
             case REFUND_ORDER -> order.lastRefund(call);
-            case FAIL_REFUND -> order.lastAttemptToRefund(call.order().stepNumber());
-            case CLOSE_DISPUTE -> null;
+            case FAIL_REFUND, FAIL_CANCELLATION -> order.lastAttemptToRefund(call.order().stepNumber());
+            case CLOSE_DISPUTE, REVERSE_ORDER -> null;
             case CANCEL_ORDER ->
                 code == ResultCode.REFUND_FAILED || code == ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED ? order.failedCancellation()
                     : order.opening();
@@ -61,6 +62,7 @@ final class ModelOrderAnswers {
         };
         final boolean reopens = call.operation() == Operation.CAPTURE_ORDER
             ? (call.flags() & OrderFrames.BY_CHANNEL) != 0 && order.wasAuthorized()
+            : call.operation() == Operation.PAY_ORDER ? ModelStateTable.paysAfterCancellation(call, order)
             : order.number().state().rules() >= 7 && call.operation() == Operation.DISPUTE_ORDER
                 && (call.flags() & OrderFrames.DESPITE_REFUNDS) != 0 && order.captured() > 0;
         if (order.number().state().rules() < 5 || order.needsIds() || (order.state() == OrderState.CANCELLED && !reopens)) {
@@ -108,7 +110,9 @@ final class ModelOrderAnswers {
 
     private static List<OrderEvent> timeline(final ModelOrder order) {
         final List<OrderEvent> events = new ArrayList<>(
-            order.events().stream().map(note -> note.shown(order.number().state().rules() >= 5)).toList());
+            order.events().stream()
+                .map(note -> note.isDone(Kind.CANCELLATION) ? note.asAttempt(order.numberOf(note), note.event().attempt()) : note)
+                .map(note -> note.shown(order.number().state().rules() >= 5)).toList());
         while (events.stream().mapToInt(ModelOrderAnswers::rows).sum() > MOST_EVENTS) {
             events.remove(events.stream().filter(event -> !event.kind().text().startsWith("dispute")).findFirst().orElseThrow());
         }

@@ -43,7 +43,8 @@ final class ModelOrderCall {
     private ModelFeeRules.Version rule;
     private List<ModelMove> moves = List.of();
     private long amount;
-    private long overpaid;
+    /** Fees on top that a failure leaves overpaid, or that a reversal returns. */
+    private long onTop;
     private int timeoutS;
     private int attempt;
     private boolean isForced;
@@ -74,6 +75,9 @@ final class ModelOrderCall {
     Result apply(final ModelLegs legs, final boolean endsChain) {
         final ResultCode ofState = ModelStateTable.refusal(command, order);
         final ModelNote last = last();
+        if (state.rules() >= 8 && order.state() == null && terms.scope().matches("(?=.*[A-F])\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
+            return refuse(ResultCode.SCOPE_MUST_BE_LOWERCASE);
+        }
         if (ofState == ResultCode.ORDER_NOT_FOUND) {
             return refuse(ofState);
         }
@@ -88,6 +92,9 @@ final class ModelOrderCall {
         }
         if (last != null && last.isOutcome() && attempt < last.event().attempt()) {
             return refuse(ResultCode.OUTCOME_CHANGED);
+        }
+        if (isRepeat(last, ofState) && isOtherAttempt(last)) {
+            return refuse(attempt > last.event().attempt() ? ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED : ResultCode.ATTEMPT_REPLACED);
         }
         if (isRepeat(last, ofState)) {
             return repeat(last, endsChain);
@@ -105,7 +112,8 @@ final class ModelOrderCall {
         }
         final boolean isCounted = hasAttempts() || kind() == Kind.CANCELLATION;
         if (isCounted && attempt < next) {
-            final ResultCode failure = isPayment ? ResultCode.AUTHORIZATION_FAILED : ResultCode.REFUND_FAILED;
+            final ResultCode failure = isPayment ? ResultCode.AUTHORIZATION_FAILED
+                : kind() == Kind.CAPTURE ? ResultCode.CAPTURE_FAILED : ResultCode.REFUND_FAILED;
             return ModelOrderAnswers.of(stamped, order, last.isDone() ? failure : last.event().result(), last, true);
         }
         if (isCounted && attempt > next) {
@@ -118,6 +126,9 @@ final class ModelOrderCall {
         if (kind() == Kind.CAPTURE && isFact()) {
             order.resume();
             rule = order.rule();
+        }
+        if (!isPayment && unclear() != null) {
+            return refuse(unclear());
         }
         final ResultCode wrong = ofState == null || ofState == ResultCode.EXCEEDS_ORIGINAL_AMOUNT ? plan() : ofState;
         assertTrue(ofState == null || wrong == ofState || wrong == ResultCode.PARTY_NOT_FOUND, "the table of states");
@@ -134,11 +145,31 @@ final class ModelOrderCall {
             && order.events().stream().filter(event -> event.isAttemptToPay() && event.isDone()).count() > 1;
     }
 
+    /** Why a new fact has no single meaning; null = it has. */
+    private ResultCode unclear() {
+        if (state.rules() < 8 || !isFact() || isFailure() || command.operation() == Operation.CLOSE_DISPUTE) {
+            return null;
+        }
+        final boolean isSaid = kind() == Kind.DISPUTE ? command.amount() != CommandFrame.ALL
+            : command.amount() == CommandFrame.ALL || stamped.has(OrderFrames.INCLUDES_FEES) || stamped.has(OrderFrames.EXCLUDES_FEES);
+        return ModelChecks.first(
+            when(isPayment ? payers().size() > 1 : command.debitAccountId() == 0 && order.hasHadSeveralPayers(),
+                ResultCode.PAYER_MUST_BE_NAMED),
+            when(!isSaid && fees().anyMatch(Fee::onTop), ResultCode.AMOUNT_IS_AMBIGUOUS));
+    }
+
     // Repeats
+
+    private boolean isOtherAttempt(final ModelNote last) {
+        final boolean isOnlyCancellation = kind() == Kind.CANCELLATION
+            && order.events().stream().filter(note -> note.isDone(Kind.CANCELLATION)).count() == 1;
+        return state.rules() >= 8 && (hasAttempts() || kind() == Kind.CANCELLATION) && !order.hasEnded(last)
+            && (attempt > last.event().attempt() || (attempt < last.event().attempt() && !isOnlyCancellation));
+    }
 
     private boolean mayMeanCancellation() {
         final ModelNote named = subject();
-        return state.rules() >= 7 && named != null && named.isDone(Kind.REFUND)
+        return state.rules() == 7 && named != null && named.isDone(Kind.REFUND)
             && order.made(terms.stepNumber(), Kind.REFUND).stream().dropWhile(made -> !made.equals(named))
                 .filter(made -> made.isDone(Kind.CANCELLATION) && order.lastOwnAttempt(made) >= attempt)
                 .anyMatch(made -> !order.hasEnded(made) || !order.hasEnded(named));
@@ -188,7 +219,7 @@ final class ModelOrderCall {
             case PAY_ORDER -> order.opening();
             case CANCEL_ORDER -> order.cancellation() == null ? order.failedCancellation() : order.cancellation();
             case REFUND_ORDER -> order.lastRefund(command);
-            case CLOSE_DISPUTE, FAIL_ORDER, FAIL_REFUND -> subject() == null ? null : order.end(subject());
+            case CLOSE_DISPUTE, FAIL_ORDER, FAIL_REFUND, FAIL_CAPTURE, FAIL_CANCELLATION -> subject() == null ? null : order.end(subject());
             default -> order.last(terms.stepNumber(), kind());
         };
     }
@@ -207,7 +238,12 @@ final class ModelOrderCall {
     }
 
     private Kind subjectKind() {
-        return kind() == Kind.REFUND_FAILED ? Kind.REFUND : kind() == Kind.AUTHORIZATION_FAILED ? Kind.AUTHORIZATION : Kind.DISPUTE;
+        return switch (kind()) {
+            case REFUND_FAILED -> Kind.REFUND;
+            case AUTHORIZATION_FAILED -> Kind.AUTHORIZATION;
+            case CAPTURE_FAILED -> Kind.CAPTURE;
+            default -> Kind.DISPUTE;
+        };
     }
 
     private ResultCode differenceOfPayment() {
@@ -217,7 +253,8 @@ final class ModelOrderCall {
             when(kind() != order.opening().event().kind(), ResultCode.EXISTS_WITH_DIFFERENT_FLAGS),
             when(!accounts(payers).equals(accounts(payers())), ResultCode.EXISTS_WITH_DIFFERENT_DEBIT_ACCOUNT_ID),
             when(!accounts(payees).equals(accounts(payees())), ResultCode.EXISTS_WITH_DIFFERENT_CREDIT_ACCOUNT_ID),
-            when(!shares(payers).equals(shares(payers())) || !shares(payees).equals(shares(payees())),
+            when(stamped.has(OrderFrames.INCLUDES_FEES) ? command.amount() != paidWithFees()
+                : !shares(payers).equals(shares(payers())) || !shares(payees).equals(shares(payees())),
                 ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT),
             when(order.rule() == null ? !command.rule().isEmpty() : !order.rule().isNamed(command.rule()),
                 ResultCode.EXISTS_WITH_DIFFERENT_RULE),
@@ -227,20 +264,34 @@ final class ModelOrderCall {
             when(!terms.metadata().equals(order.metadata()), ResultCode.EXISTS_WITH_DIFFERENT_METADATA));
     }
 
+    private long paidWithFees() {
+        return (order.holds().isEmpty() ? order.postings() : order.holds()).stream()
+            .filter(leg -> leg.isSale() || new ModelFacts(order).isOnTop(leg)).mapToLong(leg -> leg.target().content().amount()).sum();
+    }
+
+    /** Payer that a step names; 0 = none, or the only one. */
+    private long otherPayer(final Command step) {
+        return state.rules() >= 8 && accounts(order.parties(ModelMove::debit, false)).equals(Set.of(step.debitAccountId())) ? 0
+            : step.debitAccountId();
+    }
+
     private ResultCode differenceOfStep(final ModelNote first) {
         final boolean isReported = kind() == Kind.REFUND || kind() == Kind.CAPTURE;
         final boolean isSameAmount = (isReported && stamped.has(OrderFrames.INCLUDES_FEES))
             ? command.amount() == first.event().amount() + new ModelFacts(order).movedOnTop(first)
                 || (command.amount() == first.event().amount() && !(kind() == Kind.REFUND ? new ModelFacts(order).refundsFirstPayer(command)
                     : new ModelFacts(order).chargesFirstPayer(command)))
-            : (command.amount() == first.call().amount() || command.amount() == first.event().amount());
-        final int ignored = isReported ? OrderFrames.BY_CHANNEL | OrderFrames.INCLUDES_FEES : 0;
+            : (command.amount() == first.call().amount()
+                && !(isReported && stamped.has(OrderFrames.EXCLUDES_FEES) && first.has(OrderFrames.INCLUDES_FEES)))
+                || (command.amount() == first.event().amount() && !(kind() == Kind.REVERSAL && stamped.has(OrderFrames.INCLUDES_FEES)));
+        final int ignored = (isReported ? OrderFrames.BY_CHANNEL | OrderFrames.INCLUDES_FEES : 0)
+            | (first.isOutcome() ? 0 : OrderFrames.EXCLUDES_FEES);
         return ModelChecks.first(
             when(kind() != first.event().kind() || ((command.flags() ^ first.call().flags()) & ~ignored) != 0,
                 ResultCode.EXISTS_WITH_DIFFERENT_FLAGS),
             when(!isSameAmount || terms.fee() != first.call().order().fee()
                 || !shares(terms.payees()).equals(shares(first.call().order().payees())), ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT),
-            when(command.debitAccountId() != first.call().debitAccountId(), ResultCode.EXISTS_WITH_DIFFERENT_DEBIT_ACCOUNT_ID),
+            when(otherPayer(command) != otherPayer(first.call()), ResultCode.EXISTS_WITH_DIFFERENT_DEBIT_ACCOUNT_ID),
             when(command.creditAccountId() != first.call().creditAccountId() || terms.stepPayee() != first.call().order().stepPayee(),
                 ResultCode.EXISTS_WITH_DIFFERENT_CREDIT_ACCOUNT_ID),
             when(command.timeoutS() != first.call().timeoutS(), ResultCode.EXISTS_WITH_DIFFERENT_TIMEOUT),
@@ -252,13 +303,20 @@ final class ModelOrderCall {
     /** Finds the amount and the moves; null = nothing is wrong. */
     private ResultCode plan() {
         final ModelOrderMoves planner = new ModelOrderMoves(state, rule, isFact());
+        if (kind() == Kind.REVERSAL && !order.isMade()) {
+            return ResultCode.ORDER_NOT_PAID;
+        }
+        if (kind() == Kind.REVERSAL && !order.first().isOfCall()) {
+            return ResultCode.ORDER_NEEDS_IDS;
+        }
         if (!isPayment && !hasNamedParties()) {
             return isAfterSecondSale() ? ResultCode.CAPTURE_NEEDS_NEW_ORDER : ResultCode.PARTY_NOT_FOUND;
         }
         return switch (command.operation()) {
             case PAY_ORDER -> planPayment(planner);
             case RAISE_ORDER -> planRaise(planner);
-            case FAIL_ORDER, FAIL_REFUND -> planFailure();
+            case FAIL_ORDER, FAIL_REFUND, FAIL_CANCELLATION -> planFailure();
+            case FAIL_CAPTURE, REVERSE_ORDER -> planReversal();
             case CAPTURE_ORDER -> planCapture(planner);
             case REFUND_ORDER, DISPUTE_ORDER -> planReturn(planner);
             case CLOSE_DISPUTE -> planClose();
@@ -266,7 +324,7 @@ final class ModelOrderCall {
                 if (order.takenByDisputes() > 0) { // of a forgotten payment
                     yield ResultCode.ORDER_DISPUTED;
                 }
-                attempt = state.rules() >= 7 ? Math.max(attempt, order.lastRepeatOfOwnRefund() + 1) : 1;
+                attempt = state.rules() >= 8 ? attempt : state.rules() == 7 ? Math.max(attempt, order.lastRepeatOfOwnRefund() + 1) : 1;
                 amount = order.left() + order.reserved();
                 moves = planner.cancel(order);
                 yield null;
@@ -283,12 +341,49 @@ final class ModelOrderCall {
         if (wrong != null) {
             return wrong;
         }
-        moves = planner.pay(paymentKind(), payers(), payees(), Math.max(1, command.code()));
-        isForced = stamped.has(OrderFrames.BY_CHANNEL);
-        return ModelChecks.first(
+        final ResultCode unfit = ModelChecks.first(
             when(Stream.concat(accounts(parties).stream(), fees().map(Fee::creditAccountId))
                 .anyMatch(id -> state.account(id).ledger() != ledger()), ResultCode.ACCOUNTS_MUST_HAVE_THE_SAME_LEDGER),
-            when(ModelHold.dueNs(stamped.timestamp(), command.timeoutS()) < 0, ResultCode.OVERFLOWS_TIMEOUT));
+            when(ModelHold.dueNs(stamped.timestamp(), command.timeoutS()) < 0, ResultCode.OVERFLOWS_TIMEOUT), unclear());
+        if (unfit != null) {
+            return unfit;
+        }
+        final boolean includesFees = stamped.has(OrderFrames.INCLUDES_FEES);
+        amount = includesFees ? planner.saleIn(order, command.debitAccountId(), amount) : amount;
+        moves = planner.pay(paymentKind(), payers(), payees(), Math.max(1, command.code()), includesFees ? command.amount() - amount : null);
+        isForced = stamped.has(OrderFrames.BY_CHANNEL);
+        return null;
+    }
+
+    private ResultCode planReversal() {
+        final ModelReversal reversal = new ModelReversal(order, command);
+        if (kind() == Kind.REVERSAL) {
+            amount = command.amount() == CommandFrame.ALL ? reversal.most() : amount;
+            if (amount == 0 || amount > reversal.most()) {
+                return exceeds(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, reversal.most());
+            }
+            reversal.reverse();
+        } else {
+            final ModelNote capture = subject();
+            if (capture == null) {
+                return ResultCode.CAPTURE_NOT_FOUND;
+            }
+            attempt = capture.event().attempt();
+            amount = capture.event().amount();
+            if (order.isReversedAfter(capture)) {
+                return ResultCode.AMOUNT_IS_AMBIGUOUS;
+            }
+            if (!reversal.fail(capture)) {
+                return exceeds(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, reversal.paid());
+            }
+        }
+        amount = reversal.due(ModelMove::isSale);
+        onTop = reversal.due(new ModelFacts(order)::isOnTop);
+        isForced = true;
+        moves = reversal.moves();
+        final long newFees = moves.stream().filter(move -> move.kind() == Operation.TRANSFER).count();
+        return when((kind() == Kind.REVERSAL && isFull())
+            || (newFees > 0 && order.holds().size() + order.postings().size() + newFees > MOST_LEGS), ResultCode.STEPS_EXHAUSTED);
     }
 
     private ResultCode planCapture(final ModelOrderMoves planner) {
@@ -307,7 +402,8 @@ final class ModelOrderCall {
             return exceeds(ResultCode.EXCEEDS_HOLD_AMOUNT, reserved);
         }
         if (stamped.has(OrderFrames.INCLUDES_FEES) && new ModelFacts(order).chargesFirstPayer(command)) {
-            amount = planner.saleIn(order, amount);
+            amount = state.rules() >= 8 ? new ModelSurcharges(order).saleIn(amount)
+                : planner.saleIn(order, order.holds().get(0).debit(), amount);
         }
         moves = planner.capture(order, command, amount, !stamped.has(TransferFlags.NOT_FINAL) || amount >= reserved);
         isForced = isFact || moves.stream().anyMatch(move -> move.kind() == Operation.REFUND);
@@ -344,10 +440,11 @@ final class ModelOrderCall {
         if (kind() == Kind.REFUND_FAILED) {
             moves = new ModelFacts(order).failRefund(failed);
             amount = moves.stream().filter(ModelMove::isSale).mapToLong(ModelMove::amount).sum();
-            overpaid = new ModelOrderMoves(state, rule, true).overpaid(order, moves, failed.has(OrderFrames.KEEP_FEES) ? 0 : amount);
+            onTop = state.rules() >= 8 ? 0
+                : new ModelOrderMoves(state, rule, true).overpaid(order, moves, failed.has(OrderFrames.KEEP_FEES) ? 0 : amount);
             final boolean isCountedOn = state.rules() >= 6 && !failed.has(OrderFrames.KEEP_FEES)
-                && (order.events().stream().skip(order.events().indexOf(failed)).anyMatch(note -> note.isDone(Kind.CAPTURE))
-                    || (order.events().stream().filter(note -> note.isDone(Kind.CAPTURE)).count() > 1 && order.knowsFeesByPayee()))
+                && (order.standingCaptures().anyMatch(note -> note.event().timestamp() > failed.event().timestamp()) || order.undone() > 0
+                    || (order.standingCaptures().count() > 1 && order.knowsFeesByPayee()))
                 && order.events().stream().noneMatch(note -> note.isDone(Kind.CANCELLATION) && !order.hasEnded(note));
             final List<ModelMove> all = isCountedOn ? new ModelOrderMoves(state, rule, isFact()).failRefund(order, moves, amount) : moves;
             moves = order.holds().size() + order.postings().size() + all.size() > MOST_LEGS ? moves : all;
@@ -380,7 +477,7 @@ final class ModelOrderCall {
             return exceeds(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, most);
         }
         isForced = kind() == Kind.DISPUTE || stamped.has(OrderFrames.BY_CHANNEL);
-        final long onTop = kind() == Kind.REFUND && !isFull() ? new ModelFacts(order).partOnTop(command) : 0;
+        onTop = kind() == Kind.REFUND && !isFull() ? new ModelFacts(order).partOnTop(command) : 0;
         amount -= onTop;
         moves = kind() == Kind.DISPUTE ? new ModelFacts(order).dispute(command, amount) : planner.refund(order, command, amount, onTop);
         if (isFull() || terms.fee() == 0) {
@@ -512,7 +609,7 @@ final class ModelOrderCall {
         final boolean isBack = isRefund || (kind() == Kind.CANCELLATION && code == ResultCode.OK && state.rules() >= 7);
         final long fee = isBack ? moves.stream().filter(move -> move.kind() != Operation.RELEASE)
             .filter(new ModelFacts(order)::isOnTop).mapToLong(ModelMove::amount).sum()
-            : kind() == Kind.REFUND_FAILED && code == ResultCode.OK ? overpaid : terms.fee();
+            : (isFailure() || kind() == Kind.REVERSAL) && code == ResultCode.OK ? onTop : terms.fee();
         final boolean leads = moves.stream().anyMatch(move -> move.kind() == Operation.TRANSFER && move.isFee())
             || (isRefund && stamped.has(OrderFrames.KEEP_FEES) && terms.stepPayee() == 0 && order.hasFeesByPayee());
         return new ModelNote(new OrderEvent(kind(), code, terms.stepNumber(), attempt, amount, fee, id,
@@ -548,7 +645,9 @@ final class ModelOrderCall {
             case CLOSE_DISPUTE -> stamped.has(OrderFrames.WON) ? Kind.DISPUTE_WON : Kind.DISPUTE_LOST;
             case RAISE_ORDER -> Kind.RAISE;
             case FAIL_ORDER -> Kind.AUTHORIZATION_FAILED;
-            case FAIL_REFUND -> Kind.REFUND_FAILED;
+            case FAIL_REFUND, FAIL_CANCELLATION -> Kind.REFUND_FAILED;
+            case FAIL_CAPTURE -> Kind.CAPTURE_FAILED;
+            case REVERSE_ORDER -> Kind.REVERSAL;
             default -> Kind.CANCELLATION;
         };
     }
@@ -558,26 +657,26 @@ final class ModelOrderCall {
     }
 
     private boolean isFull() {
-        final List<Kind> counted = kind() == Kind.DISPUTE ? List.of(Kind.DISPUTE) : List.of(Kind.CAPTURE, Kind.RAISE, Kind.REFUND);
+        final List<Kind> counted = kind() == Kind.DISPUTE ? List.of(Kind.DISPUTE) : List.of(Kind.CAPTURE, Kind.RAISE, Kind.REFUND, Kind.REVERSAL);
         final long count = order.events().stream().filter(note -> counted.contains(note.event().kind())).count();
         return count >= (kind() == Kind.DISPUTE ? MOST_DISPUTES : MOST_STEPS);
     }
 
     private boolean isFact() {
-        return stamped.has(OrderFrames.BY_CHANNEL) || isFailure() || kind() == Kind.DISPUTE
+        return stamped.has(OrderFrames.BY_CHANNEL) || isFailure() || kind() == Kind.DISPUTE || kind() == Kind.REVERSAL
             || command.operation() == Operation.CLOSE_DISPUTE;
     }
 
     private boolean isFailure() {
-        return kind() == Kind.REFUND_FAILED || kind() == Kind.AUTHORIZATION_FAILED;
+        return kind() == Kind.REFUND_FAILED || kind() == Kind.AUTHORIZATION_FAILED || kind() == Kind.CAPTURE_FAILED;
     }
 
     private boolean hasAttempts() {
-        return !isFailure() && kind() != Kind.CANCELLATION && command.operation() != Operation.CLOSE_DISPUTE;
+        return !isFailure() && kind() != Kind.CANCELLATION && kind() != Kind.REVERSAL && command.operation() != Operation.CLOSE_DISPUTE;
     }
 
     private boolean isFirstAttempt() {
-        return isPayment && !order.isMade() && !order.isRetried();
+        return isPayment && !order.isMade() && !order.isRetried() && order.state() != OrderState.CANCELLED;
     }
 
     private int ledger() {

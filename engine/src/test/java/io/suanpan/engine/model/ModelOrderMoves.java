@@ -52,7 +52,7 @@ final class ModelOrderMoves {
     }
 
     /** Transfers or holds of a new order. Lay the shares of each side end to end: a pair has what their stretches have in common. */
-    List<ModelMove> pay(final Operation kind, final List<Party> payers, final List<Party> payees, final int code) {
+    List<ModelMove> pay(final Operation kind, final List<Party> payers, final List<Party> payees, final int code, final Long onTop) {
         long paid = 0;
         for (final Party payer : payers) {
             long got = 0;
@@ -65,8 +65,19 @@ final class ModelOrderMoves {
             }
             paid += payer.amount();
         }
+        final List<Integer> surcharges = onTop == null ? List.of() : onTop(payers.get(0).account());
+        final List<Long> leftOfBases = new ArrayList<>(List.of(paid));
+        long rest = onTop == null ? 0 : onTop;
         for (int number = 1; number <= fees.size(); number++) {
-            final long amount = rule.amounts(paid).get(number);
+            long amount = rule.amounts(paid).get(number);
+            if (surcharges.contains(number)) {
+                amount = surcharges.get(surcharges.size() - 1) == number ? rest : Math.min(rest, amount);
+                rest -= amount;
+            } else if (!fee(number).onTop()) {
+                amount = Math.min(amount, leftOfBases.get(fee(number).of()));
+                leftOfBases.set(fee(number).of(), leftOfBases.get(fee(number).of()) - amount);
+            }
+            leftOfBases.add(amount);
             if (fee(number).onTop()) {
                 addFee(kind, number, payers.get(0).account(), amount);
             } else if (kind == Operation.TRANSFER) {
@@ -96,6 +107,7 @@ final class ModelOrderMoves {
         final boolean isLast = endsNamed && order.openHolds().stream().filter(ModelMove::isSale).count() == holds.size();
         if (state.rules() >= 5) {
             payWholeFees(order, amount, isLast);
+            moves.addAll(new ModelSurcharges(order).capture(moves, takenOnTop, isByChannel, isLast));
             return moves;
         }
         final List<Long> leftOfBases = new ArrayList<>(List.of(amount));
@@ -121,12 +133,12 @@ final class ModelOrderMoves {
     }
 
     /** Bisects for the largest sale that leaves room for its fees on top. */
-    long saleIn(final ModelOrder order, final long total) {
+    long saleIn(final ModelOrder order, final long payer, final long total) {
         long fits = Math.min(1, total);
         long most = total;
         while (fits < most) {
             final long sale = fits + (most - fits + 1) / 2;
-            final BigInteger onTop = onTop(order).stream().map(number -> BigInteger.valueOf(Math.max(0, unpaid(order, number, sale))))
+            final BigInteger onTop = onTop(payer).stream().map(number -> BigInteger.valueOf(Math.max(0, unpaid(order, number, sale))))
                 .reduce(BigInteger.ZERO, BigInteger::add);
             if (onTop.compareTo(BigInteger.valueOf(total - sale)) <= 0) {
                 fits = sale;
@@ -137,8 +149,8 @@ final class ModelOrderMoves {
         return fits;
     }
 
-    private List<Integer> onTop(final ModelOrder order) {
-        return IntStream.rangeClosed(1, fees.size()).filter(number -> fee(number).onTop() && !isToPayer(order, fee(number))).boxed()
+    private List<Integer> onTop(final long payer) {
+        return IntStream.rangeClosed(1, fees.size()).filter(number -> fee(number).onTop() && fee(number).creditAccountId() != payer).boxed()
             .toList();
     }
 
@@ -149,7 +161,7 @@ final class ModelOrderMoves {
 
     /** What a capture adds to a fee on top, if refunds do not count; null = they do. */
     private Long changeOnTop(final ModelOrder order, final int number, final long amount, final List<Long> earlier) {
-        final List<Integer> onTop = onTop(order);
+        final List<Integer> onTop = onTop(order.ordered().get(0).debit());
         if (!onTop.contains(number) || !(isByChannel || order.events().stream()
             .anyMatch(note -> note.isDone(Kind.REFUND) && note.has(OrderFrames.INCLUDES_FEES) && !order.hasEnded(note)))) {
             return null;
@@ -196,7 +208,7 @@ final class ModelOrderMoves {
         final boolean hasParts = Stream
             .concat(Stream.of(call), order.events().stream().filter(note -> note.isDone() && !note.isAttemptToPay()).map(ModelNote::call))
             .anyMatch(step -> step.debitAccountId() != 0 || step.order().stepPayee() != 0 || !step.order().payees().isEmpty());
-        final boolean isInParts = state.rules() >= 6 && order.events().stream().filter(note -> note.isDone(Kind.CAPTURE)).count() > 1;
+        final boolean isInParts = state.rules() >= 6 && order.hasChangedSale();
         if (withFees && isInParts && order.knowsFeesByPayee()) {
             order.parties(ModelMove::credit, false).forEach(payee -> moreRefundedOf.put(payee.account(), refund.dueOf(payee.account())));
             returnByPayee(order, amount, set);
@@ -217,6 +229,9 @@ final class ModelOrderMoves {
                 order.refundedWithoutFees() + order.takenByDisputes(), RoundingMode.UP);
             refund.returnWhatLacks();
         }
+        if (withFees) {
+            new ModelSurcharges(order).refund(refund::due, set);
+        }
         if (state.rules() >= 7 && !((call.flags() & OrderFrames.BY_CHANNEL) != 0 && facts.refundsFirstPayer(call))) {
             long rest = facts.owedOnTop();
             for (final ModelMove leg : order.postings().stream().filter(facts::isOnTop).toList()) {
@@ -224,7 +239,7 @@ final class ModelOrderMoves {
                 rest -= set.get(leg.target().id());
             }
         }
-        final boolean completes = Math.min(order.captured(), refunded(order)) + amount == order.captured() && !facts.refundsFirstPayer(call)
+        final boolean completes = state.rules() < 8 && Math.min(order.captured(), refunded(order)) + amount == order.captured() && !facts.refundsFirstPayer(call)
             && order.standingRefunds().noneMatch(note -> note.has(OrderFrames.INCLUDES_FEES) && note.event().fee() > 0);
         if (facts.isOfChannel(call) && !completes) {
             long rest = onTop;
@@ -233,6 +248,7 @@ final class ModelOrderMoves {
                     .filter(leg -> facts.isOnTop(leg) && rule.keeps(leg.role() - ModelMove.SALE) == isKept).toList(), set);
             }
         }
+        new ModelSurcharges(order).returnShares(false, set);
         order.postings().stream().map(leg -> leg.back(Operation.REFUND, set.getOrDefault(leg.target().id(), refund.due(leg))))
             .filter(move -> move.amount() > 0).forEach(moves::add);
         moves.removeIf(move -> state.rules() >= 7 && move.isFee() && move.role() != ModelMove.PASSED_ON && !facts.isOnTop(move)
@@ -277,7 +293,7 @@ final class ModelOrderMoves {
     }
 
     /** Divides at most what is left of some postings among them. Returns that amount. */
-    private static long spread(final long amount, final List<ModelMove> postings, final Map<Id128, Long> set) {
+    static long spread(final long amount, final List<ModelMove> postings, final Map<Id128, Long> set) {
         final long part = Math.min(amount, postings.stream().mapToLong(ModelMove::left).sum());
         final Iterator<Long> parts = ModelMove.divide(part, postings.stream().map(ModelMove::left).toList()).iterator();
         postings.forEach(leg -> set.put(leg.target().id(), parts.next()));
@@ -359,6 +375,17 @@ final class ModelOrderMoves {
             .filter(number -> changesOfPayees.containsKey(number)
                 || (!fee(number).onTop() && !rule.keeps(number) && !isToPayer(order, fee(number))))
             .boxed().toList();
+        correct(order, corrected, changes);
+        return Stream.concat(opposite.stream(), moves.stream()).toList();
+    }
+
+    /** Brings the fees to those of an order whose sale has become smaller. */
+    List<ModelMove> followSale(final ModelOrder order) {
+        correct(order, IntStream.rangeClosed(1, fees.size()).filter(number -> !fee(number).onTop()).boxed().toList(), changes(order, 0, 0));
+        return moves;
+    }
+
+    private void correct(final ModelOrder order, final List<Integer> corrected, final List<Long> changes) {
         corrected.forEach(number -> returnFall(order, number, changes.get(number - 1)));
         for (final int number : corrected) {
             if (changesOfPayees.containsKey(number)) {
@@ -369,7 +396,6 @@ final class ModelOrderMoves {
                 takeFromEarlier(order, number, Math.max(0, changes.get(number - 1)));
             }
         }
-        return Stream.concat(opposite.stream(), moves.stream()).toList();
     }
 
     /** Of each fee, what the order must keep after a call, less what it has. */
@@ -380,8 +406,8 @@ final class ModelOrderMoves {
         final List<Long> changes = new ArrayList<>();
         final Map<Integer, Long> ofPayees = order.knowsFeesByPayee() ? keepByPayee(order, captured) : Map.of();
         for (int number = 1; number <= fees.size(); number++) {
-            if (ofPayees.containsKey(number)) {
-                leftOfBases.add(ofPayees.get(number));
+            if (ofPayees.containsKey(number) || new ModelSurcharges(order).has(number)) {
+                leftOfBases.add(ofPayees.getOrDefault(number, 0L));
                 changes.add(0L);
                 continue;
             }
@@ -435,7 +461,7 @@ final class ModelOrderMoves {
     }
 
     private boolean isToPayer(final ModelOrder order, final Fee fee) {
-        return fee.onTop() ? order.holds().get(0).debit() == fee.creditAccountId()
+        return fee.onTop() ? order.ordered().get(0).debit() == fee.creditAccountId()
             : fee.of() == 0 ? order.ordered().stream().anyMatch(sale -> sale.credit() == fee.creditAccountId())
             : fee(fee.of()).creditAccountId() == fee.creditAccountId();
     }
@@ -452,7 +478,7 @@ final class ModelOrderMoves {
         for (int number = 1; number <= fees.size(); number++) {
             final int role = ModelMove.SALE + number;
             final long rise = Math.max(0, changes.get(number - 1));
-            final Optional<ModelMove> hold = order.openHolds().stream().filter(leg -> leg.role() == role && (isLast || rise > 0))
+            final Optional<ModelMove> hold = order.openHolds().stream().filter(leg -> leg.role() == role && (isLast || rise > 0) && state.rules() < 8)
                 .findFirst();
             hold.ifPresent(leg -> moves.add(leg.capture(rise, isLast)));
             if (hold.isEmpty() && isByChannel && fee(number).onTop()) {

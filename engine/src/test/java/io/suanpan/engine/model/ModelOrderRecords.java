@@ -167,7 +167,7 @@ final class ModelOrderRecords {
     }
 
     private void post(final Id128 id, final List<ModelMove> moves, final Kind step, final int timeoutS) {
-        final boolean isLastFirst = step == Kind.REFUND || step == Kind.CANCELLATION;
+        final boolean isLastFirst = List.of(Kind.REFUND, Kind.CANCELLATION, Kind.CAPTURE_FAILED, Kind.REVERSAL).contains(step);
         for (int made = 1; made <= moves.size(); made++) {
             final int leg = isLastFirst ? moves.size() + 1 - made : made;
             final ModelMove move = moves.get(leg - 1);
@@ -178,6 +178,7 @@ final class ModelOrderRecords {
                 .order(call.command().order())
                 .code(move.code()).flags(TransferFlags.HAS_REFERENCE | (leg < moves.size() ? TransferFlags.MORE_LEGS : 0)
                     | (move.kind() == Operation.CAPTURE && !move.endsHold() ? TransferFlags.NOT_FINAL : 0)
+                    | (move.kind() == Operation.RELEASE && move.amount() < state.reserved(move.target()) ? TransferFlags.NOT_FINAL : 0)
                     | (ModelNote.takes(step) && move.kind() != Operation.REFUND ? call.command().flags() & OrderFrames.BY_CHANNEL : 0));
             final int marks = move.role() << ModelRecord.ROLE_SHIFT
                 | (move.role() == ModelMove.DISPUTE_FEE && call.command().operation() == Operation.CLOSE_DISPUTE ? Kind.DISPUTE_FEE : step)
@@ -204,7 +205,13 @@ final class ModelOrderRecords {
         final ModelHold hold = move.target() == null ? null : state.records().live(move.target().id());
         switch (move.kind()) {
             case HOLD -> state.books().move(move.debit(), move.credit(), move.amount(), 0);
-            case RELEASE -> state.giveBack(hold, HoldStatus.RELEASED);
+            case RELEASE -> {
+                if (call.command().operation() == Operation.REVERSE_ORDER) {
+                    state.lower(hold, move.amount());
+                } else {
+                    state.giveBack(hold, HoldStatus.RELEASED);
+                }
+            }
             case CAPTURE -> {
                 final long excess = move.amount() - state.reserved(move.target());
                 if (excess > 0) {

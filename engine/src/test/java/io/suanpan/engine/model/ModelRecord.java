@@ -65,6 +65,8 @@ record ModelRecord(
     static final int EXCESS = 1 << 14;
     /** Of a hold or an event of an order: it is from version 7 or later. */
     static final int NOTES_REPEATS = EXCESS;
+    /** Mark of a note: cancellations count their own attempts. */
+    static final int OWN_ATTEMPTS = UNGUARDED;
     /** Its order has withheld fees, or has several captures that share them. */
     static final int ORDER_FEES = 1 << 15;
     /** A dispute of its order is open or lost. */

@@ -74,7 +74,7 @@ final class ModelRules {
                 index == 0 ? null : chain.get(index - 1).command(), index + 1 == chain.size() ? null : chain.get(index + 1).command());
             case SET_RULE -> setRule(stamped);
             case PAY_ORDER, CAPTURE_ORDER, REFUND_ORDER, CANCEL_ORDER, DISPUTE_ORDER, CLOSE_DISPUTE, FAIL_ORDER, FAIL_REFUND,
-                RAISE_ORDER -> stamped.isLinked() || (index > 0 && state.rules() < 6)
+                RAISE_ORDER, FAIL_CAPTURE, FAIL_CANCELLATION, REVERSE_ORDER -> stamped.isLinked() || (index > 0 && state.rules() < 6)
                     ? stamped.decline(ResultCode.ORDER_MUST_NOT_BE_LINKED)
                     : new ModelOrderCall(state, stamped).apply(legs, index > 0);
             default -> reads.read(stamped);

@@ -164,7 +164,7 @@ final class ModelState {
     void insertNote(final Stamped stamped, final Command content, final ModelNote note) {
         undo.put(notes, records.remembered().nextSerial(), note);
         records.insert(new ModelRecord(records.remembered().nextSerial(), content, null, null,
-            ModelRecord.TOMBSTONE | (rules() >= 7 ? ModelRecord.NOTES_REPEATS : 0),
+            ModelRecord.TOMBSTONE | (rules() >= 7 ? ModelRecord.NOTES_REPEATS : 0) | (rules() >= 8 ? ModelRecord.OWN_ATTEMPTS : 0),
             note.event().result().number(), bookDate(), stamped.timestamp(), stamped.sequence(), null, null, null));
     }
 
@@ -202,13 +202,24 @@ final class ModelState {
         finish(hold, status);
     }
 
+    /** Frees a part of a hold, as if it had never reserved that. It ends if nothing stays. */
+    void lower(final ModelHold hold, final long amount) {
+        final boolean ends = amount == hold.remaining();
+        books.move(hold.record().content().debitAccountId(), hold.record().content().creditAccountId(), -amount, 0);
+        velocities.giveBack(hold, amount, ends && hold.captured() == 0 ? 1 : 0, bookDate());
+        records.keep(hold.raised(-amount));
+        if (ends) {
+            finish(hold.raised(-amount), HoldStatus.RELEASED);
+        }
+    }
+
     int expiryDate(final ModelRecord hold) {
         return expiryDates.getOrDefault(hold.serial(), 0);
     }
 
     private void finish(final ModelHold hold, final HoldStatus status) {
         final boolean isDated = rules >= 6 && status == HoldStatus.EXPIRED && hold.record().hasFlag(TransferFlags.HAS_REFERENCE)
-            && hold.inAll() - hold.record().content().amount() < 1L << 41 && bookDate() < 1 << 22;
+            && (hold.inAll() - hold.record().content().amount()) >>> 41 == 0 && bookDate() < 1 << 22;
         undo.put(expiryDates, hold.record().serial(), isDated ? bookDate() : 0);
         records.finish(hold, status, rules >= 4 && hold.captured() > 0 && hold.record().hasFlag(TransferFlags.HAS_REFERENCE));
     }

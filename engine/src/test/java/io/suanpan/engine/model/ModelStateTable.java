@@ -16,13 +16,34 @@ final class ModelStateTable {
 
     private ModelStateTable() {}
 
+    /** Returns true for a payment by the channel that no attempt stands against. */
+    static boolean paysAfterCancellation(final Command call, final ModelOrder order) {
+        return order.number().state().rules() >= 8 && (call.flags() & OrderFrames.BY_CHANNEL) != 0
+            && (order.opening() == null || order.hasEnded(order.opening()));
+    }
+
     /** Result of a call with a new number; null = it is judged by its amount and its accounts. */
     static ResultCode refusal(final Command command, final ModelOrder order) {
         final Operation call = command.operation();
         final boolean isOfDispute = order.state() == OrderState.DISPUTED || order.state() == OrderState.CHARGED_BACK;
-        if (call == Operation.CLOSE_DISPUTE || call == Operation.FAIL_REFUND || call == Operation.FAIL_ORDER) {
+        if (call == Operation.FAIL_CAPTURE || call == Operation.REVERSE_ORDER) {
+            return order.state() == null ? ResultCode.ORDER_NOT_FOUND
+                : order.state() == OrderState.CANCELLED ? ResultCode.ORDER_CANCELLED : null;
+        }
+        if (order.state() == OrderState.CANCELLED && call == Operation.PAY_ORDER && paysAfterCancellation(command, order)) {
+            return null;
+        }
+        if (order.isTakenBack() && order.state() != OrderState.CANCELLED && call == Operation.PAY_ORDER) { // it has no next attempt
+            return ResultCode.EXISTS;
+        }
+        if (order.isTakenBack() && order.state() != OrderState.CANCELLED
+            && (call == Operation.REFUND_ORDER || call == Operation.DISPUTE_ORDER)) {
+            return ResultCode.ORDER_NOT_PAID;
+        }
+        if (call == Operation.CLOSE_DISPUTE || call == Operation.FAIL_REFUND || call == Operation.FAIL_CANCELLATION
+            || call == Operation.FAIL_ORDER) {
             final Kind subject = call == Operation.CLOSE_DISPUTE ? Kind.DISPUTE : Kind.REFUND;
-            final boolean isKnown = order.failing(command.order().stepNumber(), subject,
+            final boolean isKnown = call != Operation.FAIL_ORDER && order.failing(command.order().stepNumber(), subject,
                 subject == Kind.DISPUTE ? 0 : command.order().attempt()) != null;
             return order.state() == null ? ResultCode.ORDER_NOT_FOUND
                 : order.state() == OrderState.CANCELLED && !isKnown ? ResultCode.ORDER_CANCELLED : null;

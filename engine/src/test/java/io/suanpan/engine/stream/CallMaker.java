@@ -13,6 +13,7 @@ import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TransferFlags;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
@@ -30,6 +31,7 @@ final class CallMaker {
     private boolean hasFacts;
     private boolean hasAllFacts;
     private boolean takesMoney;
+    private boolean canShrink;
 
     private record Name(String scope, String number) {}
 
@@ -77,6 +79,9 @@ final class CallMaker {
         heed(rules);
         final String step = "P" + random.nextInt(8);
         final int kind = random.nextInt(100);
+        if (canShrink && stream.chance(12)) {
+            return shrink(number, step).build();
+        }
         return (kind < 35 ? withParties(OrderCall.capture(number, step).amount(stream.amount(700)).notFinal())
             : kind < 50 ? withParties(OrderCall.refund(number, step).amount(1 + stream.amount(300)))
             : kind < 55 ? OrderCall.failRefund(number, stream.chance(50) ? step : number) : step(number)).build();
@@ -86,6 +91,7 @@ final class CallMaker {
         hasFacts = rules.has(RuleChange.CHANNEL_FACTS);
         hasAllFacts = rules.has(RuleChange.ALL_FACTS);
         takesMoney = rules.has(RuleChange.CHANNEL_TAKES_MONEY);
+        canShrink = rules.has(RuleChange.SALE_CAN_SHRINK);
     }
 
     /** Mixes small captures with refunds and their failures. */
@@ -127,24 +133,31 @@ final class CallMaker {
             case DISPUTE_ORDER -> List.of(OrderCall.winDispute(name.number(), step).amount(1 + stream.amount(500)).returnFee(),
                 OrderCall.loseDispute(name.number(), step).round(2));
             case CANCEL_ORDER ->
-                hasAllFacts ? List.of(OrderCall.failRefund(name.number(), name.number()),
+                hasAllFacts ? List.of(canShrink ? OrderCall.failCancellation(name.number()) : OrderCall.failRefund(name.number(), name.number()),
                     OrderCall.cancel(name.number()).attempt(1 + random.nextInt(3))) : List.of();
             case RAISE_ORDER ->
                 hasAllFacts ? List.of(OrderCall.fail(name.number()), pay(name.number()).authorize(0).attempt(2)) : List.of();
+            case CAPTURE_ORDER -> canShrink
+                ? List.of(OrderCall.failCapture(name.number(), step), OrderCall.capture(name.number(), step).attempt(2).byChannel())
+                : List.of();
             default -> List.of();
         };
         answers.stream().limit(random.nextInt(3)).forEach(call -> run.add(build(name, call)));
     }
 
     private OrderCall pay(final String number) {
-        final OrderCall call = stream.chance(25)
+        final boolean isSplit = stream.chance(25);
+        final OrderCall call = isSplit
             ? split(number)
             : OrderCall.pay(number, stream.chance(70) ? 1 : account(), stream.chance(85) ? 3 + random.nextInt(3) : account(),
                 stream.amount(10_000));
         sometimes(80, () -> call.rule(stream.rule()));
         sometimes(35, () -> call.authorize(random.nextInt(3)));
         sometimes(10, () -> call.code(3));
-        sometimes(takesMoney ? 8 : 0, call::byChannel);
+        sometimes(takesMoney ? (canShrink ? 20 : 8) : 0, () -> {
+            call.byChannel();
+            sometimes(canShrink ? 80 : 0, () -> call.includesFees(!isSplit && stream.chance(70)));
+        });
         sometimes(15, () -> call.metadata(Map.of("cart", "茶".repeat(random.nextInt(60)), "a", "")));
         return call;
     }
@@ -163,9 +176,12 @@ final class CallMaker {
     private OrderCall step(final String number) {
         final int kind = random.nextInt(100);
         final String step = hasAllFacts && stream.chance(10) ? number : stepNumber(number);
+        if (canShrink && stream.chance(14)) {
+            return withMetadata(shrink(number, step));
+        }
         if (hasAllFacts && stream.chance(12)) {
             final OrderCall refund = OrderCall.refund(number, step).amount(1 + stream.amount(3_000)).byChannel();
-            sometimes(takesMoney ? 60 : 0, refund::includesFees);
+            sometimes(takesMoney ? 80 : 0, () -> refund.includesFees(!canShrink || stream.chance(70)));
             return withParties(kind < 50 ? refund
                 : kind < 75 ? OrderCall.dispute(number, step).amount(1 + random.nextInt(30))
                 : OrderCall.raise(number, step, 500).attempt(2));
@@ -174,7 +190,7 @@ final class CallMaker {
             final OrderCall capture = OrderCall.capture(number, step).byChannel();
             sometimes(70, () -> {
                 capture.amount(stream.amount(12_000));
-                sometimes(50, capture::includesFees);
+                sometimes(canShrink ? 85 : 50, () -> capture.includesFees(!canShrink || stream.chance(60)));
             });
             sometimes(30, capture::notFinal);
             return withParties(capture);
@@ -203,6 +219,20 @@ final class CallMaker {
         return hasFacts ? withMetadata(withParties(call)) : call;
     }
 
+    private OrderCall shrink(final String number, final String step) {
+        if (stream.chance(45)) {
+            final OrderCall failure = stream.chance(75) ? OrderCall.failCapture(number, step) : OrderCall.failCancellation(number);
+            sometimes(20, () -> failure.attempt(1 + random.nextInt(2)));
+            return failure;
+        }
+        final OrderCall reversal = OrderCall.reverse(number, step);
+        sometimes(85, () -> {
+            reversal.amount(1 + stream.amount(1_500));
+            sometimes(90, () -> reversal.includesFees(stream.chance(60)));
+        });
+        return withParties(reversal);
+    }
+
     private OrderCall fact(final String number, final String step) {
         final int kind = random.nextInt(100);
         if (kind < 35) {
@@ -229,7 +259,7 @@ final class CallMaker {
 
     private OrderCall withParties(final OrderCall step) {
         sometimes(20, () -> step.payee(3 + random.nextInt(3)));
-        sometimes(10, () -> step.payer(1 + random.nextInt(2)));
+        sometimes(canShrink ? 35 : 10, () -> step.payer(1 + random.nextInt(2)));
         return step;
     }
 
@@ -239,7 +269,10 @@ final class CallMaker {
     }
 
     private String scope() {
-        return hasFacts && stream.chance(30) ? UUID_SCOPE : SCOPES.get(random.nextInt(2));
+        if (canShrink && stream.chance(20)) {
+            return UUID_SCOPE.toLowerCase(Locale.ROOT);
+        }
+        return hasFacts && stream.chance(canShrink ? 5 : 30) ? UUID_SCOPE : SCOPES.get(random.nextInt(2));
     }
 
     private Command withId(final String number) {

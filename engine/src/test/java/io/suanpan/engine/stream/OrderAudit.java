@@ -39,7 +39,8 @@ import java.util.stream.Stream;
  * </ul>
  */
 public final class OrderAudit implements PostingListener {
-    private static final Set<Operation> FACTS = Set.of(Operation.DISPUTE_ORDER, Operation.CLOSE_DISPUTE, Operation.FAIL_REFUND);
+    private static final Set<Operation> FACTS = Set.of(Operation.DISPUTE_ORDER, Operation.CLOSE_DISPUTE, Operation.FAIL_REFUND,
+        Operation.FAIL_CANCELLATION);
 
     private final Map<Id128, Leg> legs = new HashMap<>();
     private final Map<Id128, List<Leg>> payments = new HashMap<>();
@@ -48,7 +49,7 @@ public final class OrderAudit implements PostingListener {
     private final Map<Id128, Leg> refunded = new HashMap<>();
     private final Set<String> done = new HashSet<>();
     private final Set<Id128> followed = new HashSet<>();
-    /** Sequences of the calls that have captured a hold after its end. */
+    /** Sequences of the calls that have captured a hold after its end, or paid after a cancellation. */
     private final Set<Long> lateCaptures = new HashSet<>();
     private boolean heedsNumbers;
     private boolean refundsHeedOrders;
@@ -61,6 +62,7 @@ public final class OrderAudit implements PostingListener {
         private long cancelledAt = Long.MAX_VALUE;
         private long movedAt;
         private long factAt;
+        private long paidAt;
     }
 
     /** Transfer, capture or hold. */
@@ -168,8 +170,12 @@ public final class OrderAudit implements PostingListener {
             done.remove(order + " " + Operation.REFUND_ORDER + " " + command.order().stepNumber());
         } else if (command.operation() == Operation.REFUND_ORDER) {
             done.remove(order + " " + Operation.FAIL_REFUND + " " + command.order().stepNumber());
+        } else if (command.operation() == Operation.FAIL_CAPTURE || command.operation() == Operation.CAPTURE_ORDER) {
+            done.remove(order + " " + (command.operation() == Operation.FAIL_CAPTURE ? Operation.CAPTURE_ORDER : Operation.FAIL_CAPTURE) + " "
+                + command.order().stepNumber());
         } else if (command.operation() == Operation.CANCEL_ORDER) {
             done.remove(order + " " + Operation.FAIL_REFUND + " " + command.order().number());
+            done.remove(order + " " + Operation.FAIL_CANCELLATION + " ");
         }
         if (FACTS.contains(command.operation()) || isTaken(command.operation(), command.flags())) {
             done.remove(order + " " + Operation.CANCEL_ORDER + " ");
@@ -191,6 +197,13 @@ public final class OrderAudit implements PostingListener {
         final Leg leg = new Leg(posting, sale, hold == null ? posting.paymentId() : hold.source);
         sale.isOfOlderRules |= !heedsNumbers;
         final boolean namesSale = posting.order() != null || sale.equals(sales.get(" " + number));
+        if (posting.order() != null && posting.order().call() == Operation.PAY_ORDER) {
+            if (sale.cancelledAt != Long.MAX_VALUE) {
+                lateCaptures.add(posting.sequence());
+            }
+            sale.paidAt = posting.sequence();
+            sale.cancelledAt = Long.MAX_VALUE;
+        }
         require(!namesSale || sale.isOfOlderRules || !leg.isCharge() || sale.legs.stream().noneMatch(other -> other.isCharge()
             && !other.source.equals(leg.source) && other.posting.debit().accountId() == posting.debit().accountId()
             && other.posting.credit().accountId() == posting.credit().accountId()), "charged twice",
@@ -237,12 +250,12 @@ public final class OrderAudit implements PostingListener {
     }
 
     private static boolean isTaken(final Operation call, final int flags) {
-        return call == Operation.CAPTURE_ORDER && (flags & OrderFrames.BY_CHANNEL) != 0;
+        return (call == Operation.CAPTURE_ORDER || call == Operation.PAY_ORDER) && (flags & OrderFrames.BY_CHANNEL) != 0;
     }
 
     private void requireCancelled(final Command command, final Result result) {
         final Sale sale = sale(name(command.order()));
-        if (sale.factAt > result.sequence()) { // of the same batch
+        if (sale.factAt > result.sequence() || sale.paidAt > result.sequence()) { // of the same batch
             return;
         }
         sale.cancelledAt = result.sequence();

@@ -161,7 +161,7 @@ public final class PostingFeed {
 
     private boolean endsHold(final int at) {
         final int kind = records.kind(at);
-        return kind == RELEASE || kind == REVERSE || (kind == CAPTURE && (records.flags(at) & TransferFlags.NOT_FINAL) == 0);
+        return (kind == RELEASE || kind == REVERSE || kind == CAPTURE) && (records.flags(at) & TransferFlags.NOT_FINAL) == 0;
     }
 
     private Id128 id(final int at, final int word) {

@@ -106,6 +106,8 @@ public final class RecordTable {
     public static final long NOTES_REPEATS_BIT = EXCESS_BIT;
     /** Bit of {@link #KIND} of a posting: its order has a refund that has left no {@linkplain OrderNotes#GUARD guard} for it. */
     public static final long UNGUARDED_BIT = 1L << 53;
+    /** The same bit on an event of an order: its rules count the attempts of cancellations apart from those of refunds. */
+    public static final long OWN_ATTEMPTS_BIT = UNGUARDED_BIT;
 
     /** Bit of {@link #KIND}: the record has changed since it was inserted. No part of the digest. */
     static final long CHANGED_BIT = 1L << 46;

@@ -101,6 +101,11 @@ final class Call {
     /** Lets it ask for another amount. A payment must have one payer and one payee. */
     void ask(final long amount) {
         step.asked = amount;
+        sell(amount);
+    }
+
+    /** Sets the amount of the sale, and leaves what was asked. A payment must have one payer and one payee. */
+    void sell(final long amount) {
         step.amount = amount;
         payers.amounts[0] = amount;
         payees.amounts[0] = amount;
@@ -115,7 +120,9 @@ final class Call {
             case CLOSE_DISPUTE -> (flags & OrderFrames.WON) != 0 ? OrderEvent.Kind.DISPUTE_WON : OrderEvent.Kind.DISPUTE_LOST;
             case RAISE_ORDER -> OrderEvent.Kind.RAISE;
             case FAIL_ORDER -> OrderEvent.Kind.AUTHORIZATION_FAILED;
-            case FAIL_REFUND -> OrderEvent.Kind.REFUND_FAILED;
+            case FAIL_REFUND, FAIL_CANCELLATION -> OrderEvent.Kind.REFUND_FAILED;
+            case FAIL_CAPTURE -> OrderEvent.Kind.CAPTURE_FAILED;
+            case REVERSE_ORDER -> OrderEvent.Kind.REVERSAL;
             default -> OrderEvent.Kind.CANCELLATION;
         };
     }

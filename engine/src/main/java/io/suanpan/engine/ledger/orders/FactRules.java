@@ -27,6 +27,7 @@ final class FactRules {
     private final Order order;
     private final Plan plan;
     private final FeePlanner fees;
+    private final Surcharges surcharges;
     private final NamedParts parts;
     /** Postings of one dispute or refund. */
     private final Legs taken;
@@ -35,7 +36,8 @@ final class FactRules {
     private final Side sharers = new Side();
 
     FactRules(final Books books, final LegWalk walk, final Ruling ruling, final Call call, final Order order, final Plan plan,
-        final FeePlanner fees) {
+        final FeePlanner fees, final Surcharges surcharges) {
+        this.surcharges = surcharges;
         this.books = books;
         this.ruling = ruling;
         this.call = call;
@@ -60,7 +62,24 @@ final class FactRules {
         if (first == null || call.namedAttempt == 0) {
             return first != null && !first.equals(order.findMade(subjectKind(), step.number, 0, true));
         }
-        return books.rules().has(RuleChange.CANCELLATION_HAS_ATTEMPTS) && order.isSharedWithCancellation(first, call.namedAttempt);
+        return books.rules().has(RuleChange.CANCELLATION_HAS_ATTEMPTS) && !books.rules().has(RuleChange.CANCELLATION_FAILS_BY_ITSELF)
+            && order.isSharedWithCancellation(first, call.namedAttempt);
+    }
+
+    /** Refuses a new fact that could mean the money of several payers, or an amount with or without the surcharge. */
+    ResultCode judgeMeaning() {
+        final boolean isDispute = step.kind == OrderEvent.Kind.DISPUTE;
+        final boolean hasAmount = isDispute || step.kind == OrderEvent.Kind.REVERSAL || step.isTakenByChannel()
+            || (step.kind == OrderEvent.Kind.REFUND && call.has(OrderFrames.BY_CHANNEL));
+        if (!hasAmount || !books.rules().has(RuleChange.FACTS_HAVE_ONE_MEANING)) {
+            return ResultCode.OK;
+        }
+        if (step.isAttemptToPay() ? call.payers.count > 1 : step.payer == 0 && (order.hasSeveralPayers || order.payers.count > 1)) {
+            return ResultCode.PAYER_MUST_BE_NAMED;
+        }
+        final boolean isClear = isDispute ? step.asked != CommandFrame.ALL
+            : step.asked == CommandFrame.ALL || call.has(OrderFrames.INCLUDES_FEES | OrderFrames.EXCLUDES_FEES);
+        return isClear || !surcharges.exist() ? ResultCode.OK : ResultCode.AMOUNT_IS_AMBIGUOUS;
     }
 
     ResultCode dispute() {
@@ -135,11 +154,12 @@ final class FactRules {
             return ResultCode.ORDER_NEEDS_IDS;
         }
         undo();
-        if (books.rules().has(RuleChange.FEE_ON_TOP_FOLLOWS_SUMS) && order.countStanding(OrderEvent.Kind.CAPTURE, 0) > 1) {
+        if (books.rules().has(RuleChange.FEE_ON_TOP_FOLLOWS_SUMS) && !surcharges.areFixed()
+            && order.countStanding(OrderEvent.Kind.CAPTURE, 0) > 1) {
             step.fee = fees.overpaid((refund.flags & OrderFrames.KEEP_FEES) == 0 ? step.amount : 0);
         }
         if (books.rules().has(RuleChange.FEES_FOLLOW_SUMS) && (refund.flags & OrderFrames.KEEP_FEES) == 0
-            && (order.countStanding(OrderEvent.Kind.CAPTURE, refund.timestamp) > 0
+            && (order.countStanding(OrderEvent.Kind.CAPTURE, refund.timestamp) > 0 || order.undone > 0
                 || (order.countStanding(OrderEvent.Kind.CAPTURE, 0) > 1 && fees.areByPayee()))
             && order.countStanding(OrderEvent.Kind.CANCELLATION, 0) == 0) {
             fees.failRefund(step.amount);
@@ -187,7 +207,7 @@ final class FactRules {
         for (int i = 0; i < order.legs.count() && !call.has(OrderFrames.KEEP_FEES); i++) {
             paid += order.legs.get(i).isOnTop && !order.legs.get(i).isKept ? order.legs.get(i).amount : 0;
         }
-        final long whole = order.captured() + paid;
+        final long whole = paid + (surcharges.areFixed() ? order.legs.amountFrom(order.legs.get(0).debit) : order.captured());
         return whole <= 0 ? 0 : Math.min(order.legs.weighOnTop(false), FeeAmounts.proportion(amount, paid, whole));
     }
 
@@ -220,6 +240,7 @@ final class FactRules {
         return switch (step.kind) {
             case REFUND_FAILED -> OrderEvent.Kind.REFUND;
             case AUTHORIZATION_FAILED -> OrderEvent.Kind.AUTHORIZATION;
+            case CAPTURE_FAILED -> OrderEvent.Kind.CAPTURE;
             default -> OrderEvent.Kind.DISPUTE;
         };
     }

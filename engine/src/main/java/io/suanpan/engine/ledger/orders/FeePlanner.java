@@ -19,6 +19,7 @@ final class FeePlanner {
     private final Plan plan;
     private final FeeAmounts fees;
     private final PayeeFees ofPayees;
+    private final Surcharges surcharges;
     /** Part of what each payee receives now that no fee has taken yet, by the rows of their accounts. */
     private final Side arriving = new Side();
     /** Part of all captures of each payee, also of this one, that no fee has taken. */
@@ -37,7 +38,9 @@ final class FeePlanner {
     /** True if {@link #ofPayees} has the dues of the fees that payees pay, in place of {@link #dues}. */
     private boolean isByPayee;
 
-    FeePlanner(final Books books, final Order order, final Plan plan, final FeeAmounts fees, final PayeeFees ofPayees) {
+    FeePlanner(final Books books, final Order order, final Plan plan, final FeeAmounts fees, final PayeeFees ofPayees,
+        final Surcharges surcharges) {
+        this.surcharges = surcharges;
         this.ofPayees = ofPayees;
         this.books = books;
         this.order = order;
@@ -56,35 +59,36 @@ final class FeePlanner {
         return isOfLedger;
     }
 
-    /** Takes the calculated fees of a payment. */
-    void pay(final long amount) {
-        begin(amount);
+    /**
+     * Fixes the calculated fees on top of a new attempt, for {@link #pay} or {@link #reserve}.
+     *
+     * @param onTop what the channel has taken for them, or {@link #BY_RULE}. They get it in their order, and the last one the rest
+     */
+    void fixOnTop(final int payer, final long onTop) {
+        long rest = onTop;
+        int last = 0;
         for (int fee = 1; fee <= count; fee++) {
-            if (fees.isOnTop(fee)) {
-                left[fee] = fees.amount(fee);
-                add(Move.Kind.TRANSFER, plan.get(0).debit, fee, left[fee]);
-            } else {
-                passOn(fee, fees.amount(fee));
+            left[fee] = fees.isOnTop(fee) ? fees.amount(fee) : 0;
+            if (onTop != BY_RULE && fees.isOnTop(fee) && receivers[fee] != payer) {
+                left[fee] = Math.min(rest, left[fee]);
+                rest -= left[fee];
+                last = fee;
             }
         }
-    }
-
-    /** Reserves the calculated fees on top, so that no capture can fail for them. */
-    void reserve() {
-        for (int fee = 1; fee <= count; fee++) {
-            add(Move.Kind.HOLD, plan.get(0).debit, fee, fees.isOnTop(fee) ? fees.amount(fee) : 0);
+        if (last != 0) {
+            left[last] += rest;
         }
     }
 
-    /** Part of the sale in a capture whose amount includes the fees on top. It is at least 1, unless that amount is 0. */
-    long saleIn(final long total) {
+    /** Part of the sale in a payment or capture whose amount includes the calculated fees on top. It is at least 1, unless that is 0. */
+    long saleIn(final int payer, final long total) {
         long low = Math.min(1, total);
         for (long high = total; low < high;) {
             final long middle = high - (high - low) / 2;
             calculate(order.captured() + middle);
             long rest = total - middle;
             for (int fee = 1; fee <= count && rest >= 0; fee++) {
-                rest -= isPaidOnTop(fee) ? Math.max(0, unpaid(fee)) : 0;
+                rest -= fees.isOnTop(fee) && receivers[fee] != payer ? Math.max(0, unpaid(fee)) : 0;
             }
             if (rest >= 0) {
                 low = middle;
@@ -93,6 +97,25 @@ final class FeePlanner {
             }
         }
         return low;
+    }
+
+    /** Takes the calculated fees of a payment. */
+    void pay(final long amount) {
+        begin(amount);
+        for (int fee = 1; fee <= count; fee++) {
+            if (fees.isOnTop(fee)) {
+                add(Move.Kind.TRANSFER, plan.get(0).debit, fee, left[fee]);
+            } else {
+                passOn(fee, fees.amount(fee));
+            }
+        }
+    }
+
+    /** Reserves the fees on top, so that no capture can fail for them. */
+    void reserve() {
+        for (int fee = 1; fee <= count; fee++) {
+            add(Move.Kind.HOLD, plan.get(0).debit, fee, left[fee]);
+        }
     }
 
     /**
@@ -111,7 +134,7 @@ final class FeePlanner {
             returnFall(fee);
         }
         for (int fee = 1; fee <= count; fee++) {
-            final Leg hold = fees.isOnTop(fee) ? order.holds.first(Roles.SALE + fee) : null;
+            final Leg hold = fees.isOnTop(fee) && !surcharges.has(fee) ? order.holds.first(Roles.SALE + fee) : null;
             final long due = Math.max(0, dues[fee]);
             if (hold != null && hold.slot >= 0 && (due > 0 || kind == Move.Kind.LAST_CAPTURE)) {
                 plan.add(kind, hold, due);
@@ -121,6 +144,15 @@ final class FeePlanner {
             }
             charge(fee, due);
         }
+        if (surcharges.areFixed()) {
+            surcharges.capture(kind, isByChannel, onTop);
+        }
+    }
+
+    /** Brings the fees to those of an order whose sale has become smaller. */
+    void followSale() {
+        findDues(0, 0, false, BY_RULE);
+        planDues();
     }
 
     /** Reserves what the fees on top of a raised order need in addition. */
@@ -214,12 +246,19 @@ final class FeePlanner {
             }
         }
         findDues(0, -amount, false, BY_RULE);
-        left[0] = 0;
-        arriving.count = 0;
         for (int fee = 1; fee <= count; fee++) {
             if (fees.isOnTop(fee) || fees.isKept(fee) || isToOwnPayer(fee)) {
                 dues[fee] = 0;
             }
+        }
+        planDues();
+    }
+
+    /** Plans the dues of a call by which no money arrives. */
+    private void planDues() {
+        left[0] = 0;
+        arriving.count = 0;
+        for (int fee = 1; fee <= count; fee++) {
             returnFall(fee);
         }
         for (int fee = 1; fee <= count; fee++) {
@@ -254,6 +293,10 @@ final class FeePlanner {
         for (int fee = 1; fee <= count; fee++) {
             if (isOfEachPayee(fee)) {
                 untaken[fee] = ofPayees.divide(fee);
+                dues[fee] = 0;
+                continue;
+            }
+            if (surcharges.has(fee)) {
                 dues[fee] = 0;
                 continue;
             }
@@ -356,7 +399,7 @@ final class FeePlanner {
     /** Such a fee has no posting, or not of all payees. */
     private boolean isToOwnPayer(final int fee) {
         if (fees.isOnTop(fee)) {
-            return order.holds.get(0).debit == receivers[fee];
+            return order.payers.accounts[0] == fees.receiver(fee);
         }
         return fees.base(fee) == 0 ? order.payees.indexOf(fees.receiver(fee)) >= 0 : receivers[fees.base(fee)] == receivers[fee];
     }
@@ -425,7 +468,8 @@ final class FeePlanner {
         }
         for (int i = 0; i < plan.count(); i++) {
             final Move move = plan.get(i);
-            final boolean counts = move.kind != Move.Kind.RESTITUTION && (move.role == Roles.SALE || isOfPayees(move.role));
+            final boolean counts = move.kind != Move.Kind.RESTITUTION
+                && (move.role == Roles.SALE ? move.kind != Move.Kind.REFUND : isOfPayees(move.role));
             if (counts && move.kind == Move.Kind.TRANSFER) {
                 kept.add(move.debit, -move.amount);
             } else if (counts) {

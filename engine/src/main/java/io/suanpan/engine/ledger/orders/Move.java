@@ -17,7 +17,7 @@ final class Move {
         CAPTURE(Operation.CAPTURE, 0),
         /** Takes a part of a hold, and frees the rest. The channel's captures can take more, also of a hold that has ended. */
         LAST_CAPTURE(Operation.CAPTURE, 0),
-        /** Frees a hold. */
+        /** Frees a hold, or in a reversal a part of it. */
         RELEASE(Operation.REVERSE, Reversed.HOLD.number()),
         REFUND(Operation.REFUND, 0),
         REVERSAL(Operation.REVERSE, Reversed.POSTING.number()),
@@ -52,4 +52,8 @@ final class Move {
     long idHash;
     /** Whether certainly no record has that id, not even a tombstone or an expired one. */
     boolean hasNewId;
+
+    boolean leavesHoldOpen() {
+        return kind == Kind.CAPTURE || (kind == Kind.RELEASE && amount < leg.left);
+    }
 }

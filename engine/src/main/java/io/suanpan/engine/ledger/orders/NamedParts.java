@@ -25,7 +25,7 @@ final class NamedParts {
 
     /** Judges whether a step can take money back from them. */
     ResultCode judgePaid() {
-        if (order.legs.count() == 0) {
+        if (order.legs.count() == 0 || order.isTakenBack()) {
             return ResultCode.ORDER_NOT_PAID;
         }
         return exist() ? ResultCode.OK : ResultCode.PARTY_NOT_FOUND;

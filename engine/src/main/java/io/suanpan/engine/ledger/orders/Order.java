@@ -16,7 +16,7 @@ import java.util.Arrays;
  * rest. {@link OrderReader} fills it for each call.
  */
 final class Order {
-    /** Most captures, raises and refunds, declined ones included. */
+    /** Most captures, raises, refunds and reversals, declined ones included. */
     static final int MOST_STEPS = 1_000;
     /** Most disputes, declined ones included. */
     static final int MOST_DISPUTES = 16;
@@ -48,7 +48,7 @@ final class Order {
     int stepCount;
     int expiryCount;
     int notes;
-    /** Postings that the notes of refunds lead to. They are recalled like notes. */
+    /** Postings that the notes of refunds, failed captures and reversals lead to. They are recalled like notes. */
     int refundPostings;
     int openPayments;
     int openDeclineCount;
@@ -68,6 +68,16 @@ final class Order {
     boolean isRetried;
     /** True if the call is like an {@linkplain Step#isOld old} authorization, in its amount, its metadata and its first payer. */
     boolean hasOldAuthorization;
+    /** Id of the payer that was read last; 0 = none. */
+    long lastPayer;
+    /** Whether it, or one of its attempts, has another payer too. */
+    boolean hasSeveralPayers;
+    /** Whether its last attempt has a reversal. */
+    boolean hasReversal;
+    /** Time of the last reversal that has taken back paid money; 0 = none has. */
+    long lastReversalNs;
+    /** Part of the sale that was paid, and that the channel has failed or reversed. */
+    long undone;
     long disputed;
     long chargedBack;
     long refundedWithoutFees;
@@ -137,6 +147,10 @@ final class Order {
         hasNamedParty = false;
         isRetried = false;
         hasOldAuthorization = false;
+        lastPayer = 0;
+        hasSeveralPayers = false;
+        lastReversalNs = 0;
+        undone = 0;
         disputed = 0;
         chargedBack = 0;
         refundedWithoutFees = 0;
@@ -176,11 +190,12 @@ final class Order {
         hasExpired = false;
         expiryDate = 0;
         wasReleased = false;
+        hasReversal = false;
         hasTombstone = false;
     }
 
     /**
-     * At the channel, the cancellation of a paid order is a refund. It becomes the next attempt of that with the order's number.
+     * At the channel, the cancellation of a paid order is a refund. Older rules made it the next attempt of that with the order's number.
      *
      * @param ofFees cancellation that may have returned fees on top, although its note does not say so; null = there is none
      */
@@ -188,7 +203,8 @@ final class Order {
         for (int i = Math.max(0, firstDone(OrderEvent.Kind.CAPTURE)); i < stepCount && legs.count() > 0; i++) {
             final Step step = steps[i];
             final boolean hasAmount = step.amount > 0 || step.fee > 0 || step.equals(ofFees);
-            if (step.kind == OrderEvent.Kind.CANCELLATION && hasAmount && (step.idLo | step.idHi) != 0) {
+            step.givesBack = step.kind == OrderEvent.Kind.CANCELLATION && hasAmount && (step.idLo | step.idHi) != 0;
+            if (step.givesBack && !step.hasOwnAttempts) {
                 call.readOrderNumber(step.number);
                 final Step before = findBefore(i, OrderEvent.Kind.REFUND, step.number);
                 step.attempt = Math.max(step.attempt, before == null ? 1 : before.attempt + 1);
@@ -197,13 +213,46 @@ final class Order {
         }
     }
 
-    /** Links each outcome and each failure to its event, and adds up what the postings do not tell. */
-    void tally() {
-        for (int i = 0; i < stepCount; i++) {
-            if (steps[i].isDone()) {
-                tally(steps[i]);
+    /**
+     * Links each outcome and each failure to its event, and adds up what the postings do not tell.
+     *
+     * @param areApart whether cancellations lose the order's number. One that has failed by it keeps it, for late copies of that failure
+     */
+    void tally(final boolean areApart) {
+        int i = 0;
+        for (; i < stepCount && !steps[i].hasOwnAttempts; i++) {
+            tally(steps[i]);
+        }
+        for (int old = 0; old < i && areApart; old++) {
+            if (steps[old].givesBack && steps[old].end == null) {
+                Arrays.fill(steps[old].number, 0);
             }
         }
+        for (; i < stepCount; i++) {
+            tally(steps[i]);
+        }
+    }
+
+    void notePayer(final long account) {
+        hasSeveralPayers |= lastPayer != 0 && lastPayer != account;
+        lastPayer = account;
+    }
+
+    /** Lets a part of a posting count as never paid. */
+    void undo(final Leg leg, final long amount) {
+        leg.amount -= amount;
+        leg.undone += amount;
+        undone += leg.role == Roles.SALE ? amount : 0;
+    }
+
+    /** Returns true if the channel has failed or reversed all that was paid. */
+    boolean isTakenBack() {
+        return undone > 0 && captured() == 0;
+    }
+
+    /** Returns true if a step is an attempt to pay that gets the order's own ids, and no note. */
+    boolean isFirstAttempt(final Step step) {
+        return step.isAttemptToPay() && !isMade() && !isRetried && state() != OrderState.CANCELLED;
     }
 
     /** Notes the expiry of the last attempt, if it has one. Older rules took all that was not captured as its amount. */
@@ -338,7 +387,7 @@ final class Order {
 
     /** Returns true if its last attempt was made, and has ended without a capture. */
     boolean isVoid() {
-        return isMade() && !needsIds && !hasOpenHold && legs.count() == 0 && (hasExpired || opening.end != null);
+        return isMade() && !needsIds && !hasOpenHold && legs.count() == 0 && (hasExpired || hasFailed());
     }
 
     /** Returns true if commands with ids have moved an amount for it that its records do not tell. */
@@ -370,7 +419,7 @@ final class Order {
 
     /** Reason why an authorization has lost money that was not captured; null = it has not, or a final capture has freed it. */
     ResultCode lapse(final Step authorization) {
-        if (authorization.end != null) {
+        if (authorization.end != null || (authorization.equals(opening) && hasFailed())) {
             return ResultCode.AUTHORIZATION_FAILED;
         }
         if (hasExpired || !authorization.equals(opening)) {
@@ -417,7 +466,7 @@ final class Order {
         if (hasOpenHold) {
             return OrderState.AUTHORIZED;
         }
-        if (legs.count() == 0 && opening.end != null) {
+        if (isTakenBack() || (legs.count() == 0 && hasFailed())) {
             return OrderState.DECLINED;
         }
         if (legs.count() == 0 && !hasOtherMoney) {
@@ -532,10 +581,10 @@ final class Order {
         return false;
     }
 
-    /** Returns true if it has room for no further capture, raise or refund. */
+    /** Returns true if it has room for no further capture, raise, refund or reversal. */
     boolean isFull() {
-        return count(OrderEvent.Kind.CAPTURE) + count(OrderEvent.Kind.RAISE) + count(OrderEvent.Kind.REFUND) >= MOST_STEPS
-            || hasNoRoomForNotes();
+        return count(OrderEvent.Kind.CAPTURE) + count(OrderEvent.Kind.RAISE) + count(OrderEvent.Kind.REFUND)
+            + count(OrderEvent.Kind.REVERSAL) >= MOST_STEPS || hasNoRoomForNotes();
     }
 
     /** Returns true if only facts and cancellations may add notes. */
@@ -560,12 +609,21 @@ final class Order {
         return null;
     }
 
+    /** Returns true if the channel has failed its last attempt, or reversed all that this has reserved. */
+    private boolean hasFailed() {
+        return opening.end != null || (hasReversal && amount() == 0);
+    }
+
     private void tally(final Step step) {
+        if (!step.isDone()) {
+            return;
+        }
         hasNamedParty |= step.namesParty();
         switch (step.kind) {
             case REFUND -> refundedWithoutFees += withoutFees(step);
             case REFUND_FAILED -> refundedWithoutFees -= withoutFees(fail(OrderEvent.Kind.REFUND, step));
             case AUTHORIZATION_FAILED -> fail(OrderEvent.Kind.AUTHORIZATION, step);
+            case CAPTURE_FAILED -> fail(OrderEvent.Kind.CAPTURE, step);
             case DISPUTE -> disputed += step.amount;
             case DISPUTE_WON, DISPUTE_LOST -> decide(find(OrderEvent.Kind.DISPUTE, step.number), step);
             default -> { // its postings say all
@@ -614,7 +672,8 @@ final class Order {
         long sum = 0;
         for (int i = 0; i < legs.count(); i++) {
             final Leg leg = legs.get(i);
-            sum += leg.role == Roles.SALE && leg.isNotFinal && leg.debit == hold.debit && leg.credit == hold.credit ? leg.amount : 0;
+            sum += leg.role == Roles.SALE && leg.isNotFinal && leg.debit == hold.debit && leg.credit == hold.credit
+                ? leg.amount + leg.undone : 0;
         }
         return sum;
     }

@@ -142,7 +142,10 @@ final class OrderAnswers {
     }
 
     private ResultCode reason() {
-        return order.opening.isDone() ? ResultCode.AUTHORIZATION_FAILED : order.opening.result;
+        if (!order.opening.isDone()) {
+            return order.opening.result;
+        }
+        return order.isTakenBack() ? ResultCode.CAPTURE_FAILED : ResultCode.AUTHORIZATION_FAILED;
     }
 
     private boolean isOnTop(final Leg leg) {

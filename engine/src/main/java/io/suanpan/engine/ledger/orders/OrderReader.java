@@ -126,7 +126,7 @@ final class OrderReader implements NamedRecords.Visitor {
         if (books.rules().has(RuleChange.ALL_FACTS) && call.ids.hasNumber()) {
             order.numberCancellations(call, oldCancellationOfFees());
         }
-        order.tally();
+        order.tally(books.rules().has(RuleChange.CANCELLATION_FAILS_BY_ITSELF));
         if (order.isMade()) {
             complete();
         } else if (isFollowed && order.cancellation() == null) { // by an attempt with an id of its own
@@ -227,19 +227,27 @@ final class OrderReader implements NamedRecords.Visitor {
             takeTermsOfAttempt();
             order.ledger = records.ledger(at);
         }
-        if (event.kind == OrderEvent.Kind.REFUND) {
+        if (event.kind == OrderEvent.Kind.REFUND || event.shrinksSale()) {
             order.refundPostings++;
         }
         if ((records.isPosting(at) && records.role(at) != Roles.COVER) || records.kind(at) == HOLD) {
             return onLeg();
         }
-        if (event.kind == OrderEvent.Kind.CAPTURE) { // it has returned a fee, which then counts as never paid
-            final Leg fee = order.legs.find(records.words[at + RecordTable.REFERENCE_LO], records.words[at + RecordTable.REFERENCE_HI]);
-            if (fee != null) {
-                fee.amount -= records.words[at + RecordTable.AMOUNT];
-            }
+        if (event.kind == OrderEvent.Kind.CAPTURE || event.shrinksSale()) {
+            onUndone(order.legs.find(records.words[at + RecordTable.REFERENCE_LO], records.words[at + RecordTable.REFERENCE_HI]));
         }
         return RecordRows.link(records.words, at);
+    }
+
+    /** A capture has returned a fee, or the channel a posting. That counts as never paid. Null = the record has freed a hold. */
+    private void onUndone(final Leg leg) {
+        if (leg == null) {
+            return;
+        }
+        order.undo(leg, records.words[at + RecordTable.AMOUNT]);
+        if (event.kind == OrderEvent.Kind.REVERSAL) {
+            order.lastReversalNs = event.timestamp;
+        }
     }
 
     private int onMissing() {
@@ -270,6 +278,7 @@ final class OrderReader implements NamedRecords.Visitor {
             order.isVisible = confinement.sees(records, at);
             if (!Operations.isOnRecord(records.kind(at))) {
                 order.payers.add(records.words[at + RecordTable.ASKED_DEBIT], order.opening.amount);
+                order.notePayer(records.words[at + RecordTable.ASKED_DEBIT]);
                 order.payees.add(records.words[at + RecordTable.ASKED_CREDIT], order.opening.amount);
             }
             order.opening.keptRule = RecordRows.keptRule(records.words, at);
@@ -333,6 +342,9 @@ final class OrderReader implements NamedRecords.Visitor {
         if (!Roles.isFee(role) && role != Roles.DISPUTE_FEE) {
             order.isVisible &= confinement.sees(records, at);
             order.isChangeable &= confinement.actsOn(records, at);
+        }
+        if (role == Roles.SALE) {
+            order.notePayer(books.accounts.rows[records.debitRow(at)]);
         }
         if (records.ledger(at) != order.ledger || order.legs.isFull()) {
             onOtherMoney();
@@ -478,6 +490,7 @@ final class OrderReader implements NamedRecords.Visitor {
         text = event.number;
         textWords = 0;
         metadataWords = 0;
+        order.hasReversal |= event.kind == OrderEvent.Kind.REVERSAL;
         if (beginsAttempt()) {
             beginAttempt();
         }
@@ -513,6 +526,9 @@ final class OrderReader implements NamedRecords.Visitor {
     private void onTerms() {
         event.readTerms(records.words, at);
         order.raisedDueNs = event.dueNs == 0 ? order.raisedDueNs : event.dueNs;
+        if (event.isAttemptToPay()) {
+            order.notePayer(event.payer);
+        }
         if (beginsAttempt()) {
             order.ledger = event.ledger;
             order.code = event.code;
@@ -535,21 +551,21 @@ final class OrderReader implements NamedRecords.Visitor {
             order.opening.result = ResultCode.ORDER_NEEDS_IDS;
             return;
         }
-        order.opening.amount = ordered.amount(Roles.SALE);
+        order.opening.amount = ordered.amount(Roles.SALE) + (order.opening.kind == OrderEvent.Kind.PAYMENT ? order.undone : 0);
         order.code = ordered.first(Roles.SALE).code;
         compareOldAuthorization();
         for (int i = 0; i < ordered.count(); i++) {
             final Leg leg = ordered.get(i);
             if (leg.role == Roles.SALE) {
-                order.payers.add(books.accounts.rows[leg.debit], leg.amount);
-                order.payees.add(books.accounts.rows[leg.credit], leg.amount);
+                order.payers.add(books.accounts.rows[leg.debit], leg.amount + leg.undone);
+                order.payees.add(books.accounts.rows[leg.credit], leg.amount + leg.undone);
             }
         }
         if (order.rule != FeeRules.NONE && books.rules().has(RuleChange.FEES_HEED_COMMANDS)) {
             WithheldFees.find(order, fees);
         }
         takeTerms();
-        if (order.opening.amount < 0 || capturedOfOpenHolds > order.captured()) { // or the ledger has forgotten a capture
+        if (order.opening.amount < 0 || capturedOfOpenHolds - order.undone > order.captured()) { // or the ledger has forgotten a capture
             onOtherMoney();
         }
     }
@@ -559,6 +575,7 @@ final class OrderReader implements NamedRecords.Visitor {
             fees.calculate(order.rule, 0, 0, 0);
         }
         order.legs.takeTerms(fees);
+        order.holds.takeTerms(fees);
     }
 
     /** A leg of an {@code entry} is passed on if another leg credits its payer. At least one is the sale. */

@@ -75,9 +75,8 @@ final class OrderWriter {
     /** The same for the notes that the call would write. */
     boolean areNotesFree() {
         final Step step = call.step;
-        final boolean isFirstAttempt = step.isAttemptToPay() && !order.isRetried && !order.isMade();
         final boolean mayHaveTerms = step.isAttemptToPay() || step.hasTerms() || step.kind == OrderEvent.Kind.RAISE;
-        final int ofEvent = isFirstAttempt ? 0 : 1 + Step.NUMBER_WORDS / OrderNotes.TEXT_WORDS + (mayHaveTerms ? 1 : 0);
+        final int ofEvent = order.isFirstAttempt(step) ? 0 : 1 + Step.NUMBER_WORDS / OrderNotes.TEXT_WORDS + (mayHaveTerms ? 1 : 0);
         boolean areFree = true;
         for (int note = order.notes + ofEvent + (step.metadata[0] == 0 ? 0 : Step.METADATA_WORDS / OrderNotes.TEXT_WORDS); note
             > order.notes; note--) {
@@ -141,7 +140,8 @@ final class OrderWriter {
         }
         final int at = beginNote(firstNs);
         step.write(records.words, at, plan.count(Move.Kind.TRANSFER) > 0);
-        records.words[at + RecordTable.KIND] |= bitOfRepeats();
+        records.words[at + RecordTable.KIND] |= bitOfRepeats()
+            | (books.rules().has(RuleChange.CANCELLATION_FAILS_BY_ITSELF) ? RecordTable.OWN_ATTEMPTS_BIT : 0);
         enter(at);
         text(step.number, OrderNotes.TEXT, firstNs);
         if (step.hasTerms()) {
@@ -223,7 +223,7 @@ final class OrderWriter {
         hasExcess = false;
         for (int i = 0; i < order.legs.count() && books.rules().has(RuleChange.REFUND_HEEDS_EXCESS); i++) {
             final Leg leg = order.legs.get(i);
-            hasExcess |= leg.role == Roles.SALE && records.words[records.at(leg.record) + RecordTable.REFUNDED] > leg.amount;
+            hasExcess |= leg.role == Roles.SALE && records.words[records.at(leg.record) + RecordTable.REFUNDED] > leg.amount + leg.undone;
         }
         for (int i = 0; i < order.legs.count(); i++) {
             final Leg leg = order.legs.get(i);
@@ -324,7 +324,8 @@ final class OrderWriter {
     /** Money goes back with the last leg first, so that each account has again what it has passed on. */
     private void postings() {
         final int count = plan.count();
-        final boolean isBack = call.step.kind == OrderEvent.Kind.REFUND || call.step.kind == OrderEvent.Kind.CANCELLATION;
+        final boolean isBack = call.step.kind == OrderEvent.Kind.REFUND || call.step.kind == OrderEvent.Kind.CANCELLATION
+            || call.step.shrinksSale();
         if (count > 0) {
             books.feed.startCall(call.number, call.step.idLo, call.step.idHi);
         }
@@ -346,8 +347,23 @@ final class OrderWriter {
                 }
             }
             case CAPTURE, LAST_CAPTURE -> capture(move, move.leg);
-            case RELEASE -> releases.end(move.leg.slot, HoldStatus.RELEASED);
+            case RELEASE -> release(move, move.leg);
             default -> transfer(move);
+        }
+    }
+
+    /** A reversal lowers what was authorized. Only it can leave the hold open. */
+    private void release(final Move move, final Leg hold) {
+        if (call.step.kind != OrderEvent.Kind.REVERSAL) {
+            releases.end(hold.slot, HoldStatus.RELEASED);
+            return;
+        }
+        final boolean isUnused = !move.leavesHoldOpen() && books.holds.captured(hold.slot) == 0;
+        post(move, -move.amount, 0);
+        velocities.giveBack(move.debit, hold.slot, hold.bookDate, move.amount, isUnused ? 1 : 0);
+        books.holdBooks.raise(hold.slot, -move.amount);
+        if (!move.leavesHoldOpen()) {
+            books.holdBooks.end(hold.slot, HoldStatus.RELEASED, books.rules());
         }
     }
 
@@ -399,7 +415,7 @@ final class OrderWriter {
         words[at + RecordTable.USER_DATA_32_TIMEOUT] = RecordTable.pair(0,
             isHold || move.kind == Move.Kind.INCREMENT ? call.timeoutS : leg == 1 && records.isPosting(at) ? order.rule : FeeRules.NONE);
         words[at + RecordTable.TERMS] = RecordTable.terms(order.ledger, move.code, TransferFlags.HAS_REFERENCE
-            | (leg < plan.count() ? TransferFlags.MORE_LEGS : 0) | (move.kind == Move.Kind.CAPTURE ? TransferFlags.NOT_FINAL : 0)
+            | (leg < plan.count() ? TransferFlags.MORE_LEGS : 0) | (move.leavesHoldOpen() ? TransferFlags.NOT_FINAL : 0)
             | (call.step.isTakenByChannel() && move.kind != Move.Kind.REFUND ? OrderFrames.BY_CHANNEL : 0));
         if ((order.disputed | order.chargedBack) != 0 && move.role == Roles.SALE && records.isPosting(at)
             && books.rules().has(RuleChange.REFUND_HEEDS_ORDER)) {

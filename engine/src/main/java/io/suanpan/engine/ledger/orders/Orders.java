@@ -34,6 +34,7 @@ import io.suanpan.engine.ledger.rules.VelocityRules;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.wire.Extension;
 import io.suanpan.engine.wire.OrderFrames;
+import io.suanpan.engine.wire.Scopes;
 import java.util.List;
 import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -52,6 +53,7 @@ public final class Orders {
     private final PaymentRules payments;
     private final StepRules steps;
     private final FactRules facts;
+    private final ReversalRules reversals;
     private final AmountSearch search;
     private final Confinement confinement;
     private final OrderWriter writer;
@@ -80,11 +82,13 @@ public final class Orders {
         final FeeAmounts fees = new FeeAmounts(books.feeRules);
         final LegWalk walk = new LegWalk(books, idempotency);
         plan = new Plan(books, checks, velocities, confinement);
-        final FeePlanner planner = new FeePlanner(books, order, plan, fees, new PayeeFees(books, walk, call, order, plan, fees));
+        final Surcharges surcharges = new Surcharges(books, order, plan, fees);
+        final FeePlanner planner = new FeePlanner(books, order, plan, fees, new PayeeFees(books, walk, call, order, plan, fees), surcharges);
         reader = new OrderReader(books, walk, confinement, call, order, fees, recalls);
-        payments = new PaymentRules(books, confinement, call, order, plan, planner);
-        facts = new FactRules(books, walk, ruling, call, order, plan, planner);
-        steps = new StepRules(books, ruling, call, order, plan, planner, facts);
+        facts = new FactRules(books, walk, ruling, call, order, plan, planner, surcharges);
+        payments = new PaymentRules(books, confinement, call, order, plan, planner, facts);
+        steps = new StepRules(books, ruling, call, order, plan, planner, facts, surcharges);
+        reversals = new ReversalRules(books, walk, ruling, call, order, plan, planner, surcharges);
         search = new AmountSearch(call, plan, ruling, this::judge);
         writer = new OrderWriter(books, idempotency, releases, velocities, call, order, plan);
         answers = new OrderAnswers(books, call, order, fees);
@@ -116,7 +120,8 @@ public final class Orders {
     /** Pays a {@code pay_order} that is in no chain by the {@linkplain NewOrders quick path}. Returns false if nothing has changed. */
     public boolean payNew(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
         final int number = batch.orderNumber(command);
-        if (CommandFrame.flags(commands, command) != 0 || recalls.areLegsMissing() || !newOrders.plan(commands, command, number)) {
+        if (CommandFrame.flags(commands, command) != 0 || recalls.areLegsMissing() || hasCapitals(commands, command)
+            || !newOrders.plan(commands, command, number)) {
             return false;
         }
         final boolean hasMetadata = number + 1 < batch.entry().count()
@@ -257,6 +262,9 @@ public final class Orders {
         final OrderState state = order.state();
         final boolean isPayment = call.operation == Operation.PAY_ORDER;
         final boolean isCancellation = call.operation == Operation.CANCEL_ORDER;
+        if (state == null && hasCapitals(batch.entry().buffer(), call.offset)) {
+            return ResultCode.SCOPE_MUST_BE_LOWERCASE;
+        }
         if (state == null && !isPayment && !isCancellation) {
             return ResultCode.ORDER_NOT_FOUND;
         }
@@ -271,7 +279,7 @@ public final class Orders {
         }
         final Step last = last();
         if (last != null && isRepeat(last) && !(isPayment && (state == OrderState.CANCELLED || order.needsIds))) {
-            return judgeRepeat(last);
+            return isOtherAttempt(last) ? refuseOtherAttempt(last) : judgeRepeat(last);
         }
         if (isCaptureByChannel() && order.hasOvertakenAuthorization() && !order.wasAuthorized()) {
             return ResultCode.CAPTURE_NEEDS_NEW_ORDER;
@@ -286,6 +294,25 @@ public final class Orders {
             return judgeCancellation(call.attempt());
         }
         return hasAttempts() ? judgeAttempt(last, call.step.attempt) : null;
+    }
+
+    private boolean hasCapitals(final UnsafeBuffer commands, final int command) {
+        return Scopes.hasCapitals(commands, command + OrderFrames.SCOPE) && books.rules().has(RuleChange.LOWERCASE_UUID_SCOPES);
+    }
+
+    /** Returns true if an attempt stands, and the call is another one. Older rules can have given a first cancellation a higher one. */
+    private boolean isOtherAttempt(final Step last) {
+        if (hasEnded(last) || !books.rules().has(RuleChange.ATTEMPT_FOLLOWS_END)) {
+            return false;
+        }
+        if (call.step.kind == OrderEvent.Kind.CANCELLATION && order.count(OrderEvent.Kind.CANCELLATION) == 1) {
+            return call.attempt() > last.attempt;
+        }
+        return (hasAttempts() || call.step.kind == OrderEvent.Kind.CANCELLATION) && call.attempt() != last.attempt;
+    }
+
+    private ResultCode refuseOtherAttempt(final Step last) {
+        return call.attempt() > last.attempt ? ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED : ResultCode.ATTEMPT_REPLACED;
     }
 
     /** Returns true for a call that older rules may have answered with {@code exists}. They have done so for any attempt. */
@@ -324,7 +351,11 @@ public final class Orders {
         final int ended = last == null ? 0 : last.lastAttempt();
         if (attempt <= ended) {
             repeated = last;
-            return !last.isDone() ? last.result : last.isAttemptToPay() ? ResultCode.AUTHORIZATION_FAILED : ResultCode.REFUND_FAILED;
+            return !last.isDone() ? last.result : switch (last.kind) {
+                case PAYMENT, AUTHORIZATION -> ResultCode.AUTHORIZATION_FAILED;
+                case CAPTURE -> ResultCode.CAPTURE_FAILED;
+                default -> ResultCode.REFUND_FAILED;
+            };
         }
         return attempt > ended + 1 ? ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED : null;
     }
@@ -334,7 +365,7 @@ public final class Orders {
         return switch (call.step.kind) {
             case PAYMENT, AUTHORIZATION -> order.opening;
             case CANCELLATION -> order.cancellation();
-            case DISPUTE_WON, DISPUTE_LOST, REFUND_FAILED, AUTHORIZATION_FAILED -> {
+            case DISPUTE_WON, DISPUTE_LOST, REFUND_FAILED, AUTHORIZATION_FAILED, CAPTURE_FAILED -> {
                 final Step subject = facts.subject();
                 yield subject == null ? null : subject.end;
             }
@@ -363,7 +394,7 @@ public final class Orders {
         return switch (attempt.kind) {
             case PAYMENT, AUTHORIZATION -> order.isVoid() && books.rules().has(RuleChange.CHANNEL_FACTS);
             case RAISE -> tellsWhatHolds() && (order.isVoid() || !attempt.opening.equals(order.opening));
-            case REFUND, CANCELLATION -> attempt.end != null;
+            case CAPTURE, REFUND, CANCELLATION -> attempt.end != null;
             default -> false;
         };
     }
@@ -396,7 +427,8 @@ public final class Orders {
 
     /** Returns true if a repeat has an attempt that would be evaluated as new after a failure or an expiry of its event. */
     private boolean usesHigherAttempt() {
-        if (call.attempt() <= repeated.lastOwnAttempt() || order.needsIds || !books.rules().has(RuleChange.REPEAT_USES_ITS_ATTEMPT)) {
+        if (call.attempt() <= repeated.lastOwnAttempt() || order.needsIds || !books.rules().has(RuleChange.REPEAT_USES_ITS_ATTEMPT)
+            || books.rules().has(RuleChange.ATTEMPT_FOLLOWS_END)) {
             return false;
         }
         return switch (repeated.kind) {
@@ -415,6 +447,11 @@ public final class Orders {
     /** Reason why an event that was done holds no longer; null = it holds. */
     private ResultCode lapse(final Step done) {
         final boolean isCancelled = order.state() == OrderState.CANCELLED;
+        final boolean hasTaken = done.kind == OrderEvent.Kind.CAPTURE
+            || ((done.isAttemptToPay() || done.kind == OrderEvent.Kind.RAISE) && !order.hasOpenHold);
+        if (hasTaken && !isCancelled && order.isTakenBack()) {
+            return ResultCode.CAPTURE_FAILED;
+        }
         return switch (done.kind) {
             case CAPTURE -> isCancelled ? ResultCode.ORDER_CANCELLED : null;
             case RAISE -> isCancelled ? ResultCode.ORDER_CANCELLED : order.lapse(done.opening);
@@ -429,6 +466,8 @@ public final class Orders {
     /** Returns true if the call is a fact about money that a cancelled order has had. */
     private boolean mayReopen() {
         return switch (call.step.kind) {
+            case PAYMENT, AUTHORIZATION -> call.step.isTakenByChannel() && (order.opening == null || hasEnded(order.opening))
+                && books.rules().has(RuleChange.PAYMENT_AFTER_CANCELLATION);
             case CAPTURE -> call.step.isTakenByChannel() && order.wasAuthorized();
             case DISPUTE -> call.has(OrderFrames.DESPITE_REFUNDS) && order.captured() > 0;
             case DISPUTE_WON, DISPUTE_LOST, REFUND_FAILED -> facts.subject() != null;
@@ -441,11 +480,15 @@ public final class Orders {
     }
 
     private boolean isFailure() {
-        return call.operation == Operation.FAIL_ORDER || call.operation == Operation.FAIL_REFUND;
+        return switch (call.step.kind) {
+            case AUTHORIZATION_FAILED, CAPTURE_FAILED, REFUND_FAILED -> true;
+            default -> false;
+        };
     }
 
     private boolean hasAttempts() {
-        return !isFailure() && !call.step.isOutcome() && call.step.kind != OrderEvent.Kind.CANCELLATION;
+        return !isFailure() && !call.step.isOutcome() && call.step.kind != OrderEvent.Kind.CANCELLATION
+            && call.step.kind != OrderEvent.Kind.REVERSAL;
     }
 
     private boolean isDecidedByOperator() {
@@ -473,6 +516,7 @@ public final class Orders {
             case AUTHORIZATION_FAILED -> order.opening;
             case CANCELLATION -> isOfCancellation ? order.failedCancellation() : order.opening; // a read counts as a cancellation
             case REFUND_FAILED -> order.findRefund(call.step.number);
+            case CAPTURE_FAILED -> order.find(OrderEvent.Kind.CAPTURE, call.step.number);
             default -> last();
         };
         if (last == null) {
@@ -484,7 +528,7 @@ public final class Orders {
     /** A decline for a reason that can pass is written too, if the call has attempts and is in no chain. So its repeat moves no money. */
     private ResultCode applyNew(final boolean endsChain) {
         final Step step = call.step;
-        final boolean isFirstAttempt = step.isAttemptToPay() && !order.isMade() && !order.isRetried;
+        final boolean isFirstAttempt = order.isFirstAttempt(step);
         final boolean isCancelled = order.state() == OrderState.CANCELLED;
         if (isCaptureByChannel() && order.hidesAuthorization()) {
             reader.resumeAuthorization();
@@ -519,7 +563,8 @@ public final class Orders {
         if (call.step.isAttemptToPay()) {
             return payments.judge();
         }
-        final ResultCode planned = switch (call.step.kind) {
+        final ResultCode meaning = facts.judgeMeaning();
+        final ResultCode planned = meaning != ResultCode.OK ? meaning : switch (call.step.kind) {
             case CAPTURE -> steps.capture();
             case RAISE -> steps.raise();
             case REFUND -> steps.refund();
@@ -527,6 +572,8 @@ public final class Orders {
             case DISPUTE_WON, DISPUTE_LOST -> facts.close(confinement.mayOverdraw());
             case REFUND_FAILED -> facts.failRefund();
             case AUTHORIZATION_FAILED -> facts.failOrder();
+            case CAPTURE_FAILED -> reversals.failCapture(facts.subject());
+            case REVERSAL -> reversals.reverse();
             default -> steps.cancel(confinement.returnsDisputeFees());
         };
         return planned == ResultCode.OK ? plan.judge(call.step.kind, order.rule) : planned;

@@ -13,7 +13,7 @@ import io.suanpan.engine.ledger.rules.LegWalk;
 import io.suanpan.engine.wire.OrderFrames;
 
 /**
- * Fees that each payee must have paid after a call, for an order that has several payees and is captured in parts. They follow from
+ * Fees that each payee must have paid after a call, for an order with several payees whose sale changes. They follow from
  * two sums of each payee, so the order of the steps does not matter. Payees count as in {@link Order#payees}. Reused.
  */
 final class PayeeFees {
@@ -40,18 +40,18 @@ final class PayeeFees {
         this.takings = new Takings(books, walk, call, order);
     }
 
-    /** Returns true for an order with a capture, whose fees can come to need this class. */
+    /** Returns true for a paid order whose fees can come to need this class. */
     boolean mayApply() {
-        return order.payees.count > 1 && order.holds.count() > 0 && order.legs.count() > 0 && order.rule != FeeRules.NONE
-            && books.rules().has(RuleChange.PAYEES_PAY_OWN_FEES);
+        return order.payees.count > 1 && order.legs.count() > 0 && order.rule != FeeRules.NONE
+            && (order.holds.count() > 0 || books.rules().has(RuleChange.SALE_CAN_SHRINK)) && books.rules().has(RuleChange.PAYEES_PAY_OWN_FEES);
     }
 
     /**
-     * Returns true if they need it now. Until a refund, mere rates are in proportion without it. It must know from whom each refund without
+     * Returns true if they need it now. Until money goes back, mere rates are in proportion without it. It must know from whom each refund without
      * fees has taken. The notes of older rules do not lead to those postings, so only the first of them are recalled.
      */
     boolean areNeeded() {
-        if (!mayApply() || (order.refundedWithFees() == 0 && FeeAmounts.hasOnlyRates(books.feeRules, order.rule))) {
+        if (!mayApply() || (order.refundedWithFees() == 0 && order.undone == 0 && FeeAmounts.hasOnlyRates(books.feeRules, order.rule))) {
             return false;
         }
         int followed = 0;

@@ -1,11 +1,13 @@
 package io.suanpan.engine.ledger.orders;
 
+import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.FeeRules;
 import io.suanpan.engine.ledger.books.Roles;
 import io.suanpan.engine.ledger.rules.Confinement;
+import io.suanpan.engine.ledger.rules.Legs;
 import io.suanpan.engine.wire.OrderFrames;
 import java.util.Arrays;
 
@@ -18,11 +20,13 @@ final class PaymentRules {
     private final Order order;
     private final Plan plan;
     private final FeePlanner fees;
+    private final FactRules facts;
     private final int[] payers = new int[OrderFrames.MOST_PARTIES];
     private final int[] payees = new int[OrderFrames.MOST_PARTIES];
 
     PaymentRules(final Books books, final Confinement confinement, final Call call, final Order order, final Plan plan,
-        final FeePlanner fees) {
+        final FeePlanner fees, final FactRules facts) {
+        this.facts = facts;
         this.books = books;
         this.confinement = confinement;
         this.call = call;
@@ -42,7 +46,8 @@ final class PaymentRules {
         if (!call.payees.matches(order.payees, false)) {
             return ResultCode.EXISTS_WITH_DIFFERENT_CREDIT_ACCOUNT_ID;
         }
-        if (!call.payers.matches(order.payers, true) || !call.payees.matches(order.payees, true)) {
+        if (call.has(OrderFrames.INCLUDES_FEES) ? call.step.asked - paidOnTop() != order.opening.amount
+            : !call.payers.matches(order.payers, true) || !call.payees.matches(order.payees, true)) {
             return ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT;
         }
         if (call.ruleKey != (order.rule == FeeRules.NONE ? 0 : books.feeRules.key(order.rule))) {
@@ -83,9 +88,14 @@ final class PaymentRules {
         if (Order.dueNs(call.now, call.timeoutS) < 0) {
             return ResultCode.OVERFLOWS_TIMEOUT;
         }
+        final ResultCode meaning = facts.judgeMeaning();
+        if (meaning != ResultCode.OK) {
+            return meaning;
+        }
         if (call.step.isTakenByChannel()) {
             plan.recordFact();
         }
+        fixAmounts();
         if (!call.has(OrderFrames.AUTHORIZE)) {
             planSale(Move.Kind.TRANSFER);
             fees.pay(call.step.amount);
@@ -94,6 +104,25 @@ final class PaymentRules {
         planSale(Move.Kind.HOLD);
         fees.reserve();
         return plan.judge(call.step.kind, order.rule);
+    }
+
+    private void fixAmounts() {
+        final boolean includesFees = call.has(OrderFrames.INCLUDES_FEES);
+        if (includesFees) {
+            call.sell(fees.saleIn(payers[0], call.step.asked));
+        }
+        fees.calculate(call.step.amount);
+        fees.fixOnTop(payers[0], includesFees ? call.step.asked - call.step.amount : FeePlanner.BY_RULE);
+    }
+
+    /** Fees on top that the attempt has paid or reserved. */
+    private long paidOnTop() {
+        final Legs legs = order.opening.kind == OrderEvent.Kind.PAYMENT ? order.legs : order.holds;
+        long sum = 0;
+        for (int i = 0; i < legs.count(); i++) {
+            sum += legs.get(i).isOnTop ? legs.get(i).amount + legs.get(i).undone : 0;
+        }
+        return sum;
     }
 
     /** The first payer pays the first payee until one of them is done; the next one of that side continues. */

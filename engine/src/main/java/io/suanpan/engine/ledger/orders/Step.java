@@ -32,7 +32,7 @@ final class Step {
     long amount;
     /** Amount that the call has named, or {@code CommandFrame.ALL}. */
     long asked;
-    /** Fee of a dispute; fees on top that a refund or a cancellation has returned, or that are overpaid after a failure. */
+    /** Fee of a dispute; fees on top that have gone back, or that older rules have left overpaid after a failure. */
     long fee;
     long feeAccount;
     /** Most that would have been accepted, or {@link ResultFrame#NONE}. */
@@ -58,9 +58,13 @@ final class Step {
     boolean isOfOperator;
     /** Of an authorization or a note: true if it is from rules that answered a higher attempt with {@code exists}, and kept no note. */
     boolean isOld;
+    /** True if it is from rules that count the attempts of cancellations apart from those of refunds. */
+    boolean hasOwnAttempts;
+    /** Of a cancellation: whether it has given money back, so that it can fail. */
+    boolean givesBack;
     /** Of a refund: whether its note leads to its postings. */
     boolean leadsToPostings;
-    /** Failure of a refund or an authorization, or the last outcome of a dispute; null = there is none. */
+    /** Failure of the event, or the last outcome of a dispute; null = there is none. */
     Step end;
     /** Last attempt to pay before it. */
     Step opening;
@@ -93,6 +97,8 @@ final class Step {
         keptRule = -1;
         isOfOperator = false;
         isOld = false;
+        hasOwnAttempts = false;
+        givesBack = false;
         leadsToPostings = false;
         end = null;
         opening = null;
@@ -125,14 +131,19 @@ final class Step {
         return kind == OrderEvent.Kind.PAYMENT || kind == OrderEvent.Kind.AUTHORIZATION;
     }
 
-    /** Returns true if it has a kind and a number. A cancellation with a number counts as a refund. */
+    /** Returns true if it has a kind and a number. A cancellation that gives money back counts as a refund. */
     boolean is(final OrderEvent.Kind of, final long[] named) {
-        return (kind == of || (kind == OrderEvent.Kind.CANCELLATION && of == OrderEvent.Kind.REFUND)) && Arrays.equals(number, named);
+        return (kind == of || (givesBack && of == OrderEvent.Kind.REFUND)) && Arrays.equals(number, named);
     }
 
     /** Returns true if it records money that the channel has taken. */
     boolean isTakenByChannel() {
         return (isAttemptToPay() || kind == OrderEvent.Kind.CAPTURE) && (flags & OrderFrames.BY_CHANNEL) != 0;
+    }
+
+    /** Returns true if it makes the sale smaller. */
+    boolean shrinksSale() {
+        return kind == OrderEvent.Kind.CAPTURE_FAILED || kind == OrderEvent.Kind.REVERSAL;
     }
 
     boolean isOutcome() {
@@ -180,6 +191,7 @@ final class Step {
         idLo = words[at + OrderNotes.FIRST_LO];
         idHi = words[at + OrderNotes.FIRST_HI];
         isOfOperator = RecordKeys.isOfOperator(records, at);
+        hasOwnAttempts = (words[at + RecordTable.KIND] & RecordTable.OWN_ATTEMPTS_BIT) != 0;
         leadsToPostings = (records.flags(at) & TransferFlags.MORE_LEGS) != 0;
     }
 
@@ -197,7 +209,7 @@ final class Step {
     void write(final long[] words, final int at, final boolean paysFees) {
         final boolean leads = isDone()
             && (kind == OrderEvent.Kind.CAPTURE || kind == OrderEvent.Kind.DISPUTE || kind == OrderEvent.Kind.RAISE || isAttemptToPay()
-                || (kind == OrderEvent.Kind.REFUND_FAILED && paysFees) || leadsToPostings);
+                || (kind == OrderEvent.Kind.REFUND_FAILED && paysFees) || leadsToPostings || (shrinksSale() && (idLo | idHi) != 0));
         words[at + RecordTable.TERMS] = RecordTable.terms(attempt, kind.number(), flags | (leads ? TransferFlags.MORE_LEGS : 0));
         words[at + RecordTable.AMOUNT] = amount;
         words[at + RecordTable.REASON] = result.number();

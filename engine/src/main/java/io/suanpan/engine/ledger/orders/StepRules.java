@@ -27,13 +27,15 @@ final class StepRules {
     private final Plan plan;
     private final FeePlanner fees;
     private final FactRules facts;
+    private final Surcharges surcharges;
     private final NamedParts parts;
     private final long[] orderNumber = new long[Step.NUMBER_WORDS];
     /** Part of each share of a refund that its payee does not have. */
     private final long[] missing = new long[OrderFrames.MOST_PARTIES];
 
     StepRules(final Books books, final Ruling ruling, final Call call, final Order order, final Plan plan, final FeePlanner fees,
-        final FactRules facts) {
+        final FactRules facts, final Surcharges surcharges) {
+        this.surcharges = surcharges;
         this.books = books;
         this.ruling = ruling;
         this.call = call;
@@ -47,14 +49,15 @@ final class StepRules {
 
     /** Compares the call with the event that has its number, and was done. A channel reports our own steps too. */
     ResultCode compare(final Step first) {
-        final int ignored = isReported() ? OrderFrames.BY_CHANNEL | OrderFrames.INCLUDES_FEES : 0;
+        final int ignored = (isReported() ? OrderFrames.BY_CHANNEL | OrderFrames.INCLUDES_FEES : 0)
+            | (step.isOutcome() ? 0 : OrderFrames.EXCLUDES_FEES);
         if (first.kind != step.kind || (first.flags | ignored) != (step.flags | ignored)) {
             return ResultCode.EXISTS_WITH_DIFFERENT_FLAGS;
         }
         if (!hasSameAmount(first) || step.shares != first.shares) {
             return ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT;
         }
-        if (step.payer != first.payer) {
+        if (payerOf(step) != payerOf(first)) {
             return ResultCode.EXISTS_WITH_DIFFERENT_DEBIT_ACCOUNT_ID;
         }
         if (step.payee != first.payee || step.feeAccount != first.feeAccount) {
@@ -77,14 +80,27 @@ final class StepRules {
         return false;
     }
 
+    /** To name the only payer is to name none. */
+    private long payerOf(final Step event) {
+        final boolean isOnly = order.payers.count == 1 && event.payer == order.payers.accounts[0];
+        return isOnly && books.rules().has(RuleChange.FACTS_HAVE_ONE_MEANING) ? 0 : event.payer;
+    }
+
     private boolean hasSameAmount(final Step first) {
-        final boolean isSame = step.asked == first.asked || step.asked == first.amount;
+        if (step.kind == OrderEvent.Kind.REVERSAL && call.has(OrderFrames.INCLUDES_FEES)) {
+            return step.asked == first.asked;
+        }
+        final boolean isSame = step.asked == first.amount || (step.asked == first.asked && !readsAmountOtherwise(first));
         if (isReported()) {
             return !call.has(OrderFrames.INCLUDES_FEES) ? isSame : step.asked == first.amount + facts.movedOnTop(first)
                 || (step.asked == first.amount
                     && !(step.kind == OrderEvent.Kind.REFUND ? refundsFirstPayer() : parts.chargeFirstPayer(step)));
         }
         return isSame && (step.kind != OrderEvent.Kind.DISPUTE || step.fee == first.fee);
+    }
+
+    private boolean readsAmountOtherwise(final Step first) {
+        return (first.flags & OrderFrames.INCLUDES_FEES) != 0 && isReported() && call.has(OrderFrames.EXCLUDES_FEES);
     }
 
     private boolean isReported() {
@@ -124,7 +140,7 @@ final class StepRules {
             return ResultCode.OVERFLOWS_DEBITS;
         }
         if (call.has(OrderFrames.INCLUDES_FEES) && parts.chargeFirstPayer(step)) {
-            step.amount = fees.saleIn(step.amount);
+            step.amount = surcharges.areFixed() ? surcharges.saleIn(step.amount) : fees.saleIn(order.holds.get(0).debit, step.amount);
         }
         order.holds.divide(Math.min(step.amount, reserved));
         final long excess = Math.max(0, step.amount - reserved);
@@ -151,7 +167,8 @@ final class StepRules {
             }
         }
         fees.capture(areOthersOpen ? Move.Kind.CAPTURE : kind, step.amount, step.isTakenByChannel(),
-            call.has(OrderFrames.INCLUDES_FEES) && !followsOurCaptures() ? step.asked - step.amount : FeePlanner.BY_RULE);
+            call.has(OrderFrames.INCLUDES_FEES) && (surcharges.areFixed() || !followsOurCaptures())
+                ? step.asked - step.amount : FeePlanner.BY_RULE);
         return order.isFull() || order.holds.count() + order.legs.count() + plan.count() > Order.MOST_LEGS ? ResultCode.STEPS_EXHAUSTED
             : ResultCode.OK;
     }
@@ -238,7 +255,9 @@ final class StepRules {
         if ((order.disputed | order.chargedBack) != 0) {
             return ResultCode.ORDER_DISPUTED;
         }
-        if (books.rules().has(RuleChange.CANCELLATION_HAS_ATTEMPTS)) {
+        if (books.rules().has(RuleChange.CANCELLATION_FAILS_BY_ITSELF)) {
+            step.attempt = call.attempt();
+        } else if (books.rules().has(RuleChange.CANCELLATION_HAS_ATTEMPTS)) {
             Arrays.fill(orderNumber, 0);
             call.readOrderNumber(orderNumber);
             step.attempt = Math.max(call.attempt(), order.lastRepeatOfRefund(orderNumber) + 1); // a failure can name such a repeat
@@ -352,8 +371,12 @@ final class StepRules {
      */
     private void finishRefund(final long onTop, final int firstRole) {
         final boolean isByPayee = setFeeDues();
-        if (call.has(OrderFrames.INCLUDES_FEES) && !completesOurRefunds()) {
+        if (call.has(OrderFrames.INCLUDES_FEES) && (surcharges.areFixed() || !completesOurRefunds())) {
             order.legs.returnOnTop(onTop);
+        }
+        if (surcharges.areFixed()) {
+            surcharges.returnShares(false);
+            leaveOutClosedAccounts();
         }
         step.fee = books.rules().has(RuleChange.REFUND_HAS_CHANNELS_AMOUNT) ? order.legs.dueOnTop() : 0;
         plan.giveBack(Move.Kind.REFUND, order.legs, firstRole);
@@ -368,11 +391,14 @@ final class StepRules {
     /** Sets what a refund returns of the fees, after the dues of the sale. Returns true if they follow the sums of each payee. */
     boolean setFeeDues() {
         final boolean returnsFees = !call.has(OrderFrames.KEEP_FEES) && step.amount > 0;
-        final boolean isByPayee = returnsFees && hasSeveralCaptures() && fees.areByPayee();
+        final boolean isByPayee = returnsFees && hasChangedSale() && fees.areByPayee();
         if (isByPayee) {
             fees.refundByPayee(step.amount);
         } else if (returnsFees) {
             returnFees();
+        }
+        if (returnsFees && surcharges.areFixed()) {
+            surcharges.refund();
         }
         if (books.rules().has(RuleChange.REFUND_HEEDS_EXCESS) && !(call.has(OrderFrames.BY_CHANNEL) && refundsFirstPayer())) {
             order.legs.keepExcessOnTop(books.accounts.find(order.payers.accounts[0]));
@@ -393,13 +419,14 @@ final class StepRules {
         }
     }
 
-    private boolean hasSeveralCaptures() {
-        return books.rules().has(RuleChange.FEES_FOLLOW_SUMS) && order.countStanding(OrderEvent.Kind.CAPTURE, 0) > 1;
+    /** Returns true if the postings of the fees are no longer those of one payment. */
+    private boolean hasChangedSale() {
+        return books.rules().has(RuleChange.FEES_FOLLOW_SUMS) && (order.countStanding(OrderEvent.Kind.CAPTURE, 0) > 1 || order.undone > 0);
     }
 
     private void returnFees() {
         final long withoutFees = order.refundedWithoutFees + order.disputed + order.chargedBack;
-        if (hasSeveralCaptures()) {
+        if (hasChangedSale()) {
             fees.refund(step.amount);
         } else if (order.hasNamedParty || step.namesParty() || order.withheldByIds > 0) {
             order.legs.returnFeesOfParts(withoutFees == 0);

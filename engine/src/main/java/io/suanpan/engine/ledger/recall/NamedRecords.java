@@ -213,7 +213,9 @@ public final class NamedRecords {
         final boolean isFailure = CommandFrame.operation(buffer, call) == Operation.FAIL_REFUND.number();
         final boolean isNotice = CommandFrame.operation(buffer, call) == Operation.REFUND_ORDER.number()
             && (CommandFrame.flags(buffer, call) & OrderFrames.INCLUDES_FEES) != 0;
-        if ((isFailure || isNotice) && number + 1 < commands.count()) {
+        if (CommandFrame.operation(buffer, call) == Operation.FAIL_CANCELLATION.number()) {
+            walk.withRefund(hasOlderRecords, buffer, commands.offset(number), true);
+        } else if ((isFailure || isNotice) && number + 1 < commands.count()) {
             walk.withRefund(hasOlderRecords, buffer, commands.offset(number + 1),
                 isFailure && failsCancellations && haveSameText(buffer, commands.offset(number), commands.offset(number + 1)));
         } else {

@@ -21,8 +21,10 @@ public final class Leg {
     /** Role of the legs out of which a fee of a rule is paid; otherwise none. */
     int base;
     public long amount;
-    /** Amount that raises have added to a hold. */
+    /** Amount that raises have added to a hold, less what reversals have freed. */
     public long raised;
+    /** Part of a posting that the channel has failed or reversed. It is not in {@link #amount}. */
+    public long undone;
     /** Part of the amount that was not given back, negative after a dispute of refunded money; of a hold, what it still reserves. */
     public long left;
     /** Part of that which the current command takes. */

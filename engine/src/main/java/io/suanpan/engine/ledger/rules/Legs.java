@@ -51,6 +51,7 @@ public final class Legs {
         leg.amount = records.words[at + RecordTable.AMOUNT];
         leg.left = leg.amount - records.words[at + RecordTable.REFUNDED];
         leg.raised = 0;
+        leg.undone = 0;
         leg.isOfOrder = records.isHoldOfOrder(at);
         leg.hasExpired = false;
         leg.isNotFinal = (records.flags(at) & TransferFlags.NOT_FINAL) != 0;
@@ -86,6 +87,24 @@ public final class Legs {
         long sum = 0;
         for (int i = 0; i < count; i++) {
             sum += legs[i].role == role && legs[i].debit == debit && legs[i].credit == credit ? legs[i].amount : 0;
+        }
+        return sum;
+    }
+
+    /** Sum of the parts of the sale that an account pays, with their raises. */
+    public long amountFrom(final int payer) {
+        long sum = 0;
+        for (int i = 0; i < count; i++) {
+            sum += legs[i].role == Roles.SALE && legs[i].debit == payer ? legs[i].amount + legs[i].raised : 0;
+        }
+        return sum;
+    }
+
+    /** Sum of what is due of the legs with a role. */
+    public long due(final int role) {
+        long sum = 0;
+        for (int i = 0; i < count; i++) {
+            sum += legs[i].role == role ? legs[i].due : 0;
         }
         return sum;
     }
