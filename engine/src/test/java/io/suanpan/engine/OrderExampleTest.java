@@ -59,7 +59,7 @@ class OrderExampleTest {
         assertEquals("ok paid [-10000, 9940, 30, 30, 0]", send(pay));
         assertEquals("ok partly_refunded [-6667, 6626, 20, 21, 0]", send(OrderCall.refund("1001", "R-1").amount(3_333)));
         assertEquals("exists partly_refunded [-6667, 6626, 20, 21, 0]", send(pay));
-        assertEquals("ok disputed [0, -141, 120, 21, 0]", send(OrderCall.dispute("1001", "D-1").fee(100, 0)));
+        assertEquals("ok disputed [0, -141, 120, 21, 0]", send(OrderCall.dispute("1001", "D-1").payer(1).fee(100, 0)));
         assertEquals("exceeds_original_amount disputed [0, -141, 120, 21, 0]", send(OrderCall.refund("1001", "R-2").amount(1)));
         assertEquals("ok partly_refunded [-6667, 6526, 120, 21, 0]", send(OrderCall.winDispute("1001", "D-1")));
         assertEquals("ok paid [-6667, 6526, 120, 0, 21]", send(OrderCall.pay("1001", 4, 5, 21).scope("withdrawals")));
@@ -69,7 +69,7 @@ class OrderExampleTest {
         final OrderRecord order = engine.execute(OrderCall.read("1001").build()).order();
         assertEquals(List.of("standard", Map.of("item", "茶".repeat(90)), 60L, 9_940L, List.of(new Party(2, 10_000))),
             List.of(order.rule(), order.metadata(), order.fee(), order.net(), order.payees()));
-        assertEquals("[payment  10000, payment  10000, refund R-1 3333, dispute D-1 6667, dispute_won D-1 6667, cancellation 1001 6667]",
+        assertEquals("[payment  10000, payment  10000, refund R-1 3333, dispute D-1 6667, dispute_won D-1 6667, cancellation  6667]",
             order.timeline().stream().map(event -> event.kind().text() + ' ' + event.number() + ' ' + event.amount()).toList().toString());
     }
 

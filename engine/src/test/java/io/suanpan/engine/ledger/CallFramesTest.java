@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Frames of the calls on orders: values and back, damaged frames, older rules, and the bounds of keys. */
 class CallFramesTest {
-    private static final String UUID = "E3b0c442-98fc-4c14-9afb-f4c8996fb924";
+    private static final String UUID = "e3b0c442-98fc-4c14-9afb-f4c8996fb924";
     private static final List<Command> CALLS = Stream.of(
         OrderCall.pay("单".repeat(33), List.of(new Party(1, 70), new Party(2, 30)), List.of(new Party(3, 100))).scope("s".repeat(32))
             .authorize(Integer.MAX_VALUE).code(7).metadata(Map.of("b", "茶".repeat(97), "a", "")),

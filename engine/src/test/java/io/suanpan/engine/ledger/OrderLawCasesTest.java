@@ -43,7 +43,7 @@ class OrderLawCasesTest {
         calls.forEach(this::done);
         calls.forEach(call -> assertEquals(ResultCode.EXISTS, oracle.apply(call.attempt(2)).code()));
         upgrade();
-        done(OrderCall.failRefund("A", "R"), OrderCall.failRefund("B", "B"), OrderCall.fail("C"));
+        done(OrderCall.failRefund("A", "R"), OrderCall.failCancellation("B"), OrderCall.fail("C"));
         oracle.age();
 
         for (final OrderCall copy : calls) {
@@ -71,8 +71,8 @@ class OrderLawCasesTest {
 
     @ParameterizedTest
     @CsvSource({"0, 1100, 0, EXCEEDS_VELOCITY_AMOUNT", "276, 0, 0, EXCEEDS_CREDITS", "0, 0, 1, DEBIT_ACCOUNT_FROZEN", "275, 1125, 0, OK"})
-    void shouldJudgeWhatACaptureTakesAgainLikeANewDebit(final long spent, final long limit, final int freezes, final ResultCode code) {
-        upgrade();
+    void shouldJudgeWhatACaptureOfVersion7TakesAgain(final long spent, final long limit, final int freezes, final ResultCode code) {
+        upgrade(RulesVersion.V7);
         rule(100, 0, true, false);
         done(OrderCall.pay("IN", 1, 2, 1_100));
         apply(Command.of(Operation.DAY_CUT).bookDate(1).build());
@@ -99,8 +99,8 @@ class OrderLawCasesTest {
     }
 
     @Test
-    void shouldShowAndReturnTheFeeOnTopThatAFailureLeavesOverpaid() {
-        upgrade();
+    void shouldReturnTheFeeOnTopThatAFailureOfVersion7HasLeftOverpaid() {
+        upgrade(RulesVersion.V7);
         rule(100, 0, true, false);
         done(OrderCall.pay("A", 1, 3, 1_000).rule("card").authorize(0), OrderCall.capture("A", "1").amount(500).notFinal(),
             OrderCall.refund("A", "R").amount(500), OrderCall.capture("A", "2").notFinal(), OrderCall.failRefund("A", "R"));
@@ -108,9 +108,10 @@ class OrderLawCasesTest {
         assertEquals(List.of(-1_150L, 150L), balances(1, PLATFORM));
         assertEquals(50, oracle.apply(OrderCall.read("A")).order().timeline().get(4).fee());
 
+        upgrade();
         done(OrderCall.refund("A", "S").amount(50).byChannel().includesFees());
         assertEquals(List.of(-1_100L, 1_000L, 100L), balances(1, 3, PLATFORM));
-        done(OrderCall.capture("A", "3").amount(10).byChannel());
+        done(OrderCall.capture("A", "3").amount(10).byChannel().includesFees());
         assertEquals(List.of(-1_110L, 1_010L, 100L), balances(1, 3, PLATFORM));
     }
 
@@ -127,7 +128,7 @@ class OrderLawCasesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldLetNoRefundByIdGiveAPayerMoreThanItHasPaid(final boolean isCapturedLater) {
-        apply(Command.of(Operation.UPGRADE).id(RulesVersion.V7.number()).build()); // the last that lets a command change an order
+        upgrade(RulesVersion.V7); // the last that lets a command change an order
         done(OrderCall.pay("A", List.of(new Party(1, 1_000)), List.of(new Party(3, 500), new Party(4, 500))).authorize(0),
             OrderCall.capture("A", "3").payee(3), OrderCall.refund("A", "R").amount(400));
         final OrderCall capture = OrderCall.capture("A", "4").payee(4);
@@ -150,8 +151,8 @@ class OrderLawCasesTest {
         done(OrderCall.pay("A", 1, 3, 10_000).rule("card"), OrderCall.refund("A", "R").keepFees(), OrderCall.cancel("A"));
         upgrade();
         oracle.age();
-        done(OrderCall.failRefund("A", "A"));
-        assertEquals(ResultCode.EXISTS, oracle.apply(OrderCall.failRefund("A", "A")).code());
+        done(OrderCall.failCancellation("A"));
+        assertEquals(ResultCode.EXISTS, oracle.apply(OrderCall.failCancellation("A")).code());
         assertEquals(List.of(-300L, 0L, 300L), balances(1, 3, PLATFORM));
     }
 
@@ -185,7 +186,11 @@ class OrderLawCasesTest {
     }
 
     private void upgrade() {
-        apply(Command.of(Operation.UPGRADE).id(RulesVersion.NEWEST.number()).build());
+        upgrade(RulesVersion.NEWEST);
+    }
+
+    private void upgrade(final RulesVersion rules) {
+        apply(Command.of(Operation.UPGRADE).id(rules.number()).build());
     }
 
     private void done(final OrderCall... calls) {

@@ -436,7 +436,8 @@ final class OrderLawsTest {
         final List<Party> payers = new ArrayList<>(List.of(new Party(first + WALLET, SHARE)));
         payers.add(isCardFirst ? 0 : 1, new Party(first, 2 * SHARE));
         done(OrderCall.pay("A", payers, shares(SHARE)).rule("fees" + first).authorize(0));
-        done(OrderCall.capture("A", "ours").amount(1 + random.nextLong(2 * SHARE)).notFinal());
+        final OrderCall ours = OrderCall.capture("A", "ours").amount(1 + random.nextLong(SHARE)).notFinal();
+        done(random.nextBoolean() ? ours : ours.payer(first + WALLET));
         for (int i = 0; i < 8; i++) {
             final long amount = 1 + random.nextLong(SHARE / 2);
             final OrderCall fact = switch (random.nextInt(4)) {

@@ -207,7 +207,7 @@ final class FactRules {
         for (int i = 0; i < order.legs.count() && !call.has(OrderFrames.KEEP_FEES); i++) {
             paid += order.legs.get(i).isOnTop && !order.legs.get(i).isKept ? order.legs.get(i).amount : 0;
         }
-        final long whole = paid + (surcharges.areFixed() ? order.legs.amountFrom(order.legs.get(0).debit) : order.captured());
+        final long whole = paid + (surcharges.areFixed() ? order.legs.amountFrom(order.firstPayer()) : order.captured());
         return whole <= 0 ? 0 : Math.min(order.legs.weighOnTop(false), FeeAmounts.proportion(amount, paid, whole));
     }
 

@@ -233,6 +233,11 @@ final class Order {
         }
     }
 
+    /** Row of the account that pays the surcharges. An attempt must be made. */
+    int firstPayer() {
+        return (holds.count() > 0 ? holds : legs).get(0).debit;
+    }
+
     void notePayer(final long account) {
         hasSeveralPayers |= lastPayer != 0 && lastPayer != account;
         lastPayer = account;

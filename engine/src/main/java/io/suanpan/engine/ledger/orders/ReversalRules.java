@@ -111,7 +111,7 @@ final class ReversalRules {
             final Leg hold = order.holds.get(i);
             if (hold.role != Roles.SALE) {
                 onTop += hold.left;
-            } else if (hold.debit == order.holds.get(0).debit) {
+            } else if (hold.debit == order.firstPayer()) {
                 ofPayer += hold.left;
             }
         }
@@ -127,7 +127,7 @@ final class ReversalRules {
                 left += order.legs.get(i).left;
             }
         }
-        return Math.min(left, Surcharges.part(onTop, sale, order.legs.amountFrom(order.legs.get(0).debit)));
+        return Math.min(left, Surcharges.part(onTop, sale, order.legs.amountFrom(order.firstPayer())));
     }
 
     /** Refunds take from all captures. So what a posting lacks comes from the others between its accounts. False = they lack it too. */

@@ -64,7 +64,7 @@ final class Surcharges {
      * @param onTop what the channel has taken for them, or {@link FeePlanner#BY_RULE}
      */
     void capture(final Move.Kind kind, final boolean isByChannel, final long onTop) {
-        final int payer = order.holds.get(0).debit;
+        final int payer = order.firstPayer();
         long sale = 0;
         for (int i = 0; i < plan.count(); i++) {
             sale += plan.get(i).role == Roles.SALE && plan.get(i).debit == payer ? plan.get(i).amount : 0;
@@ -88,7 +88,7 @@ final class Surcharges {
 
     /** Sets what a refund returns of the surcharges, after the dues of the sale. The last refund gets what rounding has left. */
     void refund() {
-        final int payer = order.legs.get(0).debit;
+        final int payer = order.firstPayer();
         final long captured = order.legs.amountFrom(payer);
         long sale = 0;
         long left = 0;
@@ -155,7 +155,7 @@ final class Surcharges {
 
     /** Part of the first payer's authorization that is not captured. */
     private long uncaptured() {
-        final int payer = order.holds.get(0).debit;
+        final int payer = order.firstPayer();
         return order.holds.amountFrom(payer) - order.legs.amountFrom(payer);
     }
 
