@@ -20,10 +20,13 @@ final class Attempt {
     final boolean wasDeclined;
     /** Whether another sender has reversed the order before it arrived. */
     boolean isCancelled;
+    /** Number of the attempt whose order id is the id; 0 = the id is the lock, or was made. */
+    int ofOrder;
     /** Id that only one of two competing operations can take; null = none. */
     UUID gate;
-    /** Call on the order that moves the money, and the outcome of its last dry run; null = commands with ids move it. */
+    /** Call on the order that moves the money; null = commands with ids move it. */
     OrderCommand call;
+    /** Outcome of the last dry run of the call; null = it has had none. */
     Outcome verdict;
 
     Attempt(final UUID lock, final UUID id, final UUID previous, final boolean isMade, final boolean wasDeclined) {
@@ -32,6 +35,11 @@ final class Attempt {
         this.previous = previous;
         this.isMade = isMade;
         this.wasDeclined = wasDeclined;
+    }
+
+    /** Whether only a dry run can tell the id. A payment without a scope needs none, and ids can stand in for its call. */
+    boolean isJudged() {
+        return verdict != null;
     }
 
     /** Markers that must stand in one chain with the money, before it. */

@@ -26,7 +26,7 @@ import java.util.function.IntPredicate;
  */
 final class Attempts {
     /** After these, a cancellation leaves no tombstone. */
-    private static final int ATTEMPTS_OF_ORDER = 32;
+    static final int ATTEMPTS_OF_ORDER = 32;
     static final List<Kind> TRANSFERS = Arrays.asList(Kind.PAY, Kind.CREDIT, Kind.TAKE_FROZEN);
 
     /** Null = none. With a scope, a call has only locks. */
@@ -51,11 +51,7 @@ final class Attempts {
         return Command.reverse(DerivedIds.of("wallet marker", id.toString(), 1)).id(id).userData128(names);
     }
 
-    Attempt find(final Movement movement) {
-        return find(movement.kind, movement.rule != null || movement.shares.size() > 1);
-    }
-
-    Attempt find(final Kind kind, final boolean hasLegs) {
+    Attempt find(final Kind kind) {
         final List<UUID> first = new ArrayList<>(orderIds(kind, 1));
         first.add(kind.id(scope, number, 1));
         read(first);
@@ -76,8 +72,8 @@ final class Attempts {
         }
         final UUID cancelled = with(ids, Reason.ALREADY_REVERSED);
         final UUID previous = attempt == 1 || kind == Kind.REFUND ? null : with(orderIds(kind, attempt - 1), Reason.DECLINED);
-        final Attempt next = new Attempt(locked.lock, cancelled != null ? cancelled : ids.get(hasLegs ? ids.size() - 1 : 0), previous,
-            false, locked.wasDeclined);
+        final Attempt next = new Attempt(locked.lock, cancelled != null ? cancelled : ids.get(0), previous, false, locked.wasDeclined);
+        next.ofOrder = attempt;
         final OrderRecord order = attempt > ATTEMPTS_OF_ORDER && kind != Kind.REFUND ? accounts.orderIfAllowed(number) : null;
         next.isCancelled = cancelled != null || (order != null && order.state() == OrderState.CANCELLED);
         return next;
@@ -95,19 +91,25 @@ final class Attempts {
         return new Attempt(lock, isMade && "reverse".equals(record.kind()) ? record.userData128() : lock, null, isMade, attempt > 1);
     }
 
+    /** Whether another program has made a hold with the number. */
+    boolean hasHold() {
+        final int attempt = firstOpen(n -> record(DerivedIds.of("hold", number, n)).result() == Reason.DECLINED);
+        return record(DerivedIds.of("hold", number, attempt)).result() == Reason.OK;
+    }
+
     /** Record of an id, as this search has first seen it. */
     Transfer record(final UUID id) {
         read(Collections.singletonList(id));
         return records.get(id);
     }
 
-    /** Ids of an attempt for any sender, one for each form. Freezing moves no money out of the wallet, so it is no order. */
+    /** Ids of an attempt for any sender, that of a call first. Freezing moves no money out of the wallet, so it is no order. */
     private List<UUID> orderIds(final Kind kind, final int attempt) {
         if (scope != null) {
             return Collections.emptyList();
         }
         if (TRANSFERS.contains(kind)) {
-            return Arrays.asList(DerivedIds.of("transfer", number, attempt), DerivedIds.of("entry", number, attempt));
+            return Arrays.asList(DerivedIds.of("entry", number, attempt), DerivedIds.of("transfer", number, attempt));
         }
         return kind == Kind.REFUND ? Collections.singletonList(DerivedIds.of("refund", number, attempt)) : Collections.emptyList();
     }

@@ -78,11 +78,13 @@ final class DeferredCalls {
         final UUID marker = DerivedIds.of("wallet call", reservation.toString(), 1);
         final Transfer hold = accounts.read(Transfer.read(reservation));
         final List<Command> chain = new ArrayList<>(Collections.singleton(Attempts.marker(marker, reservation)));
-        if (hold.isOpen() || hold.legs().stream().anyMatch(Transfer::isOpen)) {
-            chain.add(WalletPostings.end(hold));
-        }
+        chain.addAll(WalletPostings.releases(hold));
         final Outcome outcome = WalletPostings.answered(accounts.read(Chain.of(chain, call)));
         if (outcome.reason() == Reason.OK || accounts.read(Transfer.read(marker)).result() == Reason.OK) {
+            return;
+        }
+        if (outcome.reason() == Reason.AMOUNT_IS_AMBIGUOUS && !call.toString().startsWith("dispute_order")) {
+            deliver(call.includesFees(false), reservation); // earlier rules have judged the row, and have read its amount so
             return;
         }
         if (outcome.reason() != Reason.EXISTS) {

@@ -37,6 +37,11 @@ final class FrozenMoney {
         return (freeze.wasDeclined && !freeze.isMade) || used.orElse(-1) == movement.amount() ? 0 : Long.MAX_VALUE;
     }
 
+    /** Whether an unfreeze has returned money of the freeze with this number. No repeat of that freeze may then report success. */
+    boolean isUnfrozen() {
+        return amount(Kind.UNFREEZE).orElse(0) > 0 && made(Kind.UNFREEZE).sequence() > made(Kind.FREEZE).sequence();
+    }
+
     /** Amount that an operation has moved with this number in this wallet. */
     private OptionalLong amount(final Kind kind) {
         for (final Movement other : pending) {
@@ -44,9 +49,13 @@ final class FrozenMoney {
                 return OptionalLong.of(other.amount());
             }
         }
-        final Transfer made = attempts.record(attempts.find(kind, false).id);
+        final Transfer made = made(kind);
         final long account = kind == Kind.FREEZE ? made.creditAccountId() : made.debitAccountId();
         return made.result() == Reason.OK && account == movement.wallet.frozenAccountId() ? OptionalLong.of(made.amount())
             : OptionalLong.empty();
+    }
+
+    private Transfer made(final Kind kind) {
+        return attempts.record(attempts.find(kind).id);
     }
 }

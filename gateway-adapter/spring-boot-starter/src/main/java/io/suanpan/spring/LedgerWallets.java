@@ -220,10 +220,10 @@ class LedgerWallets implements WalletOperations {
     Receipt move(final Movement movement) {
         return counters.count(() -> {
             if (isInBranch()) {
-                return unlessCancelled(movement, branches.join(movement, outbox));
+                return unlessUndone(movement, branches.join(movement, outbox));
             }
             GlobalTransactions.requireNone(movement);
-            return unlessCancelled(movement, isInTransaction() ? enlist(movement) : post(movement));
+            return unlessUndone(movement, isInTransaction() ? enlist(movement) : post(movement));
         });
     }
 
@@ -231,13 +231,18 @@ class LedgerWallets implements WalletOperations {
         return branches != null && branches.isActive();
     }
 
-    /** A caller would ship the order after a repeat. A delivery needs no such check: it has nothing left to do. */
-    Receipt unlessCancelled(final Movement movement, final Receipt receipt) {
-        if (receipt.isRepeat() && postings.orders.isCancelled(movement, receipt.id())) {
-            throw WalletPostings.declined(movement, Reason.ALREADY_REVERSED);
+    /** A caller would ship the order after a repeat, or let the bank pay. A delivery needs no such check: it has nothing left to do. */
+    Receipt unlessUndone(final Movement movement, final Receipt receipt) {
+        if (!receipt.isRepeat()) {
+            return receipt;
         }
-        if (receipt.isRepeat() && postings.orders.hasFailed(movement)) {
-            throw WalletPostings.declined(movement, Reason.REFUND_FAILED);
+        if (movement.kind == Kind.FREEZE && branches != null && !isInBranch() && branches.isWorkingOn(Kind.FREEZE, movement.number)) {
+            throw new OutcomeUnknownException("a global transaction is working on the money of " + movement, null);
+        }
+        final boolean isPromisedBack = movement.kind == Kind.FREEZE && outbox != null && outbox.unfreezes(movement.number);
+        final Reason lapse = isPromisedBack ? Reason.ALREADY_REVERSED : postings.orders.lapse(movement, receipt.id());
+        if (lapse != null) {
+            throw Declines.of(movement, lapse);
         }
         return receipt;
     }

@@ -152,6 +152,12 @@ final class Movement {
         return shares.stream().map(share -> new Leg(from(share), to(share), share.amount)).collect(Collectors.toList());
     }
 
+    /** Legs that an order has: those with money, or else the first. */
+    List<Leg> parts() {
+        final List<Leg> parts = legs().stream().filter(leg -> leg.amount > 0).collect(Collectors.toList());
+        return parts.isEmpty() ? legs().subList(0, 1) : parts;
+    }
+
     /** Wallet with one of the accounts of the legs. */
     Wallet owner(final long accountId) {
         return shares.stream().map(share -> share.wallet).filter(other -> other.accountId() == accountId).findFirst().orElse(wallet);

@@ -102,6 +102,9 @@ final class NumberTable {
         if (earlier != null && !earlier.movement.encode().equals(movement.encode())) {
             throw new NumberReusedException(movement);
         }
+        if (earlier != null && movement.kind == Kind.FREEZE && amount(Kind.UNFREEZE, movement) > 0) {
+            throw Declines.of(movement, Reason.ALREADY_REVERSED);
+        }
         return earlier == null ? null : earlier.id;
     }
 

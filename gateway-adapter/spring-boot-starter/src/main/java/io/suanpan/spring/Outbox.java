@@ -175,6 +175,11 @@ final class Outbox implements AutoCloseable {
         }).orElse(false);
     }
 
+    /** Whether a committed row, or one of this transaction, unfreezes a number. A read without a lock could see an old snapshot. */
+    boolean unfreezes(final String number) {
+        return table.lock(Movement.Kind.UNFREEZE.id(number, 1).toString()).filter(row -> row.movement != null).isPresent();
+    }
+
     /** The table, if the transaction of this thread can write it; otherwise null. */
     OutboxTable writable() {
         return tableFault == null && table.isBound() && !TransactionSynchronizationManager.isCurrentTransactionReadOnly() ? table : null;
@@ -450,8 +455,7 @@ final class Outbox implements AutoCloseable {
                 if (!table.isPromised(row, false) && !(status == STATUS_COMMITTED && table.isPromised(row, true))) {
                     release();
                 } else if (status == STATUS_COMMITTED) {
-                    if (reserved != null && reserved.capture != null
-                        && postings.send(reserved.capture).status() == Outcome.Status.SUCCEEDED) {
+                    if (reserved != null && reserved.ready != null && postings.deliverAtOnce(reserved.ready, row.reservation)) {
                         rows.mark(movement);
                     } else {
                         deliver(row);

@@ -56,7 +56,7 @@ final class Reservations {
         Attempt attempt = postings.prepare(movement, pending);
         while (!attempt.isMade) {
             try {
-                final boolean isJudgedFirst = movement.rule == null || attempt.call != null;
+                final boolean isJudgedFirst = movement.rule == null || attempt.isJudged();
                 return hold(movement, attempt, ids, isJudgedFirst ? postings.judge(movement, attempt) : movement.legs());
             } catch (final WalletDeclinedException e) {
                 if (!releaseDead(movement, NONE)) {
@@ -105,13 +105,13 @@ final class Reservations {
 
     /** One request judges the fees, makes the holds, and reads the balance. Only fees on top need a second try, with their hold. */
     private Reserved hold(final Movement movement, final Attempt attempt, final Supplier<UUID> ids, final List<Leg> legs) {
-        final boolean isForCapture = movement.kind != Movement.Kind.REFUND && attempt.call == null;
+        final boolean isForCapture = movement.kind != Movement.Kind.REFUND && !attempt.isJudged();
         final UUID reservation = ids.get();
         final List<Command> holds = WalletPostings.holds(movement, legs, reservation);
         holds.forEach(hold -> hold.code(isForCapture ? movement.kind.code : Movement.RESERVATION_CODE).timeoutS(timeoutS)
             .userData128(movement.mark()));
         final Batch batch = new Batch();
-        final UUID dry = movement.rule == null || attempt.call != null ? null : UUID.randomUUID();
+        final UUID dry = movement.rule == null || attempt.isJudged() ? null : UUID.randomUUID();
         if (dry != null) {
             batch.add(postings.commands(movement, attempt).get(0).id(dry).dryRun());
         }
@@ -124,13 +124,13 @@ final class Reservations {
         final boolean isStale = dry != null && outcome.reason() == Reason.EXISTS;
         final List<Leg> needed;
         try {
-            needed = dry == null || isStale ? legs : postings.priced(movement, dry, outcomes.get(0));
+            needed = dry == null || isStale ? legs : postings.priced(movement, outcomes.get(0));
         } catch (final WalletDeclinedException e) {
             postings.release(movement, reservation);
             throw e;
         }
         if (outcome.status() != Outcome.Status.SUCCEEDED) {
-            throw postings.declined(movement, reservation, outcome);
+            throw postings.declines.explain(movement, outcome);
         }
         if (isStale || needed.size() > legs.size()) {
             postings.release(movement, reservation);
@@ -140,7 +140,7 @@ final class Reservations {
         final boolean hasFreed = hasOtherHolds && movement.kind != Movement.Kind.CREDIT && releaseDead(movement, reservation);
         final WalletBalance now = hasFreed ? accounts.balance(movement.wallet) : accounts.balance(movement.wallet, shown);
         return new Reserved(new Receipt(attempt.id, false, movement.forecast(now, legs)),
-            isForCapture && !movement.isThaw() ? WalletPostings.capture(movement, attempt, reservation, legs.size()) : null);
+            isForCapture && attempt.call != null && !movement.isThaw() ? attempt : null);
     }
 
     /** Releases the open holds of a movement's number, except those of one reservation. Returns whether it has released any. */
@@ -188,12 +188,12 @@ final class Reservations {
     /** Result of a call in a transaction. */
     static final class Reserved {
         final Receipt receipt;
-        /** Chain that moves the money, and fails if the number has changed since; null = the delivery must read first. */
-        final List<Command> capture;
+        /** Attempt whose call fails if the number has changed since; null = the delivery must read first. */
+        final Attempt ready;
 
-        private Reserved(final Receipt receipt, final List<Command> capture) {
+        private Reserved(final Receipt receipt, final Attempt ready) {
             this.receipt = receipt;
-            this.capture = capture;
+            this.ready = ready;
         }
     }
 }

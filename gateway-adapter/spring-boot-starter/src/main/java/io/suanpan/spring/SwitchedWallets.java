@@ -147,7 +147,7 @@ final class SwitchedWallets extends LedgerWallets {
         final WalletMode mode = sides.notice(sides.modes.share());
         if (mode == WalletMode.DONE) {
             open(movement);
-            return unlessCancelled(movement, sides.outbox.enlist(movement));
+            return unlessUndone(movement, sides.outbox.enlist(movement));
         }
         if (movement.isLedgerPriced()) {
             throw new IllegalStateException(movement + ": only the ledger knows its amounts; name the shares until suanpan.mode is done");
@@ -185,9 +185,9 @@ final class SwitchedWallets extends LedgerWallets {
         open(movement);
         final UUID repeated = sides.numbers.repeated(movement);
         if (repeated != null) {
-            return unlessCancelled(movement, new Receipt(repeated, true, accounts.balance(movement.wallet)));
+            return unlessUndone(movement, new Receipt(repeated, true, accounts.balance(movement.wallet)));
         }
-        final Receipt receipt = unlessCancelled(movement, sides.outbox.enlist(movement));
+        final Receipt receipt = unlessUndone(movement, sides.outbox.enlist(movement));
         sides.numbers.record(movement, receipt.id());
         if (!receipt.isRepeat()) { // otherwise another program has made it, and the report lists the wallets
             changes.forEach(sides.changes::add);

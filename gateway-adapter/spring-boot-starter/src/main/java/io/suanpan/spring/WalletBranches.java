@@ -144,7 +144,7 @@ final class WalletBranches implements Coordinator.Participant {
             throw new IllegalStateException("this global transaction has another call on the number of " + movement
                 + ", or on its payment; this call moves no money. Use one global transaction for each");
         }
-        final Attempt attempt = postings.orders.attempts(movement).find(movement);
+        final Attempt attempt = postings.orders.attempts(movement).find(movement.kind);
         final Transfer hold = accounts.read(Transfer.read(turn.holder.otherId()));
         final List<Leg> legs = (hold.legs().isEmpty() ? Collections.singletonList(hold) : hold.legs()).stream()
             .map(leg -> new Leg(leg.debitAccountId(), leg.creditAccountId(), leg.amount())).collect(Collectors.toList());
@@ -188,7 +188,7 @@ final class WalletBranches implements Coordinator.Participant {
         if (turns.stream().anyMatch(turn -> turn.isGone(accounts))) { // its holds may be the cause of the decline
             return false;
         }
-        throw postings.declined(movement, hold, outcome);
+        throw postings.declines.explain(movement, outcome);
     }
 
     private void pause(final Movement movement, final long waitedNs) {
@@ -217,7 +217,7 @@ final class WalletBranches implements Coordinator.Participant {
     private void withdraw(final Movement movement, final UUID hold) {
         postings.seal(withdrawal(hold));
         release(movement, hold);
-        if (postings.orders.attempts(movement).find(movement).isMade) {
+        if (postings.orders.attempts(movement).find(movement.kind).isMade) {
             LOG.error("The database transaction of {} has rolled back, but the money has moved. Let the global transaction "
                 + "enclose the database transaction", movement);
         }
@@ -227,7 +227,7 @@ final class WalletBranches implements Coordinator.Participant {
     private void tellIfLost(final Movement movement, final UUID hold, final Transfer record) {
         if (record.result() != Reason.DECLINED && accounts.read(Transfer.read(withdrawal(hold))).result() == Reason.NOT_FOUND
             && !Turn.read(accounts, movement).get(0).isHeldFor(movement)
-            && !postings.orders.attempts(movement).find(movement).isMade) {
+            && !postings.orders.attempts(movement).find(movement.kind).isMade) {
             counters.lostConfirms.increment();
             LOG.error("{} is committed, but its hold {} is gone, so NO MONEY HAS MOVED. It has never arrived, somebody has ended it, or a "
                 + "restore has lost it. Repeat the call if your database has it as made", movement, hold);

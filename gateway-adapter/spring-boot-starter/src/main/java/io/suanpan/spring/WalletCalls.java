@@ -8,6 +8,7 @@ import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
 import io.suanpan.spring.Movement.Kind;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,9 @@ import java.util.stream.Collectors;
  */
 final class WalletCalls {
     private static final int MAX_PAYEES = 10;
+    /** Answers that no repeat of the same call can change. */
+    private static final List<Reason> INCOMPLETE = Arrays.asList(Reason.PAYER_MUST_BE_NAMED, Reason.AMOUNT_IS_AMBIGUOUS,
+        Reason.SCOPE_MUST_BE_LOWERCASE);
 
     private final Accounts accounts;
     private final WalletOrders orders;
@@ -30,13 +34,21 @@ final class WalletCalls {
         this.orders = orders;
     }
 
-    /** Call of a payment or a top-up with a scope. */
+    /** Gives the next attempt of a movement without a scope its call, if the movement can be the order of its number. */
+    Attempt withOrder(final Movement movement, final Attempt next) {
+        if (next.ofOrder > 0 && next.ofOrder <= Attempts.ATTEMPTS_OF_ORDER && movement.parts().size() <= MAX_PAYEES) {
+            next.call = payment(movement.in(Scope.NONE)).attempt(next.ofOrder);
+        }
+        return next;
+    }
+
+    /** Call of a payment, a top-up or a withdrawal. */
     OrderCommand payment(final Movement movement) {
-        final List<Leg> legs = movement.legs().stream().filter(leg -> leg.amount > 0).collect(Collectors.toList());
+        final List<Leg> legs = movement.parts();
         if (legs.size() > MAX_PAYEES) {
             throw new IllegalArgumentException("shares: must be at most " + MAX_PAYEES + " with suanpan.scope, are " + legs.size());
         }
-        final Leg first = (legs.isEmpty() ? movement.legs() : legs).get(0);
+        final Leg first = legs.get(0);
         final OrderCommand call;
         if (legs.size() > 1) {
             call = OrderCommand.pay(movement.number, movement.amount()).payer(first.from, movement.amount());
@@ -75,14 +87,11 @@ final class WalletCalls {
         }
         final boolean isWhole = legs.stream().map(leg -> leg.from).collect(Collectors.toList()).equals(new ArrayList<>(payees.keySet()))
             && legs.stream().allMatch(leg -> payees.get(leg.from) == leg.amount);
-        return isWhole ? call : inShares(call, legs, order);
+        return isWhole ? call : inShares(call, refund.parts(), order);
     }
 
-    /** A released instance, which has no scope, would not know a refund again that lacks the posting of a share of 0. */
-    private static OrderCommand inShares(final OrderCommand call, final List<Leg> legs, final OrderRecord order) {
-        final List<Leg> named = legs.stream().filter(leg -> leg.amount > 0 || order.scope() == null).collect(Collectors.toList());
-        if (named.size() > MAX_PAYEES
-            || !named.stream().allMatch(leg -> leg.amount > 0 && leg.amount <= order.payees().getOrDefault(leg.from, 0L))) {
+    private static OrderCommand inShares(final OrderCommand call, final List<Leg> named, final OrderRecord order) {
+        if (named.size() > MAX_PAYEES || !named.stream().allMatch(leg -> order.payees().containsKey(leg.from))) {
             return null;
         }
         named.forEach(leg -> call.payee(leg.from, leg.amount));
@@ -95,11 +104,14 @@ final class WalletCalls {
         if (!next.isMade && followsAnother(dry)) {
             dry = tryOut(call.attempt(dry.order().nextAttempt()), new LinkedHashMap<>());
         }
+        while (dry.reason() == Reason.ATTEMPT_REPLACED) { // only the attempt that was made answers exists
+            dry = tryOut(call.attempt(call.attemptNumber() + 1), new LinkedHashMap<>());
+        }
         final Reason reason = dry.reason();
         if (reason == Reason.EXISTS) {
             return new Attempt(next.lock, dry.id(), null, true, false);
         }
-        if (next.isMade && reason == (movement.kind == Kind.REFUND ? Reason.REFUND_FAILED : Reason.ORDER_CANCELLED)) { // undone later
+        if (next.isMade && (hasFailed(reason) || (reason == Reason.ORDER_CANCELLED && movement.kind != Kind.REFUND))) { // undone later
             return next;
         }
         if (next.isMade || isReused(reason)) {
@@ -164,16 +176,30 @@ final class WalletCalls {
         if (outcome.reason() != null && isReused(outcome.reason())) {
             throw new NumberReusedException(call);
         }
+        if (outcome.reason() == Reason.PREVIOUS_ATTEMPT_NOT_DECLINED || outcome.reason() == Reason.ATTEMPT_REPLACED) {
+            throw new NumberReusedException(call, outcome.text());
+        }
+        if (outcome.reason() == Reason.ORDER_NEEDS_IDS) {
+            throw new IllegalStateException("number: " + call.orderNumber() + " was paid by commands with ids, so the ledger refuses "
+                + call + ". Use refund, refundAll or cancelPayment");
+        }
         if (outcome.status() == Outcome.Status.NOT_APPLIED && outcome.reason() == Reason.OUT_OF_BOUNDS) {
             throw new IllegalStateException("suanpan.key: may not send " + call + ": " + outcome.text());
+        }
+        if (outcome.status() == Outcome.Status.NOT_APPLIED && INCOMPLETE.contains(outcome.reason())) {
+            throw new IllegalArgumentException(call + ": " + outcome.text());
         }
         throw new OutcomeUnknownException(outcome.text(), null);
     }
 
-    /** Whether another sender has made an attempt that has ended. A failed refund stays failed, or a late repeat would make it again. */
+    /** Whether another sender has made an attempt that has ended. Failed money stays failed, or a late repeat would move it again. */
     private static boolean followsAnother(final Outcome dry) {
-        return (dry.isReplayed() || isReused(dry.reason())) && dry.reason() != Reason.REFUND_FAILED && dry.reason() != Reason.EXISTS
+        return (dry.isReplayed() || isReused(dry.reason())) && !hasFailed(dry.reason()) && dry.reason() != Reason.EXISTS
             && dry.order() != null && dry.order().nextAttempt() > 0 && (dry.isReplayed() || dry.order().captured() == 0);
+    }
+
+    private static boolean hasFailed(final Reason reason) {
+        return reason == Reason.REFUND_FAILED || reason == Reason.CAPTURE_FAILED;
     }
 
     private static boolean isReused(final Reason reason) {

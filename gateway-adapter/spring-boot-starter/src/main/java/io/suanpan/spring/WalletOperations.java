@@ -63,7 +63,7 @@ public interface WalletOperations {
         throw new UnsupportedOperationException("refundWithFees");
     }
 
-    /** Gives back all that is left of any payment, with all its shares and fees. */
+    /** Gives back all that is left of any payment, with all its shares and fees. It is declined if an order has nothing left. */
     default Receipt refundAll(final String number, final String paymentNumber, final Wallet payer) {
         throw new UnsupportedOperationException("refundAll");
     }
@@ -74,7 +74,10 @@ public interface WalletOperations {
     /** Gives back money of a {@link #debit}, in total at most its amount. */
     Receipt refund(String number, String paymentNumber, Wallet payer, Amount amount);
 
-    /** Moves money from the balance to the frozen amount, for example while a withdrawal runs. */
+    /**
+     * Moves money from the balance to the frozen amount, for example while a withdrawal runs. After an {@link #unfreeze} with its number,
+     * it is declined as {@code already_reversed}: a second try of the withdrawal needs a new number.
+     */
     Receipt freeze(String number, Wallet wallet, Amount amount);
 
     /** Moves money from the frozen amount back to the balance. */
@@ -117,12 +120,14 @@ public interface WalletOperations {
     }
 
     /**
-     * Makes any call on an order: an authorization, a raise, a capture, a failure, a dispute or its outcome. It gets {@code suanpan.scope}
+     * Makes any call on an order: a decision, such as a capture, or a fact of the channel, such as a dispute. It gets {@code suanpan.scope}
      * and {@code suanpan.rule} unless it has its own, and comes after all committed calls on its order. You can repeat it.
      * In a database transaction it is judged at once, and made after the commit.
      *
      * @return the order after the call
      * @throws WalletDeclinedException without a wallet; see {@link WalletDeclinedException#nextAttempt()}
+     * @throws NumberReusedException if the call has other content than the first, or is neither the attempt that stands nor the next
+     * @throws IllegalArgumentException if a fact must name its payer, or say whether its amount includes the fees
      */
     default OrderRecord execute(final OrderCommand call) {
         throw new UnsupportedOperationException("execute");

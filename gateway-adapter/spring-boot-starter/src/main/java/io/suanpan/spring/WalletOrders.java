@@ -1,5 +1,6 @@
 package io.suanpan.spring;
 
+import io.suanpan.client.Command;
 import io.suanpan.client.DerivedIds;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderEvent;
@@ -83,12 +84,15 @@ final class WalletOrders {
 
     private Optional<WalletOrder> payment(final String number) {
         final Attempts attempts = new Attempts(accounts, number);
-        final Attempt attempt = attempts.find(Kind.PAY, false);
-        if (!attempt.isMade) {
-            return attempt.isCancelled ? Optional.of(new WalletOrder(attempt.id, OrderState.CANCELLED, 0, 0)) : Optional.empty();
+        final Attempt attempt = attempts.find(Kind.PAY);
+        if (!attempt.isMade && !attempt.isCancelled) {
+            return Optional.empty();
         }
         final Transfer first = attempts.record(attempt.id);
         final OrderRecord order = attempt.id.equals(attempt.lock) ? null : accounts.order(null, number);
+        if (attempt.isCancelled && (order == null || order.captured() == 0)) { // otherwise the channel has paid it afterwards
+            return Optional.of(new WalletOrder(attempt.id, OrderState.CANCELLED, 0, 0));
+        }
         if (isCrossing(first)) {
             throw new OutcomeUnknownException("pay " + number + " has just begun as a cross-shard payment", null);
         }
@@ -96,11 +100,12 @@ final class WalletOrders {
             throw new IllegalStateException("pay " + number + " has holds of another program, so the ledger has no state for it; "
                 + "use resolvePayment and refundAll");
         }
-        if (isHold(first) && order.state() == OrderState.DECLINED) { // the channel has refused another program's authorization
-            return Optional.empty();
-        }
         if (order != null && order.state() != OrderState.DECLINED) {
-            return Optional.of(new WalletOrder(attempt.id, order.state(), order.captured(), order.refunded()));
+            return Optional
+                .of(new WalletOrder(attempt.isMade ? attempt.id : order.id(), order.state(), order.captured(), order.refunded()));
+        }
+        if (isHold(first) || (order != null && order.reason() == Reason.CAPTURE_FAILED)) { // the channel has refused or reversed it
+            return Optional.empty();
         }
         final Collection<Transfer> legs = first.legs().rule() != null ? Collections.singleton(first)
             : originals(null, number, first.debitAccountId()).values();
@@ -113,7 +118,7 @@ final class WalletOrders {
             return Optional.empty();
         }
         final Attempts attempts = new Attempts(accounts, scope, number);
-        final Transfer made = attempts.record(attempts.find(Kind.REFUND, false).id);
+        final Transfer made = attempts.record(attempts.find(Kind.REFUND).id);
         final boolean isMade = made.result() == Reason.OK && made.step() == null
             && originals(scope, paymentNumber, made.creditAccountId()).values().stream().anyMatch(leg -> leg.id().equals(made.otherId()));
         if (isMade) {
@@ -122,16 +127,26 @@ final class WalletOrders {
         final OrderRecord order = accounts.order(scope, paymentNumber);
         if (order != null && order.eventsOmitted() > 0 && made.step() != null) {
             final Outcome dry = tryRefund(order, number);
-            return dry.reason().name().startsWith("EXISTS") ? Optional.of(made.id()) : Optional.empty();
+            return dry.reason().name().startsWith("EXISTS") || dry.reason() == Reason.ATTEMPT_REPLACED ? Optional.of(made.id())
+                : Optional.empty();
         }
         return refundStep(order, number).map(OrderEvent::id);
     }
 
     /** Cancels an order, and returns the legs that it has had. */
     List<Transfer> cancel(final String scope, final String number) {
-        final Attempt attempt = new Attempts(accounts, scope, number).find(scope == null ? Kind.PAY : Kind.CREDIT, false);
+        final Attempts attempts = new Attempts(accounts, scope, number);
+        final Attempt attempt = attempts.find(scope == null ? Kind.PAY : Kind.CREDIT);
         final boolean isOfOther = scope == null ? attempt.id.equals(attempt.lock) : attempt.isMade;
-        final Outcome outcome = isOfOther ? null : accounts.read(OrderCommand.cancel(number).scope(scope));
+        Outcome outcome = isOfOther ? null : accounts.read(OrderCommand.cancel(number).scope(scope));
+        if (outcome != null && outcome.reason() == Reason.ORDER_NEEDS_IDS && attempt.isMade && !isHold(attempts.record(attempt.id))
+            && !attempts.hasHold()) { // ids have paid it, and the ledger shows it as cancelled after their reversal
+            final OrderRecord paid = accounts.order(null, number);
+            if (paid != null && paid.state() == OrderState.CANCELLED) {
+                return legs(paid);
+            }
+            outcome = paid == null ? outcome : accounts.read(Command.reverse(attempt.id).id(UUID.randomUUID()).reference(number));
+        }
         if (outcome == null || outcome.reason() == Reason.ORDER_NEEDS_IDS) {
             payment(scope, number); // throws if a crossing has just taken the number
             throw new IllegalStateException("number: " + number + " is no order of a payment, for example because a top-up has it too; "
@@ -145,7 +160,7 @@ final class WalletOrders {
     List<Transfer> legs(final Movement movement) {
         final String scope = scopeOf(movement);
         final List<Transfer> legs = scope != null ? Collections.emptyList()
-            : legs(Collections.singletonList(new Attempts(accounts, movement.paymentNumber).find(Kind.PAY, false).id));
+            : legs(Collections.singletonList(new Attempts(accounts, movement.paymentNumber).find(Kind.PAY).id));
         return scope != null || legs.stream().anyMatch(WalletOrders::isHold) ? legs(accounts.order(scope, movement.paymentNumber)) : legs;
     }
 
@@ -165,23 +180,35 @@ final class WalletOrders {
             .flatMap(first -> first.legs().isEmpty() ? Stream.of(first) : first.legs().stream()).collect(Collectors.toList());
     }
 
-    /** Whether the call that a movement repeats was undone by a cancellation. */
-    boolean isCancelled(final Movement movement, final UUID made) {
-        if (!Attempts.TRANSFERS.contains(movement.kind)) {
-            return false;
+    /** Reason why the call that a movement repeats is no longer in effect; null = it is. */
+    Reason lapse(final Movement movement, final UUID made) {
+        switch (movement.kind) {
+            case UNFREEZE :
+                return null;
+            case FREEZE :
+                return new FrozenMoney(attempts(movement), movement, Collections.emptyList()).isUnfrozen() ? Reason.ALREADY_REVERSED : null;
+            case REFUND :
+                return hasFailed(movement) ? Reason.REFUND_FAILED : null;
+            default :
+                return lapseOfPayment(movement, made);
         }
+    }
+
+    private Reason lapseOfPayment(final Movement movement, final UUID made) {
         final String scope = scopeOf(movement);
         final OrderRecord order = movement.isThaw() ? accounts.orderIfAllowed(movement.number) : accounts.order(scope, movement.number);
-        if (scope != null) {
-            return order != null && order.state() == OrderState.CANCELLED;
+        if (order == null || (order.state() != OrderState.CANCELLED && order.reason() != Reason.CAPTURE_FAILED)) {
+            return null;
         }
-        return order != null && order.state() == OrderState.CANCELLED
-            && (order.eventsOmitted() > 0 ? movement.kind == Kind.PAY : order.timeline().stream().anyMatch(step -> step.id().equals(made)));
+        final Reason reason = order.state() == OrderState.CANCELLED ? Reason.ALREADY_REVERSED : Reason.CAPTURE_FAILED;
+        final boolean isItsOrder = scope != null
+            || (order.eventsOmitted() > 0 ? movement.kind == Kind.PAY : order.timeline().stream().anyMatch(step -> step.id().equals(made)));
+        return isItsOrder ? reason : null;
     }
 
     /** Whether the channel has failed the refund that a movement repeats. */
-    boolean hasFailed(final Movement movement) {
-        final OrderRecord order = movement.kind == Kind.REFUND ? accounts.order(scopeOf(movement), movement.paymentNumber) : null;
+    private boolean hasFailed(final Movement movement) {
+        final OrderRecord order = accounts.order(scopeOf(movement), movement.paymentNumber);
         if (order == null || refundStep(order, movement.number).isPresent()) {
             return false;
         }
@@ -218,15 +245,16 @@ final class WalletOrders {
         return next;
     }
 
-    /** Legs that a payer has paid with a number, in their order, by the account that has received them. */
-    Map<Long, Transfer> originals(final String scope, final String number, final long payer) {
+    /** Legs of the payment of a refund, in their order, by the account that has received them. Of several captures, the first counts. */
+    Map<Long, Transfer> originals(final Movement refund) {
+        return originals(scopeOf(refund), refund.paymentNumber, refund.wallet.accountId());
+    }
+
+    private Map<Long, Transfer> originals(final String scope, final String number, final long payer) {
         final Attempts attempts = new Attempts(accounts, number);
-        final UUID made = scope == null ? attempts.find(Kind.PAY, false).id : null;
+        final UUID made = scope == null ? attempts.find(Kind.PAY).id : null;
         final List<UUID> payments = made == null || isHold(attempts.record(made)) ? payments(accounts.order(scope, number))
             : Collections.singletonList(made);
-        if (payments.size() > 1) {
-            throw new IllegalArgumentException("paymentNumber: " + number + " was captured in parts; refund it with OrderCommand.refund");
-        }
         final Map<Long, Transfer> originals = new LinkedHashMap<>();
         for (int index = 1; !payments.isEmpty(); index++) {
             final Transfer leg = attempts.record(DerivedIds.leg(payments.get(0), index));

@@ -30,6 +30,9 @@ import java.util.stream.IntStream;
  * <p>A business number has the {@link Attempts} 1, 2, 3 and so on. An attempt is sent only when the ledger has burnt the lock of the
  * attempt before. So at most one attempt succeeds.
  *
+ * <p>A call on an order moves the money, see {@link WalletCalls}. Commands with ids move only what can be no order: frozen money within its
+ * wallet, a payment that {@code pay_order} cannot make, and the refunds of a payment that ids have paid.
+ *
  * <p>The ledger burns only the id that it declines, and only for some reasons. So this class <em>seals</em> an attempt before it
  * reports a decline: it burns the lock with a command that must fail. After that no late request can pay, whatever its legs are.
  */
@@ -40,6 +43,7 @@ final class WalletPostings {
     final Accounts accounts;
     final WalletOrders orders;
     final WalletCalls calls;
+    final Declines declines;
     private final SuanpanClient client;
 
     WalletPostings(final SuanpanClient client) {
@@ -47,6 +51,7 @@ final class WalletPostings {
         this.accounts = new Accounts(client);
         this.orders = new WalletOrders(accounts);
         this.calls = new WalletCalls(accounts, orders);
+        this.declines = new Declines(accounts, orders);
     }
 
     /** Returns an outcome that has a judgement of the ledger, and throws for all others. */
@@ -65,20 +70,25 @@ final class WalletPostings {
             if (attempt.isMade) {
                 return attempt;
             }
+            if (attempt.isJudged() && attempt.verdict.reason() != Reason.OK) {
+                return decline(movement, attempt, declines.explain(movement, attempt.verdict));
+            }
             if (attempt.call != null) {
-                if (attempt.verdict.reason() != Reason.OK) {
-                    return decline(movement, attempt, declinedCall(movement, attempt.verdict));
-                }
                 outcome = calls.send(attempt, Collections.emptyList(), false);
                 if (outcome.reason() == Reason.OK) {
                     attempt.id = outcome.id();
                     return attempt;
                 }
-                continue;
+                if (attempt.isJudged() || hasLostRace(outcome.reason()) || outcome.isReplayed()) {
+                    continue;
+                }
+                if (!isNoOrder(outcome)) {
+                    return decline(movement, attempt, declines.explain(movement, outcome));
+                }
             }
             final List<Command> commands = commands(movement, attempt);
             if (commands.isEmpty()) {
-                return decline(movement, attempt, declined(movement, Reason.ORIGINAL_NOT_FOUND));
+                return decline(movement, attempt, Declines.of(movement, Reason.ORIGINAL_NOT_FOUND));
             }
             commands.addAll(0, attempt.prefix());
             outcome = send(commands);
@@ -89,7 +99,7 @@ final class WalletPostings {
                 if (!outcome.id().equals(attempt.id)) { // the id of a later leg may be burnt, so the next attempt needs other ids
                     seal(attempt.id);
                 }
-                return decline(movement, attempt, declined(movement, attempt.id, outcome));
+                return decline(movement, attempt, declines.explain(movement, outcome));
             }
         }
         throw new OutcomeUnknownException("other requests have taken the ids of " + movement + ": " + outcome.text(), null);
@@ -102,12 +112,12 @@ final class WalletPostings {
      */
     Attempt prepare(final Movement movement, final List<Movement> pending) {
         final Attempts attempts = orders.attempts(movement);
-        final Attempt attempt = attempts.find(movement);
+        final Attempt attempt = attempts.find(movement.kind);
         if (attempt.isMade) {
             return repeat(movement, attempt);
         }
         if (attempt.isCancelled) {
-            return decline(movement, attempt, declined(movement, Reason.ALREADY_REVERSED));
+            return decline(movement, attempt, Declines.of(movement, Reason.ALREADY_REVERSED));
         }
         if (movement.kind == Kind.REFUND) {
             return prepareRefund(movement, attempt, attempts.scope);
@@ -116,71 +126,55 @@ final class WalletPostings {
             return calls.judge(movement, attempt, calls.payment(movement));
         }
         final long limit = movement.isThaw() ? new FrozenMoney(attempts, movement, pending).limit(attempt) : Long.MAX_VALUE;
-        return movement.amount() <= limit ? attempt : decline(movement, attempt,
-            new WalletDeclinedException(movement, Reason.EXCEEDS_CREDITS, movement.wallet, movement.amount(), limit));
+        if (movement.amount() > limit) {
+            return decline(movement, attempt,
+                new WalletDeclinedException(movement, Reason.EXCEEDS_CREDITS, movement.wallet, movement.amount(), limit));
+        }
+        return calls.withOrder(movement, attempt);
     }
 
     private Attempt prepareRefund(final Movement refund, final Attempt next, final String scope) {
         final OrderRecord order = accounts.order(scope, refund.paymentNumber);
-        final boolean isEmpty = order != null && refund.amount() == Movement.ALL && order.refunded() > 0
-            && order.refunded() >= order.captured(); // it succeeds without money, where refund_order would refuse it
-        final OrderCommand call = order != null && !isEmpty ? calls.refund(refund, order) : null;
+        final OrderCommand call = calls.refund(refund, order);
         final boolean isNew = !WalletOrders.refundStep(order, refund.number).isPresent();
         final Attempt byCall = call != null && isNew && !orders.isNoOrder(scope, refund.paymentNumber) ? calls.judge(refund, next, call)
             : null;
-        if (byCall != null) {
-            return byCall;
-        }
-        if (isNew && refund.amount() == Movement.ALL && order != null && order.disputed() + order.chargedBack() > 0
-            && order.refunded() + order.disputed() + order.chargedBack() >= order.captured()) { // disputes have taken all that was left
-            return decline(refund, next, new WalletDeclinedException(refund, Reason.EXCEEDS_ORIGINAL_AMOUNT, refund.wallet, 0, 0));
-        }
-        return orders.heedRefundOfOrder(refund, next, order);
+        return byCall != null ? byCall : orders.heedRefundOfOrder(refund, next, order);
     }
 
     /** Returns the money that a movement needs. Throws the declines that its holds would not show, without sealing. */
     List<Leg> judge(final Movement movement, final Attempt attempt) {
-        if (attempt.call != null) {
+        if (attempt.isJudged()) {
             final List<Leg> legs = calls.needs(movement, attempt);
             if (hasLostRace(attempt.verdict.reason())) {
                 throw new OutcomeUnknownException("another request has just made " + movement, null);
             }
             if (attempt.verdict.reason() != Reason.OK) {
-                throw declinedCall(movement, attempt.verdict);
+                throw declines.explain(movement, attempt.verdict);
             }
             return legs;
         }
+        final List<Command> commands = commands(movement, attempt);
+        if (commands.isEmpty()) {
+            throw Declines.of(movement, Reason.ORIGINAL_NOT_FOUND);
+        }
         if (movement.isLedgerPriced()) {
-            final List<Command> commands = commands(movement, attempt);
-            if (commands.isEmpty()) {
-                throw declined(movement, Reason.ORIGINAL_NOT_FOUND);
-            }
-            final UUID id = UUID.randomUUID();
-            final Outcome dry = send(Collections.singletonList(commands.get(0).id(id).dryRun()));
-            return priced(movement, id, dry);
+            return priced(movement, send(Collections.singletonList(commands.get(0).id(UUID.randomUUID()).dryRun())));
         }
         if (movement.kind == Kind.REFUND) {
-            final Map<Long, Transfer> originals = originals(movement);
-            for (final Share share : movement.shares) {
-                final Transfer original = originals.get(share.wallet.accountId());
-                if (original == null) {
-                    throw declined(movement, Reason.ORIGINAL_NOT_FOUND);
-                }
-                if (share.amount > original.amount() - original.refunded()) {
-                    throw new WalletDeclinedException(movement, Reason.EXCEEDS_ORIGINAL_AMOUNT, share.wallet, share.amount,
-                        original.amount() - original.refunded());
-                }
-            }
+            declines.excess(movement).ifPresent(decline -> {
+                throw decline;
+            });
         }
         return movement.legs();
     }
 
-    /** As {@link #judge}, from the dry run with an id of a movement whose legs only the ledger knows. Fees on top are a second leg. */
-    List<Leg> priced(final Movement movement, final UUID id, final Outcome dry) {
+    /** As {@link #judge}, from the dry run of a movement whose legs only the ledger knows. Fees on top are a second leg. */
+    List<Leg> priced(final Movement movement, final Outcome dry) {
         // A payment may lack money only because of a dead reservation. Its hold will tell.
         final boolean isLeftToHold = !movement.withFees && dry.reason() == Reason.EXCEEDS_CREDITS && dry.leg() <= 1;
         if (dry.status() != Outcome.Status.SUCCEEDED && !isLeftToHold) {
-            throw declined(movement, id, dry);
+            throw declines.explain(movement, dry);
         }
         if (movement.withFees) {
             return net(movement, dry);
@@ -204,41 +198,31 @@ final class WalletPostings {
     /** Ends a reservation and moves its money in one step, so that nobody can spend it in between. Can be repeated. */
     void deliver(final Movement movement, final UUID reservation) {
         final Attempt attempt = prepare(movement, Collections.emptyList());
-        if (!attempt.isMade) {
-            final Transfer hold = accounts.read(Transfer.read(reservation));
-            if (attempt.call != null || !hold.isOpen() || hold.code() != Movement.RESERVATION_CODE) {
-                confirm(movement, attempt, hold);
-                return;
-            }
-            final List<Command> commands = commands(movement, attempt);
-            final List<Command> chain = new ArrayList<>(Collections.singleton(end(hold)));
-            chain.addAll(attempt.prefix());
-            chain.addAll(commands);
-            if (!commands.isEmpty() && send(chain).status() == Outcome.Status.SUCCEEDED) {
-                return;
-            }
-            post(movement); // its reservation has ended, or a leg is declined. After a decline the money stays reserved
+        if (attempt.isMade) {
+            release(movement, reservation);
+        } else {
+            confirm(movement, attempt, accounts.read(Transfer.read(reservation)));
         }
-        release(movement, reservation);
     }
 
-    /**
-    * Makes a committed movement, with its hold if that is open. A decline burns ids, of which an order has few, and a committed call is
-    * repeated without end. So a dry run comes first.
-    */
+    /** The same in one request, for a call that was prepared with its reservation. Returns false if nothing has changed. */
+    boolean deliverAtOnce(final Attempt ready, final UUID reservation) {
+        final Command release = Command.release(reservation).whole().id(UUID.randomUUID());
+        return calls.send(ready, Collections.singletonList(release), false).reason() == Reason.OK;
+    }
+
+    /** Makes a committed movement, with its hold if that is open. After a decline the money stays reserved. */
     void confirm(final Movement movement, final Attempt attempt, final Transfer hold) {
-        if (attempt.call != null) {
-            confirmCall(movement, attempt, hold);
+        Outcome outcome = attempt.call == null ? null : confirmCall(attempt, hold);
+        if (outcome != null && outcome.reason() == Reason.OK) {
             return;
         }
-        final List<Command> dry = confirmation(movement, attempt, hold);
-        dry.forEach(Command::dryRun);
-        Outcome outcome = send(dry);
-        if (outcome.status() == Outcome.Status.SUCCEEDED) {
-            outcome = send(confirmation(movement, attempt, hold));
-        }
-        if (outcome.status() == Outcome.Status.SUCCEEDED) {
-            return;
+        final boolean usesIds = outcome == null || (!attempt.isJudged() && (isNoOrder(outcome) || onlyCaptureCanPay(outcome, hold)));
+        if (usesIds) {
+            outcome = confirmByIds(movement, attempt, hold);
+            if (outcome.status() == Outcome.Status.SUCCEEDED) {
+                return;
+            }
         }
         if (prepare(movement, Collections.emptyList()).isMade) { // another instance was faster
             release(movement, hold.id());
@@ -247,71 +231,45 @@ final class WalletPostings {
         if (hasLostRace(outcome.reason())) {
             throw new OutcomeUnknownException("another request has taken the ids of " + movement + ": " + outcome.text(), null);
         }
-        if (!outcome.id().equals(attempt.id) && hasBurntLeg(movement, attempt)) {
+        if (usesIds && !outcome.id().equals(attempt.id) && hasBurntLeg(movement, attempt)) {
             seal(attempt.id);
         }
-        throw declined(movement, attempt.id, outcome);
+        throw declines.explain(movement, outcome);
     }
 
-    /** The dry run tells the id for the marker. */
-    private void confirmCall(final Movement movement, final Attempt attempt, final Transfer hold) {
-        final List<Command> releases = hold.isOpen() || hold.legs().stream().anyMatch(Transfer::isOpen)
-            ? Collections.singletonList(end(hold)) : Collections.emptyList();
-        Outcome outcome = attempt.verdict.reason() == Reason.OK ? attempt.verdict : calls.send(attempt, releases, true);
-        if (outcome.reason() == Reason.OK) {
-            attempt.id = outcome.id();
-            outcome = calls.send(attempt, releases, false);
-        }
-        if (outcome.reason() == Reason.OK) {
-            return;
-        }
-        if (prepare(movement, Collections.emptyList()).isMade) { // another instance was faster
-            release(movement, hold.id());
-            return;
-        }
-        if (hasLostRace(outcome.reason())) {
-            throw new OutcomeUnknownException("another request has taken the ids of " + movement + ": " + outcome.text(), null);
-        }
-        throw declined(movement, reasonOf(movement, outcome));
-    }
-
-    /** The answer of a call names no account. So the same postings, as a dry run of commands, say which wallet is the cause. */
-    private WalletDeclinedException declinedCall(final Movement movement, final Outcome verdict) {
-        final Reason reason = reasonOf(movement, verdict);
-        final UUID id = UUID.randomUUID();
-        try {
-            final List<Command> commands = commands(movement, new Attempt(id, id, null, false, false));
-            commands.forEach(Command::dryRun);
-            final Outcome dry = commands.isEmpty() ? null : send(commands);
-            if (dry != null && dry.reason() == reason) {
-                return declined(movement, id, dry);
+    /** The marker needs the id of the call. If the reservation has failed its last dry run, another one tells it. */
+    private Outcome confirmCall(final Attempt attempt, final Transfer hold) {
+        if (attempt.isJudged() && attempt.verdict.reason() != Reason.OK) {
+            final Outcome dry = calls.send(attempt, releases(hold), true);
+            if (dry.reason() != Reason.OK) {
+                return dry;
             }
-        } catch (final IllegalArgumentException e) {
-            // No command can refund an order with several captures. The call's own figures follow.
+            attempt.id = dry.id();
         }
-        return new WalletDeclinedException(movement, reason, movement.wallet, Math.max(0, movement.amount()), available(verdict));
+        return calls.send(attempt, releases(hold), false);
     }
 
-    /** A cancelled payment has the same reasons with and without a scope. */
-    private static Reason reasonOf(final Movement movement, final Outcome outcome) {
-        if (outcome.reason() != Reason.ORDER_CANCELLED) {
-            return outcome.reason();
-        }
-        return movement.kind == Kind.REFUND ? Reason.EXCEEDS_ORIGINAL_AMOUNT : Reason.ALREADY_REVERSED;
+    /** A decline burns ids, of which an order has few, and a committed call is repeated without end. So a dry run comes first. */
+    private Outcome confirmByIds(final Movement movement, final Attempt attempt, final Transfer hold) {
+        final List<Command> dry = confirmation(movement, attempt, hold);
+        dry.forEach(Command::dryRun);
+        final Outcome outcome = send(dry);
+        return outcome.status() == Outcome.Status.SUCCEEDED ? send(confirmation(movement, attempt, hold)) : outcome;
     }
 
-    /** Chain that captures a number of holds as the payment of their order. A fee on top is paid from what its hold has freed. */
-    static List<Command> capture(final Movement movement, final Attempt attempt, final UUID hold, final int holds) {
-        final List<Command> chain = attempt.prefix();
-        if (movement.rule != null && holds > 1) {
-            chain.add(Command.release(DerivedIds.leg(hold, 2)).id(UUID.randomUUID()));
-        }
-        final Command capture = Command.capture(hold).id(attempt.id).reference(movement.number);
-        if (attempt.previous != null) {
-            capture.previousId(attempt.previous);
-        }
-        chain.add(movement.rule != null ? capture.rule(movement.rule) : movement.shares.size() > 1 ? capture.whole() : capture);
-        return chain;
+    /** Whether the ledger leaves the number of a payment to ids, or the key may make no order without a scope or a rule. */
+    private static boolean isNoOrder(final Outcome call) {
+        return call.reason() == Reason.ORDER_NEEDS_IDS || call.reason() == Reason.OUT_OF_BOUNDS;
+    }
+
+    /** A freeze or a limit that came after the reservation declines an order, but no capture. The commit has promised the money. */
+    private static boolean onlyCaptureCanPay(final Outcome call, final Transfer hold) {
+        return isForCapture(hold) && call.status() == Outcome.Status.DECLINED && !hasLostRace(call.reason()) && !call.isReplayed();
+    }
+
+    /** A capture has the code of its hold. */
+    private static boolean isForCapture(final Transfer hold) {
+        return hold.isOpen() && hold.code() != Movement.RESERVATION_CODE;
     }
 
     /** Ends a reservation, also one that has ended before or has not arrived yet. */
@@ -326,11 +284,12 @@ final class WalletPostings {
 
     /** Finds the id of a payment that was made, or else seals its current attempt. */
     Optional<UUID> resolvePayment(final String scope, final String number) {
-        Attempt attempt = new Attempts(accounts, scope, number).find(Kind.PAY, false);
+        Attempt attempt = new Attempts(accounts, scope, number).find(Kind.PAY);
         if (!attempt.isMade && !seal(attempt.lock)) {
-            attempt = new Attempts(accounts, scope, number).find(Kind.PAY, false);
+            attempt = new Attempts(accounts, scope, number).find(Kind.PAY);
         }
-        if (scope == null && (!attempt.isMade || WalletOrders.isCrossing(accounts.read(Transfer.read(attempt.id))))) {
+        if (scope == null && !attempt.isCancelled
+            && (!attempt.isMade || WalletOrders.isCrossing(accounts.read(Transfer.read(attempt.id))))) {
             return attempt.isMade ? Optional.of(attempt.id) : Optional.empty();
         }
         final Optional<WalletOrder> order = orders.payment(scope, number);
@@ -343,7 +302,7 @@ final class WalletPostings {
     /** Seals an attempt and throws its decline. Returns a repeat if it is too late, also because of a sender that takes no lock. */
     Attempt decline(final Movement movement, final Attempt attempt, final WalletDeclinedException decline) {
         final boolean isSealed = seal(attempt.lock);
-        final Attempt now = orders.attempts(movement).find(movement);
+        final Attempt now = orders.attempts(movement).find(movement.kind);
         if (isSealed && !now.isMade) {
             throw decline;
         }
@@ -365,8 +324,8 @@ final class WalletPostings {
             return calls.judge(movement, attempt, call);
         }
         if (!(movement.kind == Kind.REFUND ? isSameRefund(movement, attempt) : isSameTransfer(movement, attempt))) {
-            throw orders.isCancelled(movement, attempt.id) ? declined(movement, Reason.ALREADY_REVERSED)
-                : new NumberReusedException(movement);
+            final Reason lapse = Attempts.TRANSFERS.contains(movement.kind) ? orders.lapse(movement, attempt.id) : null;
+            throw lapse != null ? Declines.of(movement, lapse) : new NumberReusedException(movement);
         }
         return attempt;
     }
@@ -375,7 +334,7 @@ final class WalletPostings {
     List<Command> commands(final Movement movement, final Attempt attempt) {
         final List<Command> commands = new ArrayList<>();
         if (movement.kind == Kind.REFUND) {
-            commands.addAll(refunds(movement));
+            commands.addAll(refunds(movement, attempt.id));
         } else {
             for (final Leg leg : movement.legs()) {
                 final Command command = posting(movement.rule == null ? Command.transfer() : Command.pay(movement.rule), movement, leg);
@@ -388,32 +347,14 @@ final class WalletPostings {
         return commands;
     }
 
-    /** Describes the decline of the commands or holds of a movement, whose first has an id. */
-    WalletDeclinedException declined(final Movement movement, final UUID first, final Outcome outcome) {
-        if (movement.isLedgerPriced()) {
-            return declinedWithFees(movement, first, outcome);
-        }
-        final List<Leg> legs = movement.legs();
-        final int index = IntStream.range(0, legs.size()).filter(i -> DerivedIds.leg(first, i + 1).equals(outcome.id())).findFirst()
-            .orElse(0);
-        final Leg leg = legs.get(index);
-        final Wallet wallet = movement.owner(isOfReceiver(outcome.reason()) ? leg.to : leg.from);
-        final boolean isSum = outcome.reason() == Reason.EXCEEDS_CREDITS || outcome.reason() == Reason.EXCEEDS_VELOCITY_AMOUNT;
-        if (!isSum) {
-            return new WalletDeclinedException(movement, outcome.reason(), wallet, leg.amount, available(outcome));
-        }
-        // The ledger names what the legs before this one have left.
-        return new WalletDeclinedException(movement, outcome.reason(), wallet, Movement.taken(legs, leg.from),
-            outcome.available() + Movement.taken(legs.subList(0, index), leg.from));
-    }
-
     Outcome send(final List<Command> chain) {
         return answered(client.execute(Chain.of(chain)));
     }
 
     /** Whether another request has taken or burnt an id since the search. */
     static boolean hasLostRace(final Reason reason) {
-        return reason.name().startsWith("EXISTS") || reason == Reason.HOLD_NOT_FOUND || reason == Reason.PREVIOUS_ATTEMPT_NOT_DECLINED;
+        return reason.name().startsWith("EXISTS") || reason == Reason.HOLD_NOT_FOUND || reason == Reason.PREVIOUS_ATTEMPT_NOT_DECLINED
+            || reason == Reason.ATTEMPT_REPLACED;
     }
 
     /** Burns an id. Returns false if it is too late: a command has it. */
@@ -429,18 +370,20 @@ final class WalletPostings {
 
     /** Lets the ledger compare. This cannot move money: the first id exists. */
     private boolean isSameRefund(final Movement movement, final Attempt attempt) {
+        if (movement.amount() == 0) {
+            return accounts.read(Transfer.read(attempt.id)).amount() == 0;
+        }
         final List<Command> commands = commands(movement, attempt);
         return !commands.isEmpty() && send(commands).status() == Outcome.Status.SUCCEEDED;
     }
 
     /** Compares only accounts, amounts and rule, because another sender may have used another command or code. */
     private boolean isSameTransfer(final Movement movement, final Attempt attempt) {
-        final List<Leg> legs = movement.legs();
-        final List<Transfer> made = accounts.read(Transfer.readAll(
-            IntStream.rangeClosed(1, legs.size() + 1).mapToObj(leg -> DerivedIds.leg(attempt.id, leg)).collect(Collectors.toList())));
+        final List<Transfer> made = legs(attempt, movement.shares.size() + 1);
         if (WalletOrders.isHold(made.get(0))) {
             return orders.isCaptured(movement);
         }
+        final List<Leg> legs = made.get(0).step() == null ? movement.legs() : movement.parts();
         for (int i = 0; i < legs.size(); i++) {
             final Transfer record = made.get(i);
             if (record.result() != Reason.OK || "hold".equals(record.kind()) || record.amount() != legs.get(i).amount
@@ -452,6 +395,12 @@ final class WalletPostings {
             && (movement.rule != null || made.get(legs.size()).result() != Reason.OK);
     }
 
+    private List<Transfer> legs(final Attempt attempt, final int count) {
+        return accounts.read(
+            Transfer
+                .readAll(IntStream.rangeClosed(1, count).mapToObj(leg -> DerivedIds.leg(attempt.id, leg)).collect(Collectors.toList())));
+    }
+
     private static Legs whole(final Legs legs) {
         if (legs.areOmitted()) {
             throw new OutcomeUnknownException("the node has no room for the legs in its answer", null);
@@ -459,8 +408,11 @@ final class WalletPostings {
         return legs;
     }
 
-    private List<Command> refunds(final Movement refund) {
-        final Map<Long, Transfer> originals = originals(refund);
+    private List<Command> refunds(final Movement refund, final UUID id) {
+        final Map<Long, Transfer> originals = orders.originals(refund);
+        if (refund.amount() == 0 && originals.values().stream().anyMatch(leg -> leg.step() != null)) { // an order has no step of 0
+            return Collections.singletonList(Attempts.marker(id, id));
+        }
         final List<Command> commands = new ArrayList<>();
         if (refund.withFees && !originals.isEmpty()) {
             final Command command = Command.refund(originals.values().iterator().next().id()).proportionalFees();
@@ -480,15 +432,11 @@ final class WalletPostings {
         return commands;
     }
 
-    private Map<Long, Transfer> originals(final Movement refund) {
-        return orders.originals(orders.scopeOf(refund), refund.paymentNumber, refund.wallet.accountId());
-    }
-
     /** What each account loses in a refund with fees. The merchant gets its fees back first, so it needs only the rest. */
     private List<Leg> net(final Movement refund, final Outcome dry) {
         final long payer = refund.wallet.accountId();
         if (whole(dry.legs()).isEmpty()) {
-            return Collections.singletonList(new Leg(originals(refund).keySet().iterator().next(), payer, dry.amount()));
+            return Collections.singletonList(new Leg(orders.originals(refund).keySet().iterator().next(), payer, dry.amount()));
         }
         final Map<Long, Long> losses = new LinkedHashMap<>();
         for (final Transfer leg : dry.legs()) {
@@ -500,7 +448,7 @@ final class WalletPostings {
             .collect(Collectors.toList());
     }
 
-    private static Command posting(final Command command, final Movement movement, final Leg leg) {
+    static Command posting(final Command command, final Movement movement, final Leg leg) {
         return command.debitAccountId(leg.from).creditAccountId(leg.to).amount(leg.amount)
             .ledger(movement.wallet.currency().getNumericCode()).reference(movement.number);
     }
@@ -508,6 +456,12 @@ final class WalletPostings {
     /** Frees all holds of a reservation. Support would take a reversal for a failure, but only that works after the first has ended. */
     static Command end(final Transfer hold) {
         return (hold.isOpen() ? Command.release(hold.id()).whole() : Command.reverse(hold.id())).id(UUID.randomUUID());
+    }
+
+    /** The same, if any of them is open. */
+    static List<Command> releases(final Transfer hold) {
+        return hold.isOpen() || hold.legs().stream().anyMatch(Transfer::isOpen) ? Collections.singletonList(end(hold))
+            : Collections.emptyList();
     }
 
     /** A refund with fees has one share, whose reversal ends all holds. */
@@ -519,56 +473,31 @@ final class WalletPostings {
         return reversals;
     }
 
-    static WalletDeclinedException declined(final Movement movement, final Reason reason) {
-        return new WalletDeclinedException(movement, reason, movement.wallet, Math.max(0, movement.amount()),
-            WalletDeclinedException.NO_FIGURE);
-    }
-
-    private WalletDeclinedException declinedWithFees(final Movement movement, final UUID first, final Outcome outcome) {
-        final int leg = first.equals(outcome.id()) ? Math.max(1, outcome.leg()) : 1;
-        final boolean isOnTop = !movement.withFees && outcome.reason() == Reason.EXCEEDS_CREDITS;
-        Wallet wallet = isOnTop || (isOfReceiver(outcome.reason()) == movement.withFees && leg == 1) ? movement.wallet
-            : movement.shares.get(0).wallet;
-        if (movement.withFees && !wallet.equals(movement.wallet)) {
-            final Attempts attempts = new Attempts(accounts, orders.scopeOf(movement), movement.paymentNumber);
-            final UUID payment = attempts.find(Kind.PAY, false).id;
-            final Transfer named = attempts.record(DerivedIds.leg(payment, leg));
-            final Transfer paid = named.result() == Reason.OK ? named : attempts.record(payment); // a lone leg has its place in the chain
-            wallet = accounts.wallet(paid.creditAccountId(), movement.wallet.currency()).orElse(movement.wallet);
-        }
-        final long available = available(outcome);
-        return new WalletDeclinedException(movement, outcome.reason(), wallet,
-            available == WalletDeclinedException.NO_FIGURE ? Math.max(0, movement.amount()) : outcome.amount(), available);
-    }
-
-    private static boolean isOfReceiver(final Reason reason) {
-        return reason.name().startsWith("CREDIT_ACCOUNT") || reason == Reason.EXCEEDS_DEBITS;
-    }
-
-    private static long available(final Outcome outcome) {
-        return outcome.reason().name().startsWith("EXCEEDS") ? outcome.available() : WalletDeclinedException.NO_FIGURE;
-    }
-
     /** Whether the next attempt needs other ids, although that of the first leg is free. */
     private boolean hasBurntLeg(final Movement movement, final Attempt attempt) {
-        return accounts.read(Transfer.readAll(IntStream.rangeClosed(1, movement.shares.size())
-            .mapToObj(leg -> DerivedIds.leg(attempt.id, leg)).collect(Collectors.toList())))
-            .stream().anyMatch(leg -> leg.result() == Reason.DECLINED);
+        return legs(attempt, movement.shares.size()).stream().anyMatch(leg -> leg.result() == Reason.DECLINED);
     }
 
-    /** Only a {@code refund} counts against its payment, so it cannot be a capture. */
+    /** Chain that moves the money of a reservation by ids. */
     private List<Command> confirmation(final Movement movement, final Attempt attempt, final Transfer hold) {
-        if (hold.isOpen() && movement.kind != Kind.REFUND) {
-            return capture(movement, attempt, hold.id(), whole(hold.legs()).size());
+        final List<Command> chain = attempt.prefix();
+        if (!isForCapture(hold)) {
+            final List<Command> commands = commands(movement, attempt);
+            if (commands.isEmpty()) {
+                throw Declines.of(movement, Reason.ORIGINAL_NOT_FOUND);
+            }
+            chain.addAll(releases(hold));
+            chain.addAll(commands);
+            return chain;
         }
-        final List<Command> chain = commands(movement, attempt);
-        if (chain.isEmpty()) {
-            throw declined(movement, Reason.ORIGINAL_NOT_FOUND);
+        if (movement.rule != null && whole(hold.legs()).size() > 1) { // a fee on top is paid from what its hold has freed
+            chain.add(Command.release(DerivedIds.leg(hold.id(), 2)).id(UUID.randomUUID()));
         }
-        if (hold.isOpen() || hold.legs().stream().anyMatch(Transfer::isOpen)) {
-            chain.add(0, end(hold));
+        final Command capture = Command.capture(hold.id()).id(attempt.id).reference(movement.number);
+        if (attempt.previous != null) {
+            capture.previousId(attempt.previous);
         }
-        chain.addAll(0, attempt.prefix());
+        chain.add(movement.rule != null ? capture.rule(movement.rule) : movement.shares.size() > 1 ? capture.whole() : capture);
         return chain;
     }
 }

@@ -2,6 +2,7 @@ package io.suanpan.spring;
 
 import io.suanpan.client.Account;
 import io.suanpan.client.DerivedIds;
+import io.suanpan.client.OrderEvent;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import java.time.Instant;
@@ -10,6 +11,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -20,6 +22,8 @@ public final class WalletStatement {
     /** A call in a transaction leaves a hold, a release and a transfer. */
     private static final int ROWS_PER_LINE = 3;
     private static final int MAX_LEGS = 254;
+    /** Roles that the protocol gives to a fee, its return, the failure of that, and the fee of a dispute. */
+    private static final List<Integer> FEE_ROLES = Arrays.asList(5, 6, 7, 8);
 
     private final List<Line> lines = new ArrayList<>();
     private final List<StatementRow> rows = new ArrayList<>();
@@ -68,6 +72,11 @@ public final class WalletStatement {
             && !"hold".equals(row.reversed());
     }
 
+    /** A fee that a step charges or returns against its own direction, such as that of a dispute, is no share. */
+    private static boolean isReturn(final StatementRow row) {
+        return "refund".equals(row.kind()) || "reverse".equals(row.kind());
+    }
+
     /** Posting by its place, newest first; null = there are not so many. */
     private StatementRow row(final Accounts accounts, final int index) {
         while (index >= rows.size() && request != null) {
@@ -86,7 +95,8 @@ public final class WalletStatement {
         for (int more = 1; more < MAX_LEGS; more++) {
             final StatementRow older = row(accounts, index + more);
             if (older == null || older.id().getMostSignificantBits() >>> Short.SIZE != newest.id().getMostSignificantBits() >>> Short.SIZE
-                || (older.debitAccountId() != newest.debitAccountId() && older.creditAccountId() != newest.creditAccountId())) {
+                || (older.debitAccountId() != newest.debitAccountId() && older.creditAccountId() != newest.creditAccountId())
+                || older.step() != newest.step() || isReturn(older) != isReturn(newest)) {
                 break;
             }
             if (DerivedIds.leg(older.id(), more + 1).equals(newest.id()) || DerivedIds.leg(newest.id(), more + 1).equals(older.id())) {
@@ -148,11 +158,22 @@ public final class WalletStatement {
             return row.reference();
         }
 
-        /** {@code credit}, {@code pay} (also for a debit), {@code refund}, {@code freeze}, {@code unfreeze}, or the ledger's name. */
+        /**
+         * Name of the call: {@code credit}, {@code pay} (also for a debit or a capture), {@code refund}, {@code freeze} or
+         * {@code unfreeze}. Any other step of an order has its own, such as {@code dispute} or {@code refund_failed}. A fee or its return
+         * is {@code fee}, and any other command has the ledger's name.
+         */
         public String operation() {
+            if (FEE_ROLES.contains(row.role())) {
+                return "fee";
+            }
+            final OrderEvent.Kind step = row.step();
+            if (step != null && step != OrderEvent.Kind.PAYMENT && step != OrderEvent.Kind.CAPTURE) {
+                return step.name().toLowerCase(Locale.ROOT);
+            }
             return Stream.of(Movement.Kind.values())
                 .filter(kind -> kind.code == row.code() && Arrays.asList("transfer", "pay", "capture").contains(row.kind()))
-                .map(kind -> kind.text).findFirst().orElse(row.kind());
+                .map(kind -> kind.text).findFirst().orElse(step != null ? Movement.Kind.PAY.text : row.kind());
         }
 
         /** Change of the balance: negative if money has left it. */

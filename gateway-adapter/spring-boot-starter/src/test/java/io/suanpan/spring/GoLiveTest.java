@@ -119,6 +119,7 @@ class GoLiveTest extends GoLiveFixture {
         jdbc.update("UPDATE wallet SET balance = 50 WHERE id = 2");
         app.wallets().freeze("W", shop, Amount.minor(50));
         app.wallets().unfreeze("W", shop, Amount.minor(50));
+        assertDeclined(Reason.ALREADY_REVERSED, () -> app.wallets().freeze("W", shop, Amount.minor(50)));
         jdbc.update("UPDATE wallet SET balance = 0 WHERE id = 2");
         jdbc.update("UPDATE wallet SET frozen = 3, balance = 1 WHERE id = 3");
         assertTrue(refusal("ledger").contains("differences: 1, stuck calls: 2"));

@@ -437,6 +437,28 @@ class OutboxTest extends WalletFixture {
     }
 
     @Test
+    void shouldGiveNoReceiptForAFreezeThatIsUnfrozen() {
+        final Runnable freeze = () -> wallets.freeze("W", user, Amount.minor(30));
+        final Runnable unfreeze = () -> wallets.unfreeze("W", user, Amount.minor(10));
+        commit(freeze);
+        rollBack(transaction, () -> {
+            unfreeze.run();
+            assertDeclined(Reason.ALREADY_REVERSED, freeze::run);
+        });
+        commit(freeze);
+        commitAndCrash(unfreeze);
+        for (int delivered = 0; delivered < 2; delivered++) {
+            assertDeclined(Reason.ALREADY_REVERSED, freeze::run);
+            assertDeclined(Reason.ALREADY_REVERSED, () -> commit(freeze));
+            sweep();
+        }
+        commit(() -> wallets.freeze("W-2", user, Amount.minor(10)));
+        commit(unfreeze); // a late copy
+        assertEquals(30, wallets.balance(user).frozen());
+        assertMoney(70, 0);
+    }
+
+    @Test
     void shouldDeliverARowWhoseTextIsNotEncoded() {
         pay("订单", 60);
         commitAndCrash(() -> wallets.refund("退款", "订单", user, share(shop, 10)));

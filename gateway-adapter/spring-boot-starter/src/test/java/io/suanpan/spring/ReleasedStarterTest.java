@@ -174,6 +174,16 @@ class ReleasedStarterTest {
                 before.accept("repeat");
             }
             assertEquals(893, wallets.balance(payer).available());
+            assertTrue(wallets.takeFrozen("W", payer, Amount.minor(5)).isRepeat());
+            wallets.takeFrozen("other", payer, Amount.minor(2));
+            assertEquals(0, wallets.unfreeze("other", payer, Amount.minor(3)).frozen());
+            WalletFixture.assertDeclined(Reason.ALREADY_REVERSED, () -> wallets.freeze("other", payer, Amount.minor(5)));
+            if (release.equals(Release.last())) {
+                wallets.pay("new order", payer, WalletFixture.share(wallets.open("商店", Wallet.MERCHANT, "CNY"), 10));
+                before.accept("refund an order");
+                wallets.cancelPayment("second try");
+                assertEquals(993, wallets.balance(payer).available());
+            }
         }
     }
 
@@ -259,6 +269,10 @@ class ReleasedStarterTest {
             } else if ("repeat".equals(number)) {
                 assertTrue(wallets.refund("by order", "second try", user, Share.of(shop, Amount.minor(2))).isRepeat());
                 assertTrue(wallets.refundAll("all by order", "old row", user).isRepeat());
+            } else if ("refund an order".equals(number)) {
+                assertTrue(wallets.pay("new order", user, Share.of(shop, Amount.minor(10))).isRepeat());
+                assertTrue(wallets.takeFrozen("other", user, Amount.minor(2)).isRepeat());
+                wallets.refund("of new order", "new order", user, Share.of(shop, Amount.minor(10)));
             } else if ("history".equals(number)) {
                 assertThrows(WalletDeclinedException.class, () -> wallets.pay("second try", user, Share.of(shop, Amount.minor(100))));
                 wallets.credit("top-up", user, Amount.minor(1_000));

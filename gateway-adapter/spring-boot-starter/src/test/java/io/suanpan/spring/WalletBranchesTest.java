@@ -11,6 +11,7 @@ import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Coordinator;
 import io.suanpan.client.Fee;
+import io.suanpan.client.OrderEvent;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
@@ -224,6 +225,18 @@ class WalletBranchesTest extends WalletFixture implements Coordinator {
     }
 
     @Test
+    void shouldGiveNoReceiptForAFreezeThatABranchUnfreezes() {
+        final Runnable freeze = () -> wallets.freeze("W", user, Amount.minor(10));
+        run("A", freeze);
+        tryOnly("B", () -> wallets.unfreeze("W", user, Amount.minor(10)));
+        assertThrows(OutcomeUnknownException.class, freeze::run);
+        assertThrows(OutcomeUnknownException.class, () -> tryOnly("C", freeze));
+        commit("B");
+        assertDeclined(Reason.ALREADY_REVERSED, () -> tryOnly("C", freeze));
+        assertMoney(100, 0);
+    }
+
+    @Test
     void shouldMoveNothingForADeclineThatTheApplicationCommits() {
         tryOnly("A", () -> assertDeclined(Reason.EXCEEDS_CREDITS, () -> wallets.pay("1", user, share(shop, 90), share(fees, 20))));
         wallets.credit("more", user, Amount.minor(10));
@@ -236,7 +249,7 @@ class WalletBranchesTest extends WalletFixture implements Coordinator {
     @Test
     void shouldPayOnceWithSendersOutsideGlobalTransactions() {
         run("A", () -> pay("later", 10));
-        assertEquals(Reason.EXISTS, send("later", 1, 10).reason());
+        assertEquals(Reason.BELONGS_TO_ORDER, send("later", 1, 10).reason());
         tryOnly("B", () -> pay("between", 10));
         assertEquals(Reason.OK, send("between", 1, 10).reason());
         commit("B");
@@ -245,7 +258,7 @@ class WalletBranchesTest extends WalletFixture implements Coordinator {
         assertEquals(Reason.OK, send("undone", 1, 10).reason());
         assertEquals(Reason.EXCEEDS_CREDITS, send("declined", 1, 1_000).reason());
         run("D", () -> pay("declined", 10));
-        assertEquals(Reason.EXISTS, send("declined", 2, 10).reason());
+        assertEquals(Reason.BELONGS_TO_ORDER, send("declined", 2, 10).reason());
         assertMoney(60, 40);
     }
 
@@ -360,6 +373,7 @@ class WalletBranchesTest extends WalletFixture implements Coordinator {
         assertThrows(OutcomeUnknownException.class, () -> wallets.cancelPayment("1"));
         commit("A");
         assertMoney(0, 95);
+        assertEquals(OrderEvent.Kind.PAYMENT, ledger.client().execute(Transfer.read(wallets.resolvePayment("1").orElseThrow())).step());
         wallets.cancelPayment("1");
         run("B", () -> assertDeclined(Reason.ALREADY_REVERSED, () -> wallets.payByRule("1", user, shop, Amount.minor(95), "top")));
         assertMoney(100, 0);

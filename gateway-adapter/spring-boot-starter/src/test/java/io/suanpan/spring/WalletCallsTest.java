@@ -15,7 +15,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -70,6 +73,46 @@ class WalletCallsTest extends WalletFixture {
         assertDeclined(Reason.REFUND_FAILED, () -> wallets.refundWithFees("R", "A", user, Amount.minor(40)));
         assertEquals(Optional.empty(), wallets.findRefund("R", "A"));
         assertMoney(50, 40);
+
+        wallets.execute(OrderCommand.refund("A", "R").amount(40).attempt(2));
+        assertTrue(wallets.refundWithFees("R", "A", user, Amount.minor(40)).isRepeat());
+        assertMoney(90, 4);
+    }
+
+    @ParameterizedTest
+    @NullSource
+    @ValueSource(strings = "店")
+    void shouldGiveNoReceiptForAPaymentThatTheChannelHasReversed(final String scope) {
+        use(scope);
+        pay("A", 10);
+        commit(() -> wallets.execute(OrderCommand.reverse("A", "part").amount(4)));
+        assertTrue(pay("A", 10).isRepeat());
+        assertEquals(6, wallets.findPayment("A").orElseThrow().paid());
+        commit(() -> wallets.execute(OrderCommand.reverse("A", "rest")));
+        assertDeclined(Reason.CAPTURE_FAILED, () -> pay("A", 10));
+        assertDeclined(Reason.CAPTURE_FAILED, () -> commit(() -> pay("A", 10)));
+        outbox.sweep();
+        assertEquals(List.of(Optional.empty(), Optional.empty()), List.of(wallets.findPayment("A"), wallets.resolvePayment("A")));
+        assertMoney(100, 0);
+    }
+
+    @Test
+    void shouldRefuseACallWithTwoMeanings() {
+        use("a");
+        ledger.client().execute(Command.setRule("top", Fee.to(fees.accountId(), 2).ratePpm(100_000).onTop()));
+        final Supplier<OrderCommand> sale = () -> OrderCommand.pay("A", 50).payer(user.accountId(), 40)
+            .payer(user.outside().accountId(), 10).payee(shop.accountId(), 50).rule("top");
+        wallets.execute(sale.get());
+        assertThrows(NumberReusedException.class, () -> commit(() -> wallets.execute(sale.get().attempt(2))));
+        final Supplier<OrderCommand> back = () -> OrderCommand.refund("A", "R").amount(8).byChannel();
+        assertThrows(IllegalArgumentException.class, () -> wallets.execute(back.get().includesFees(false)));
+        assertThrows(IllegalArgumentException.class, () -> commit(() -> wallets.execute(back.get().payer(user.accountId()))));
+        assertMoney(55, 50);
+        // Earlier rules have let such a row pass.
+        new JdbcTemplate(pool).update("INSERT INTO suanpan_outbox (id, reservation, due_ms, movement) VALUES ('old', ?, 0, ?)",
+            UUID.randomUUID().toString(), DeferredCalls.encode(back.get().payer(user.accountId()).scope("a")));
+        outbox.sweep();
+        assertMoney(64, 42);
     }
 
     @ParameterizedTest
@@ -192,7 +235,7 @@ class WalletCallsTest extends WalletFixture {
         commit(() -> wallets.execute(OrderCommand.capture("房", "C")));
         assertMoney(0, 90);
         ledger.client().execute(OrderCommand.cancel("房").scope("店"));
-        commit(() -> wallets.execute(OrderCommand.failRefund("房", "房"))); // delivers the row of the capture again
+        commit(() -> wallets.execute(OrderCommand.failCancellation("房"))); // delivers the row of the capture again
         commit(() -> {
             wallets.execute(OrderCommand.cancel("房").attempt(2));
             ledger.assertAvailable(shop.accountId(), 0);

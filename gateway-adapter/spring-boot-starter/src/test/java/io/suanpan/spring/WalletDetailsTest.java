@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.zaxxer.hikari.HikariDataSource;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
+import io.suanpan.client.OrderCommand;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -30,6 +32,8 @@ class WalletDetailsTest extends WalletFixture {
             () -> wallets.refund("R", "A", user, share(shop, 10)));
         assertSays("refund R was declined: exceeds_credits; wallet 商店 (2002, CNY), amount 0.90, available 0.05",
             () -> wallets.refundAll("R", "A", user));
+        assertSays("refund R was declined: exceeds_original_amount; wallet 商店 (2002, CNY), amount 0.91, available 0.90",
+            () -> wallets.refund("R", "A", user, share(shop, 91)));
         ledger.client().execute(Command.freeze(fees.accountId(), Command.Side.CREDIT));
         assertSays("pay B was declined: credit_account_frozen; wallet platform (4001, CNY), amount 0.02",
             () -> wallets.pay("B", user, share(shop, 1), share(fees, 2)));
@@ -42,7 +46,25 @@ class WalletDetailsTest extends WalletFixture {
         wallets.payByRule("B", user, shop, Amount.minor(50), "standard");
         wallets.refundAll("R", "A", user);
         assertEquals(List.of("refund 20 50 商店", "pay -50 30 商店", "pay -20 80 商店", "credit 100 100 outside"), lines(user));
-        assertEquals(List.of("refund -19 45 7", "transfer -5 64 platform", "pay 50 69 7", "pay 19 19 7"), lines(shop));
+        assertEquals(List.of("refund -19 45 7", "fee -5 64 platform", "pay 50 69 7", "pay 19 19 7"), lines(shop));
+    }
+
+    @Test
+    void shouldCallEachPostingByItsStep() {
+        setRule();
+        wallets.payByRule("A", user, shop, Amount.minor(100), "standard");
+        assertStep(OrderCommand.dispute("A", "D").fee(15, fees.accountId()), "dispute 100", "dispute -100 7, fee -15 platform");
+        assertStep(OrderCommand.winDispute("A", "D").returnFee(), "dispute_won -100", "dispute_won 100 7, fee 15 platform");
+        assertStep(OrderCommand.refund("A", "R").amount(20), "refund 20", "fee 2 platform, refund -20 7");
+        assertStep(OrderCommand.failRefund("A", "R"), "refund_failed -20", "fee -2 platform, refund_failed 20 7");
+        assertStep(OrderCommand.reverse("A", "V").amount(30), "reversal 30", "fee 3 platform, reversal -30 7");
+        assertStep(OrderCommand.cancel("A"), "cancellation 70", "cancellation -70 7, fee 7 platform");
+        assertStep(OrderCommand.failCancellation("A"), "refund_failed -70", "fee -7 platform, refund_failed 70 7");
+
+        ledger.client().execute(Command.setRule("top", Fee.to(fees.accountId(), 2).ratePpm(100_000).onTop()));
+        wallets.execute(OrderCommand.pay("B", user.accountId(), shop.accountId(), 20).rule("top").authorize(0));
+        assertStep(OrderCommand.capture("B", "C"), "pay -22", "pay 20 7");
+        assertStep(OrderCommand.failCapture("B", "C"), "capture_failed 22", "capture_failed -20 7");
     }
 
     @Test
@@ -100,7 +122,7 @@ class WalletDetailsTest extends WalletFixture {
         assertMoney(50, 45);
         way.accept(() -> assertEquals(100, wallets.refundAll("S", "A", user).balance()));
         way.accept(() -> assertTrue(wallets.refundAll("S", "A", user).isRepeat()));
-        way.accept(() -> assertEquals(100, wallets.refundAll("nothing is left", "A", user).balance()));
+        assertDeclined(Reason.EXCEEDS_ORIGINAL_AMOUNT, () -> way.accept(() -> wallets.refundAll("nothing is left", "A", user)));
         way.accept(() -> wallets.pay("B", user, share(shop, 9), share(fees, 1)));
         assertThrows(IllegalArgumentException.class, () -> way.accept(() -> wallets.refundWithFees("T", "B", user, Amount.minor(1))));
         way.accept(() -> wallets.refundAll("T", "B", user));
@@ -109,6 +131,16 @@ class WalletDetailsTest extends WalletFixture {
         assertDeclined(Reason.ORIGINAL_NOT_FOUND, () -> way.accept(() -> wallets.refundAll("V", "none", user)));
         assertMoney(100, 0);
         ledger.assertAvailable(fees.accountId(), 0);
+    }
+
+    /** Checks the new lines of both statements. Those of the shop are sorted. */
+    private void assertStep(final OrderCommand call, final String ofUser, final String ofShop) {
+        final int[] before = {lines(user).size(), lines(shop).size()};
+        wallets.execute(call);
+        assertEquals(ofUser, wallets.statement(user, 0, lines(user).size() - before[0]).lines().stream()
+            .map(line -> line.operation() + " " + line.amount()).collect(Collectors.joining(", ")));
+        assertEquals(ofShop, wallets.statement(shop, 0, lines(shop).size() - before[1]).lines().stream()
+            .map(line -> line.operation() + " " + line.amount() + " " + line.otherOwner()).sorted().collect(Collectors.joining(", ")));
     }
 
     private void setRule() {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.client.DerivedIds;
 import io.suanpan.client.Command;
-import io.suanpan.client.Outcome;
+import io.suanpan.client.OrderCommand;
 import io.suanpan.client.Payment;
 import io.suanpan.client.Reason;
 import io.suanpan.client.SuanpanClient;
@@ -29,7 +29,11 @@ class WalletOperationsTest extends WalletFixture {
             wallets.refund("1", "1", user, share(fees, 1), share(shop, 9));
             wallets.debit("2", user, Amount.minor(20));
             wallets.refund("2", "2", user, Amount.minor(5));
-            wallets.freeze("1", user, Amount.minor(50));
+            if (round == 0) {
+                wallets.freeze("1", user, Amount.minor(50));
+            } else {
+                assertDeclined(Reason.ALREADY_REVERSED, () -> wallets.freeze("1", user, Amount.minor(50)));
+            }
             wallets.unfreeze("1", user, Amount.minor(15));
             assertEquals("balance 110, available 110, frozen 5, version 13", wallets.takeFrozen("1", user, Amount.minor(30)).toString());
         }
@@ -49,7 +53,7 @@ class WalletOperationsTest extends WalletFixture {
     @Test
     void shouldKeepItsIdsAndItsOutboxFormat() {
         assertEquals(7_686_886_333_676_502_428L, user.accountId());
-        assertEquals(DerivedIds.of("transfer", "A", 1), pay("A", 1).id());
+        assertEquals(DerivedIds.of("entry", "A", 1), pay("A", 1).id());
         assertEquals(DerivedIds.of("wallet pay", "A", 1), Movement.Kind.PAY.id("A", 1));
         assertEquals("CREDIT=credit PAY=pay REFUND=refund FREEZE=freeze UNFREEZE=unfreeze TAKE_FROZEN=take_frozen",
             Stream.of(Movement.Kind.values()).map(kind -> kind + "=" + kind.text).collect(Collectors.joining(" ")));
@@ -65,7 +69,7 @@ class WalletOperationsTest extends WalletFixture {
                 assertDeclined(Reason.EXCEEDS_CREDITS, () -> pay(order, 101));
             }
             wallets.credit("for " + order, user, Amount.minor(101));
-            assertEquals(DerivedIds.of("transfer", order, declines + 1), pay(order, 101).id());
+            assertEquals(DerivedIds.of("entry", order, 1), pay(order, 101).id());
             assertTrue(pay(order, 101).isRepeat());
             assertMoney(100, 101L * declines);
         }
@@ -182,11 +186,13 @@ class WalletOperationsTest extends WalletFixture {
     void shouldPayANumberOnceWhoeverSendsIt() throws IOException {
         final SuanpanClient other = ledger.client();
         pay("A", 10);
-        assertEquals(Reason.EXISTS, other.execute(transfer(user, shop, 10).reference("A")).reason());
-        assertEquals(Outcome.Status.DECLINED, other.execute(Payment.of(transfer(user, shop, 10)).reference("A")).status());
+        assertEquals(Reason.BELONGS_TO_ORDER, other.execute(transfer(user, shop, 10).reference("A")).reason());
+        assertEquals(Reason.EXISTS, other.execute(OrderCommand.pay("A", user.accountId(), shop.accountId(), 10)).reason());
         wallets.refund("R", "A", user, share(shop, 1));
-        assertEquals(Reason.EXISTS, other.execute(Command.refund(pay("A", 10).id()).amount(1).reference("R")).reason());
-        assertEquals(Reason.EXISTS, other.execute(transfer(user.outside(), user, 100).code(4).reference("first")).reason());
+        assertEquals(Reason.EXISTS, other.execute(OrderCommand.refund("A", "R").amount(1)).reason());
+        other.execute(Command.refund(pay("A", 10).id()).amount(1).reference("R"));
+        other.execute(transfer(user.outside(), user, 100).code(4).reference("first"));
+        assertMoney(91, 9);
 
         other.execute(transfer(user, shop, 500).reference("B"));
         other.execute(Payment.of(transfer(user, shop, 20)).reference("B").attempt(2));

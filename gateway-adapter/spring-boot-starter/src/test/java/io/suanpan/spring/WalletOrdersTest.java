@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.suanpan.client.Chain;
 import io.suanpan.client.Command;
+import io.suanpan.client.DerivedIds;
 import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderRecord;
@@ -18,14 +20,22 @@ import io.suanpan.client.Statement;
 import io.suanpan.client.Transfer;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -70,24 +80,128 @@ class WalletOrdersTest extends WalletFixture {
     }
 
     @Test
-    void shouldAnswerTheCommandsOfReleasedProgramsAsRepeats() {
+    void shouldLetNoCommandWithIdsPayAnOrderAgain() {
         commit(() -> pay("A", 10));
         commit(() -> wallets.pay("B", user, share(shop, 9), share(fees, 1)));
         commit(() -> wallets.payByRule("C", user, shop, Amount.minor(10), "tenth"));
-        assertEquals(Reason.EXISTS, other(leg(Command.transfer(), shop, 10).reference("A")));
-        assertEquals(Reason.EXISTS_WITH_DIFFERENT_AMOUNT, other(leg(Command.transfer(), shop, 11).reference("A")));
-        assertEquals(Reason.EXISTS, other(Payment.of(leg(Command.transfer(), shop, 9), leg(Command.transfer(), fees, 1)).reference("B")));
-        assertEquals(Reason.EXISTS_WITH_DIFFERENT_FLAGS, other(Payment.of(leg(Command.transfer(), shop, 9)).reference("B")));
-        assertEquals(Reason.EXISTS, other(leg(Command.pay("tenth"), shop, 10).reference("C")));
-        assertEquals(Reason.EXISTS_WITH_DIFFERENT_RULE, other(leg(Command.pay("other"), shop, 10).reference("C")));
-        assertMoney(70, 28);
+        for (final String number : List.of("A", "B", "C")) {
+            other(leg(Command.transfer(), shop, 10).reference(number));
+            other(Payment.of(leg(Command.transfer(), shop, 9), leg(Command.transfer(), fees, 1)).reference(number));
+            other(leg(Command.pay("tenth"), shop, 10).reference(number));
+            assertMoney(70, 28);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRepeatRefundAndCancelWhatIdsHavePaid(final boolean inTransaction) {
+        final Consumer<Runnable> way = inTransaction ? this::commit : Runnable::run;
+        payByIds("A", "transfer", leg(Command.transfer(), shop, 10));
+        payByIds("B", "entry", leg(Command.transfer(), shop, 9), leg(Command.transfer(), fees, 1));
+        payByIds("C", "entry", leg(Command.pay("tenth"), shop, 10));
+        final Map<String, Supplier<Receipt>> payments = Map.of("A", () -> pay("A", 10),
+            "B", () -> wallets.pay("B", user, share(shop, 9), share(fees, 1)),
+            "C", () -> wallets.payByRule("C", user, shop, Amount.minor(10), "tenth"));
+        payments.forEach((number, payment) -> {
+            way.accept(() -> assertTrue(payment.get().isRepeat()));
+            assertThrows(IllegalStateException.class, () -> way.accept(() -> wallets.execute(OrderCommand.dispute(number, "D"))));
+            for (final boolean isRepeat : List.of(false, true)) {
+                way.accept(() -> assertEquals(isRepeat, wallets.refund("R" + number, number, user, share(shop, 4)).isRepeat()));
+            }
+            assertTrue(wallets.findRefund("R" + number, number).isPresent());
+            assertEquals("PARTLY_REFUNDED, paid 10, refunded 4", state(number));
+            assertDeclined(Reason.EXCEEDS_ORIGINAL_AMOUNT, () -> way.accept(() -> wallets.refund("S", number, user, share(shop, 7))));
+        });
+        assertMoney(82, 16);
+        way.accept(() -> wallets.refundAll("all", "A", user));
+        payments.forEach((number, payment) -> {
+            wallets.cancelPayment(number);
+            final long version = wallets.balance(user).version();
+            wallets.cancelPayment(number);
+            assertEquals(version, wallets.balance(user).version());
+            assertEquals("CANCELLED, paid 10, refunded 10", state(number));
+            assertDeclined(Reason.ALREADY_REVERSED, () -> way.accept(payment::get));
+        });
+        assertMoney(100, 0);
+    }
+
+    @Test
+    void shouldMakeAnOrderOfANumberThatIdsHaveDeclined() {
+        for (final String number : List.of("A", "B")) {
+            List.of(1, 2).forEach(attempt -> other(leg(Command.transfer(), shop, 101).reference(number).attempt(attempt)));
+        }
+        pay("A", 10);
+        commit(() -> pay("B", 10));
+        for (final String number : List.of("A", "B")) {
+            assertEquals(DerivedIds.of("entry", number, 3), pay(number, 10).id());
+            assertEquals(10, wallets.execute(OrderCommand.dispute(number, "D")).disputed());
+        }
+    }
+
+    @Test
+    void shouldPayAndRefundWhatCanBeNoOrder() {
+        final Share[] many = IntStream.range(0, 11).mapToObj(i -> share(wallets.open("m" + i, Wallet.MERCHANT, "CNY"), 2))
+            .toArray(Share[]::new);
+        ledger.client().execute(leg(Command.hold(), fees, 0).reference("held"));
+        ledger.client().execute(leg(Command.hold(), fees, 0).reference("also held"));
+        wallets.pay("many", user, many);
+        pay("held", 1);
+        commit(() -> {
+            wallets.pay("also many", user, many);
+            pay("also held", 1);
+            pay("frozen", 1);
+            ledger.client().execute(Command.freeze(user.accountId(), Command.Side.DEBIT));
+        });
+        ledger.client().execute(Command.unfreeze(user.accountId(), Command.Side.DEBIT));
+        assertMoney(53, 3);
+        wallets.refund("R", "many", user, many);
+        wallets.cancelPayment("also many");
+        assertThrows(IllegalStateException.class, () -> wallets.cancelPayment("held"));
+        List.of("held", "also held", "frozen").forEach(number -> wallets.refund(number, number, user, share(shop, 1)));
+        assertMoney(100, 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldTakeSharesAndRefundsOfZero(final boolean inTransaction) {
+        final Consumer<Runnable> way = inTransaction ? this::commit : Runnable::run;
+        for (final boolean isRepeat : List.of(false, true)) {
+            for (final Supplier<Receipt> call : List.<Supplier<Receipt>>of(() -> pay("free", 0),
+                () -> wallets.refund("free", "free", user, share(shop, 0)), () -> wallets.pay("A", user, share(fees, 0), share(shop, 9)),
+                () -> wallets.refund("R", "A", user, share(fees, 0), share(shop, 4)),
+                () -> wallets.refund("S", "A", user, share(shop, 0)))) {
+                way.accept(() -> assertEquals(isRepeat, call.get().isRepeat()));
+            }
+        }
+        assertThrows(NumberReusedException.class, () -> wallets.refund("S", "A", user, share(shop, 1)));
+        assertMoney(95, 5);
+    }
+
+    @Test
+    void shouldCountAPaymentOnceForALimit() {
+        ledger.client().execute(Command.dayCut(LocalDate.of(2027, 1, 1)));
+        ledger.client().execute(Command.setVelocity(user.accountId(), 20, 2));
+        commit(() -> pay("A", 10));
+        commit(() -> pay("B", 10));
+        assertDeclined(Reason.EXCEEDS_VELOCITY_AMOUNT, () -> commit(() -> pay("C", 1)));
+        assertEquals(Reason.OK, other(OrderCommand.dispute("B", "D")));
+    }
+
+    @Test
+    void shouldFindAPaymentOfTheChannelAfterTheCancellation() {
+        wallets.cancelPayment("A");
+        wallets.execute(order("A", 10).byChannel());
+        assertEquals("PAID, paid 10, refunded 0", state("A"));
+        assertTrue(wallets.resolvePayment("A").isPresent());
+        wallets.refund("R", "A", user, share(shop, 4));
+        assertMoney(94, 6);
     }
 
     @Test
     void shouldShowNoReversalForAGoodPaymentOrRefund() {
         commit(() -> pay("A", 10));
         commit(() -> wallets.refund("R", "A", user, share(shop, 4)));
-        assertEquals(List.of("hold", "capture", "hold", "release", "refund"),
+        assertEquals(List.of("hold", "release", "transfer", "hold", "release", "refund"),
             ledger.client().execute(Statement.of(shop.accountId())).rows().stream().map(Transfer::kind).toList());
     }
 
@@ -180,6 +294,7 @@ class WalletOrdersTest extends WalletFixture {
         commit(() -> wallets.credit("C", user, Amount.minor(1)));
         assertEquals(Reason.EXISTS, other(OrderCommand.pay("W", user.frozenAccountId(), user.outside().accountId(), 30)));
         assertEquals(Reason.EXISTS, other(OrderCommand.pay("C", user.outside().accountId(), user.accountId(), 1)));
+        List.of("W", "C").forEach(number -> assertEquals(Reason.OK, other(OrderCommand.dispute(number, "D").dryRun())));
         assertMoney(71, 0);
     }
 
@@ -220,6 +335,16 @@ class WalletOrdersTest extends WalletFixture {
 
     private void commit(final Runnable work) {
         transaction.executeWithoutResult(status -> work.run());
+    }
+
+    /** Stores a payment as a starter without orders has made it. */
+    private void payByIds(final String number, final String form, final Command... legs) {
+        final UUID id = DerivedIds.of(form, number, 1);
+        final List<Command> chain = new ArrayList<>(List.of(Attempts.marker(Movement.Kind.PAY.id(number, 1), id)));
+        for (final Command leg : legs) {
+            chain.add(leg.id(DerivedIds.leg(id, chain.size())).reference(number));
+        }
+        assertEquals(Reason.OK, other(Chain.of(chain)));
     }
 
     private String state(final String number) {
