@@ -15,7 +15,6 @@ held as (
     select scope, reference as number, min(struct(if(kind = 'hold', 'pending', 'failed') as status, amount)) as state
     from hold_changes h
     where book_date = :date and debit_account_id = :account and reference is not null and kind in ('hold', 'release', 'expiry', 'reverse')
-        and (kind = 'hold' or ends_hold)
         and not exists (select 1 from moved m where m.kind = 'payment' and m.scope <=> h.scope and m.number = h.reference)
     group by all),
 

@@ -100,6 +100,21 @@ async function refundAfterTrouble(page) {
   await see('4.00', fact('The merchant keeps'));
 }
 
+/** Postings have the names of their steps, and no action is offered that the ledger would refuse. */
+async function tellStepsApart(page) {
+  const order = { order_number: 'STEPS', scope: 's' };
+  await send(node, [{ op: 'pay_order', number: 'STEPS', scope: 's', payer: CHANNEL, payee: MERCHANT, amount: 900, capture: false },
+    { op: 'capture_order', ...order, number: 'C', amount: 500, final: false },
+    { op: 'dispute_order', ...order, number: 'D', amount: 100, fee: 15, fee_account: CHANNEL },
+    { op: 'reverse_order', ...order, number: 'V', amount: 50 },
+    { op: 'transfer', reference: 'BY-ID', debit_account_id: CHANNEL, credit_account_id: MERCHANT, amount: 700, ledger: 156, code: 1 }]);
+  await page.evaluate(id => location.hash = `#account?id=${id}`, MERCHANT);
+  await see(/Reversal.*\(0\.50\).*Dispute fee.*0\.15.*Dispute.*1\.00.*Capture/s, panel('Statement'));
+  await search('BY-ID');
+  await see('A command with an id has paid this number', panel('Details'));
+  assert.equal(await page.getByRole('button', { name: /this order/ }).count(), 0);
+}
+
 async function refundAndCancel(page) {
   await refundAfterTrouble(page);
   await send(node, { op: 'pay_order', number: 'SLIP', scope: 's', payer: CHANNEL, payee: MERCHANT, amount: 500 });
@@ -111,7 +126,7 @@ async function refundAndCancel(page) {
   await click('Cancel this order');
   await confirm('will give back 3.50 CNY');
   await see('Never: the order is cancelled.', payday());
-  await send(node, { op: 'fail_refund', order_number: 'SLIP', number: 'SLIP', scope: 's' });
+  await send(node, { op: 'fail_cancellation', number: 'SLIP', scope: 's' });
   await page.reload();
   await click('Cancel this order');
   await page.locator('dialog .primary').click();
@@ -179,4 +194,4 @@ async function readInChinese(page) {
 }
 
 run(runTheWeek, askWhatWasPaidAndRefunded, askForPaydays, findAMerchant, followAPayout, closeTheDay, listByState,
-  refundAndCancel, followChangedTerms, askWhyMoneyIsWithheld, readInChinese);
+  refundAndCancel, followChangedTerms, askWhyMoneyIsWithheld, tellStepsApart, readInChinese);

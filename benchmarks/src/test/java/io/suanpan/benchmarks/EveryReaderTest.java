@@ -94,10 +94,6 @@ class EveryReaderTest {
             engine.execute(List.of(Shoppers.rule(), cut(0)));
             run("backup --config @conf --data @data --to @backup");
             send(engine, shoppers.tour());
-            final Id128 capture = done.values().stream().filter(result -> result.operation() == Operation.CAPTURE_ORDER).skip(2).findFirst()
-                .orElseThrow().id();
-            assertEquals(ResultCode.OK,
-                engine.execute(Command.of(Operation.REVERSE).id(new Id128(1, 1)).reference(capture).build()).code());
             for (int day = 1; day <= DAYS; day++) {
                 Stream.generate(shoppers::batch).limit(BATCHES_A_DAY).forEach(batch -> send(engine, batch));
                 clock.addAndGet(TimeUnit.DAYS.toNanos(1));
@@ -138,6 +134,23 @@ class EveryReaderTest {
     }
 
     @Test
+    void shouldCallEachPostingAlikeInExportEventsAndSql() throws IOException {
+        run("statement --data @data --format csv --account 4 --out @named");
+        final List<String> names = table("named").stream().filter(line -> !line.get("order_step").isEmpty())
+            .map(line -> cells(line, List.of("transfer_id", "order_step", "order_role"))).toList();
+        final Set<String> ofEvents = Files.readAllLines(home.resolve("events")).stream().map(FlatJson::of)
+            .flatMap(event -> event.keySet().stream().filter(path -> path.matches("legs.[0-9]+.step"))
+                .map(path -> cells(event, List.of(path.replace("step", "id"), path, path.replace("step", "role")))))
+            .collect(Collectors.toSet());
+        assertTrue(ofEvents.containsAll(names));
+        assertTrue(ofEvents.containsAll(
+            sql("select concat_ws(' ', transfer_id, step, replace(role, '_share', '')) as line from postings where step is not null")));
+        for (final String name : List.of(" dispute dispute", " dispute dispute_fee", " capture_failed sale", " reversal sale")) {
+            assertTrue(names.stream().anyMatch(line -> line.endsWith(name)), name);
+        }
+    }
+
+    @Test
     void shouldEndAStatementWithTheBalances() throws IOException {
         run("statement --data @data --format csv --account 4 --out @statement");
         run("audit --export @statement");
@@ -161,6 +174,9 @@ class EveryReaderTest {
         assertEquals(List.of(text(sum(OrderRecord::captured), sum(OrderRecord::net), sum(OrderRecord::refunded))), sql("""
             select concat_ws(' ', sum(volume), sum(net), (select sum(refunded) from refund_rate where account_id > 1)) as line
             from volume_by_merchant where account_id > 1"""));
+        assertEquals(List.of(), sql("""
+            select concat_ws(' ', scope, number) as line from orders o
+            where captured <> (select sum(amount) from payments p where p.order_number = o.number and p.scope = o.scope)"""));
     }
 
     @Test
@@ -202,6 +218,16 @@ class EveryReaderTest {
                 && orders.get(name).payees().stream().anyMatch(payee -> payee.account() == merchant)).toList(),
                 listed.stream().sorted().toList(), merchant + " " + state);
         }
+        final List<String> declined = new ArrayList<>();
+        for (OrderList list = OrderList.of(merchant).state(OrderState.DECLINED); list != null;) {
+            final OrderList.Page page = client.execute(list);
+            page.orders().forEach(order -> declined.add(Objects.toString(order.scope(), "") + '/' + order.number()));
+            list = page.next();
+        }
+        orders.forEach((name, order) -> assertTrue(declined.contains(name) || !order.state().name().equals("DECLINED")
+            || order.payees().stream().noneMatch(payee -> payee.account() == merchant)
+            || order.timeline().stream().noneMatch(event -> event.kind() == OrderEvent.Kind.PAYMENT && event.result() == ResultCode.OK),
+            () -> name + " was paid and reversed"));
     }
 
     private void requireSettlement(final String address) throws IOException {

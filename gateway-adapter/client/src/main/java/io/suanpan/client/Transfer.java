@@ -187,6 +187,12 @@ public class Transfer {
         return (frame.getChar(126) & flag) != 0;
     }
 
+    /** Returns true if it is a reversal that has freed only a part of its hold. */
+    @Internal
+    public boolean isPartialRelease() {
+        return kind().equals("reverse") && (frame.getChar(126) & NOT_FINAL) != 0;
+    }
+
     /** Book date; null = the command came before the first day-cut. */
     public LocalDate bookDate() {
         return frame.getInt(132) == 0 ? null : LocalDate.ofEpochDay(frame.getInt(132));

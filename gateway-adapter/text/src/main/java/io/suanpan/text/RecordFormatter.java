@@ -147,6 +147,9 @@ final class RecordFormatter {
                 if (transfer.reason() == 0) {
                     out.name("reversed").text(Reversed.ofNumber(transfer.status()).text());
                 }
+                if ((transfer.flags() & TransferFlags.NOT_FINAL) != 0) {
+                    out.name("final").bool(false);
+                }
             }
             default -> {}
         }

@@ -56,6 +56,8 @@ public final class Shoppers {
     public List<Command> tour() {
         final String held = number(5);
         final String paid = number(7);
+        final String reversed = number(3);
+        final String late = number(1);
         final Map<String, String> note = Map.of("by", "渠道");
         final OrderCall split = OrderCall.pay(held, List.of(new Party(1, 1_000)), List.of(new Party(4, 700), new Party(5, 300)));
         final Fee banded = new Fee(6, 2, 9, 10_000, 0, 0, Rounding.DOWN, 0,
@@ -70,8 +72,13 @@ public final class Shoppers {
             OrderCall.refund(held, "S").amount(200), OrderCall.capture(held, "3").amount(450).payee(4).notFinal(),
             OrderCall.failRefund(held, "S"), OrderCall.refund(held, "U").payees(List.of(new Party(5, 20), new Party(4, 30))),
             OrderCall.capture(held, "4").amount(400).byChannel(), OrderCall.capture(held, "5").amount(90).byChannel().includesFees(),
-            OrderCall.pay(paid, 1, 4, 1_000).rule(RULE).byChannel(), OrderCall.cancel(paid).attempt(1),
-            OrderCall.failRefund(paid, paid), OrderCall.refund(paid, "R").amount(100),
+            OrderCall.pay(reversed, 1, 4, 2_000).rule("bands").authorize(0), OrderCall.reverse(reversed, "V").amount(300),
+            OrderCall.capture(reversed, "1").amount(400).notFinal(), OrderCall.capture(reversed, "2").amount(600).notFinal(),
+            OrderCall.failCapture(reversed, "2").attempt(1).metadata(note),
+            OrderCall.reverse(reversed, "W").amount(750).includesFees().payer(1).payee(4).metadata(note), OrderCall.cancel(late),
+            OrderCall.pay(late, 1, 3, 500).rule(RULE).byChannel().includesFees(false), OrderCall.reverse(late, "V"),
+            OrderCall.pay(paid, 1, 4, 1_007).rule(RULE).byChannel().includesFees(), OrderCall.cancel(paid).attempt(1),
+            OrderCall.failCancellation(paid).attempt(1).metadata(note), OrderCall.refund(paid, "R").amount(100),
             ofParties(OrderCall.dispute(paid, "D").amount(1_007).despiteRefunds().fee(15, 6), note),
             ofParties(OrderCall.refund(paid, "S").amount(50).keepFees().byChannel().includesFees(), note), OrderCall.loseDispute(paid, "D"),
             OrderCall.winDispute(paid, "D").amount(10).round(2).returnFee().metadata(note)).map(call -> scoped(call, 1).build())).toList();
@@ -106,13 +113,13 @@ public final class Shoppers {
     }
 
     private OrderCall call(final String number, final String step) {
-        return switch (random.nextInt(34)) {
+        return switch (random.nextInt(41)) {
             case 0 -> OrderCall.capture(number, step).amount(part());
             case 1, 2 -> OrderCall.capture(number, step).amount(part()).notFinal();
             case 3 -> OrderCall.refund(number, step).attempt(attempt());
             case 4, 5 -> OrderCall.refund(number, step).amount(part()).attempt(attempt());
             case 6 -> OrderCall.refund(number, step).amount(part()).keepFees();
-            case 7, 8 -> OrderCall.dispute(number, "D").amount(part()).fee(random.nextInt(2) * 15L, 6);
+            case 7, 8 -> OrderCall.dispute(number, "D").payer(1).amount(part()).fee(random.nextInt(2) * 15L, 6);
             case 9 -> OrderCall.winDispute(number, "D");
             case 10 -> OrderCall.loseDispute(number, "D");
             case 11 -> oneIn(2) ? OrderCall.cancel(number).attempt(attempt()) : payment(number).metadata(Map.of("k", "茶".repeat(50)));
@@ -124,16 +131,24 @@ public final class Shoppers {
             case 23 -> OrderCall.winDispute(number, "D").amount(part()).returnFee().round(attempt());
             case 24 -> OrderCall.loseDispute(number, "D").round(3);
             case 25 -> OrderCall.refund(number, step).amount(part()).payee(4).metadata(Map.of("channel", "7"));
-            case 26 -> OrderCall.refund(number, step).amount(part()).byChannel();
-            case 27 -> OrderCall.failRefund(number, number);
+            case 26 -> fact(OrderCall.refund(number, step).amount(part()).byChannel());
+            case 27 -> OrderCall.failCancellation(number);
             case 28 -> OrderCall.dispute(number, "E").amount(1_007).despiteRefunds();
             case 29 -> OrderCall.capture(number, "P-" + part()).amount(part() / 4).payee(4).notFinal();
             case 30 -> OrderCall.raise(number, step, part()).attempt(2);
-            case 31 -> OrderCall.capture(number, "L-" + step).amount(2L * part()).byChannel();
+            case 31 -> fact(OrderCall.capture(number, "L-" + step).amount(2L * part()).byChannel());
             case 32 -> OrderCall.capture(number, "L-" + step).byChannel();
-            case 33 -> payment(number).byChannel();
+            case 33 -> payment(number).byChannel().includesFees(false);
+            case 34, 35 -> OrderCall.failCapture(number, oneIn(3) ? "L-" + step : step);
+            case 36, 37, 38 -> fact(OrderCall.reverse(number, step).amount(part()));
+            case 39 -> OrderCall.reverse(number, "V").payer(1);
+            case 40 -> OrderCall.capture(number, step).amount(part()).notFinal().attempt(2);
             default -> payment(number);
         };
+    }
+
+    private OrderCall fact(final OrderCall withAmount) {
+        return withAmount.payer(payer()).includesFees(oneIn(2));
     }
 
     private static OrderCall ofParties(final OrderCall step, final Map<String, String> note) {

@@ -28,8 +28,10 @@ select book_date, ledger, time, scope, number,
     case when state in ('cancelled', 'declined', 'disputed', 'charged_back', 'expired') then state
         when coalesce(is_open, state = 'authorized') then 'authorized'
         when captures = 0 then if(has_expired, 'expired', 'cancelled')
+        when captures > 0 and captured = 0 then 'declined'
         when refunded = 0 then 'paid'
         when refunded < captured then 'partly_refunded'
         else 'refunded' end as state,
-    reason, attempt, payment_id, code, payer, payee, amount, reserved, captured, fee, net, refunded, fee_refunded, disputed, charged_back
+    if(state = 'authorized' and not is_open and captures > 0 and captured = 0, 'capture_failed', reason) as reason,
+    attempt, payment_id, code, payer, payee, amount, reserved, captured, fee, net, refunded, fee_refunded, disputed, charged_back
 from present

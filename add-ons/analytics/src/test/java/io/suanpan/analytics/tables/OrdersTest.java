@@ -130,6 +130,27 @@ class OrdersTest {
         }
     }
 
+    @Test
+    void shouldCountAFailedCaptureAsNoSale() throws Exception {
+        try (NodeEngine node = open("")) {
+            node.engine()
+                .execute(Stream.of(OrderCall.pay("A", 1, 2, 1_000).rule("shop").authorize(1), OrderCall.reverse("A", "V").amount(100)
+                    .includesFees(false), OrderCall.capture("A", "1").amount(500).notFinal(), OrderCall.failCapture("A", "1"))
+                    .map(OrderCall::build).toList());
+            clock.addAndGet(TimeUnit.SECONDS.toNanos(2));
+            node.engine().execute(OrderCall.pay("B", 1, 2, 1).build());
+        }
+        try (Database books = exportAndLoad()) {
+            assertEquals(List.of("[declined, capture_failed, 900, 0]"),
+                TablesTest.rows(books, "select state, reason, amount, captured from orders where number = 'A'"));
+            assertEquals(List.of("[expired, 0]"), TablesTest.rows(books, "select status, remaining from holds where role = 'sale'"));
+            assertEquals(List.of("[1, 0, 1, 0, 0]"), TablesTest.rows(books, """
+                select sum(amount), sum(fees), (select sum(volume) from volume_by_merchant), (select sum(fees) from volume_by_merchant),
+                    (select count(*) from refund_rate)
+                from payments"""));
+        }
+    }
+
     /** The notes are a run's mark, one on the account of notes, and a question about a return. */
     @Test
     void shouldListNoNoteOfSettlementAsAPayment() throws Exception {

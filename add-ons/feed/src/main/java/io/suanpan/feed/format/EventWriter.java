@@ -213,6 +213,9 @@ public final class EventWriter {
         final Posting posting = movement.posting();
         if (posting.kind() == Operation.REFUND || posting.kind() == Operation.REVERSE) {
             id("original_id", posting.reference());
+            if (posting.kind() == Operation.REVERSE && !posting.endsHold()) {
+                json.name("ends_hold").bool(false);
+            }
         } else if (posting.kind() == Operation.HOLD && !posting.expired()) {
             json.name("timeout_s").plain(Integer.toUnsignedLong(movement.timeoutS()));
             if ((movement.flags() & TransferFlags.CLOSING_DEBIT) != 0) {

@@ -36,11 +36,26 @@ final class BillOrders {
         }
 
         Stream<OrderEvent> done(final OrderEvent.Kind kind, final String step) {
-            return done(kind).filter(event -> step.equals(event.number()));
+            return done(kind).filter(event -> step.equals(numberOf(event)));
+        }
+
+        /** Number by which a bill knows a step. A cancellation and its failure have that of the order. */
+        String numberOf(final OrderEvent step) {
+            return Objects.toString(step.number(), number);
         }
 
         Stream<OrderEvent> sales() {
             return Stream.of(OrderEvent.Kind.PAYMENT, OrderEvent.Kind.CAPTURE).flatMap(this::done);
+        }
+
+        /** Failed captures, and the reversals that can have taken back paid money. */
+        Stream<OrderEvent> failures() {
+            return Stream.of(OrderEvent.Kind.CAPTURE_FAILED, OrderEvent.Kind.REVERSAL).flatMap(this::done).filter(this::followsSale);
+        }
+
+        /** A long timeline can lack the sale. */
+        private boolean followsSale(final OrderEvent step) {
+            return order.eventsOmitted() > 0 || sales().anyMatch(sale -> sale.timestampNs() < step.timestampNs());
         }
 
         /** Returns true if its captures can have paid different sellers. */
@@ -48,9 +63,10 @@ final class BillOrders {
             return order.payees().size() > 1 && sales().count() > 1;
         }
 
-        /** Attempts of a refund. That of a cancellation has the number of the order. */
+        /** Attempts of a refund, and the cancellations that have given money back under its number. */
         List<OrderEvent> refunds(final String step) {
-            return Stream.concat(done(OrderEvent.Kind.REFUND, step), done(OrderEvent.Kind.CANCELLATION, step)).toList();
+            return Stream.concat(done(OrderEvent.Kind.REFUND, step),
+                done(OrderEvent.Kind.CANCELLATION, step).filter(event -> event.amount() + event.fee() > 0 && followsSale(event))).toList();
         }
     }
 
@@ -116,8 +132,8 @@ final class BillOrders {
     Found read(final String scope, final String number) {
         final OrderRecord order = ReferenceFrames.isValid(number) && (scope == null || OrderFrames.isScope(scope))
             ? books.order(scope, number) : null;
-        return order != null && (order.captured() > 0 || !needsCapture) && order.payers().containsKey(payer)
-            ? new Found(scope, number, order) : null;
+        final Found found = order != null && order.payers().containsKey(payer) ? new Found(scope, number, order) : null;
+        return found != null && (order.captured() > 0 || !needsCapture || found.failures().findAny().isPresent()) ? found : null;
     }
 
     /** Counts the movements of a row that the dates before one have made, less their failures. */
@@ -137,7 +153,12 @@ final class BillOrders {
             final Predicate<OrderEvent> counts = step -> stands(step.bookDate(), found.order().code(), date)
                 && (kind == Kind.PAYMENT || step.amount() == amount || step.amount() + step.fee() == amount);
             final Stream<OrderEvent> made = kind == Kind.PAYMENT ? found.sales() : found.refunds(number).stream();
-            final Stream<OrderEvent> failed = kind == Kind.PAYMENT ? found.done(OrderEvent.Kind.REFUND, Movement.FAILED_SALE)
+            if (kind == Kind.PAYMENT && found.order().captured() == 0 && found.failures().allMatch(counts)) {
+                return 0;
+            }
+            // A partial reversal leaves its sale standing.
+            final Stream<OrderEvent> failed = kind == Kind.PAYMENT
+                ? Stream.concat(found.done(OrderEvent.Kind.CAPTURE_FAILED), found.done(OrderEvent.Kind.REFUND, Movement.FAILED_SALE))
                 : found.done(OrderEvent.Kind.REFUND_FAILED, number);
             return (int) Math.max(0, made.filter(counts).count() - failed.filter(counts).count());
         }

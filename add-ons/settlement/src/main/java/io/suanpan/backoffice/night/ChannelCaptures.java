@@ -29,6 +29,9 @@ final class ChannelCaptures {
         if (!hasKnownShares || ChannelPayments.isOvertaken(order) || !(isLate(order) || isLarger(item, found))) {
             return null;
         }
+        if (found.failures().findAny().isPresent()) { // the row can be that of the capture which has failed
+            return null;
+        }
         return movesItsAmount(books, capture(item, found).scope(found.scope())) ? capture(item, found) : null;
     }
 
@@ -64,6 +67,7 @@ final class ChannelCaptures {
     }
 
     private static OrderCommand capture(final OpenItem item, final BillOrders.Found found) {
-        return OrderCommand.capture(found.number(), NUMBER).amount(item.owed()).byChannel();
+        return OrderCommand.capture(found.number(), NUMBER).amount(item.owed()).byChannel().includesFees()
+            .payer(found.order().payer());
     }
 }

@@ -59,7 +59,7 @@ final class ChannelPayments {
             return null;
         }
         return OrderCommand.pay(found.number(), order.payer(), order.payee(), order.amount()).attempt(order.nextAttempt())
-            .code(order.code()).byChannel().withDefaults(null, order.rule());
+            .code(order.code()).byChannel().includesFees().withDefaults(null, order.rule());
     }
 
     /** Gives an operator the call for a paid row that the books lack, unless {@link #call} has one. */
@@ -126,7 +126,8 @@ final class ChannelPayments {
     private void task(final OpenItem item, final String why, final String command) {
         tasks++;
         report.task(item.since() + " " + channel.name() + ": the bill has paid order " + item.saleNo() + ", which " + why
-            + ". If its payees have not got the money, book it with this call. The amount must be without fees on top", command);
+            + ". If its payees have not got the money, book it with this call. With payees, give the amount without the "
+            + "surcharge, and set includes_fees to false", command);
     }
 
     /** The number is null for a new order, and so is the order that was declined. */
@@ -140,8 +141,8 @@ final class ChannelPayments {
         if (scope != null) {
             json.name("scope").escaped(scope);
         }
-        json.name("attempt").plain(attempt).name("by_channel").bool(true).name("amount").plain(amount).name("payer")
-            .unsigned(channel.account());
+        json.name("attempt").plain(attempt).name("by_channel").bool(true).name("amount").plain(amount).name("includes_fees").bool(true)
+            .name("payer").unsigned(channel.account());
         if (declined != null) {
             json.name("code").plain(declined.code());
         }

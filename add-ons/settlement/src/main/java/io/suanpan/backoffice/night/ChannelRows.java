@@ -96,11 +96,11 @@ final class ChannelRows implements Movement.Source {
 
     private void pass(final StatementRow row, final String reference, final OrderName order, final boolean mayBeByChannel)
         throws IOException {
-        if (isOfNight(row)) {
+        if (isOfNight(row) || row.isPartialRelease()) { // such a hold is still pending
             total.onBeside(row);
             return;
         }
-        final String kind = Movement.kind(Codes.role(row), row.step() == OrderEvent.Kind.REFUND_FAILED, row.kind());
+        final String kind = Movement.kind(Codes.role(row), Codes.step(row), row.kind(), row.debitAccountId() == account);
         final String step = step(row, order, mayBeByChannel);
         final Movement movement = new Movement(Id128.of(row.id()), kind, row.debitAccountId() == account, row.code(), row.amount(),
             Id128.of(row.userData128()), row.userData64(), reference, step, row.timestampNs(), row.sequence(), order);

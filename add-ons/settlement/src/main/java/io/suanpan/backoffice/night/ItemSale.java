@@ -12,6 +12,7 @@ import io.suanpan.client.Reason;
 import io.suanpan.client.Rule;
 import io.suanpan.client.Transfer;
 import java.time.LocalDate;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,8 +79,9 @@ record ItemSale(String sale, UUID posting, LocalDate date, Map<Long, Long> share
 
     /** The same sale, weighted by what a step of its order has moved. */
     ItemSale of(final Books books, final OrderEvent step) {
-        final boolean isRefund = step.kind() == OrderEvent.Kind.REFUND || step.kind() == OrderEvent.Kind.CANCELLATION;
-        return ofLegs(books.legs(step.id()), order.order().payers().keySet(), isRefund);
+        final boolean withFees = EnumSet.of(OrderEvent.Kind.REFUND, OrderEvent.Kind.CANCELLATION, OrderEvent.Kind.CAPTURE_FAILED,
+            OrderEvent.Kind.REVERSAL).contains(step.kind());
+        return ofLegs(books.legs(step.id()), order.order().payers().keySet(), withFees);
     }
 
     /** Returns true if a loss is the whole sale. Of an order with several captures, a refund can be of money that a bill confirms. */
@@ -146,16 +148,17 @@ record ItemSale(String sale, UUID posting, LocalDate date, Map<Long, Long> share
         return isOneLeg && ofCall.shares.size() > 1 ? ofCall.among(Map.of(other(own, channel), own.amount())) : ofCall;
     }
 
-    /** Of a sale, each gives back what its postings have given it. */
+    /** Of a sale, each gives back what its postings have given it. The sale is as it was made: a failure counts like a refund. */
     private static ItemSale ofOrder(final Books books, final BillOrders.Found found, final LocalDate date) {
         final OrderRecord order = found.order();
         final Optional<OrderEvent> first = Stream.of(OrderEvent.Kind.PAYMENT, OrderEvent.Kind.AUTHORIZATION).flatMap(found::done)
             .findFirst();
-        final List<Transfer> legs = order.fee() == 0 && order.payees().size() == 1 ? List.of()
+        final List<Transfer> failed = found.failures().flatMap(step -> books.legs(step.id()).stream()).toList();
+        final List<Transfer> legs = order.fee() == 0 && order.payees().size() == 1 && failed.isEmpty() ? List.of()
             : found.sales().flatMap(step -> books.legs(step.id()).stream()).toList();
         final Map<Long, Long> shares = Weights.ofPayees(legs, order.payers().keySet(), order.payees().keySet());
         final Map<Long, Long> parts = Weights.ofAll(legs, order.payers().keySet(), order.payees().keySet());
-        final long gross = order.net() + order.fee();
+        final long gross = order.net() + order.fee() - Weights.sum(Weights.ofAll(failed, order.payers().keySet(), Set.of()));
         // Without all postings, the payees can lose all.
         final boolean isWhole = Weights.sum(parts) == gross && Weights.sum(shares) > 0;
         return new ItemSale(Objects.toString(found.scope(), "") + '\t' + found.number(), first.map(OrderEvent::id).orElse(new UUID(0, 0)),
@@ -262,7 +265,8 @@ record ItemSale(String sale, UUID posting, LocalDate date, Map<Long, Long> share
     /** Steps that have moved money of the sale back, or have undone that. */
     private Stream<OrderEvent> returns() {
         return Stream.of(OrderEvent.Kind.REFUND, OrderEvent.Kind.CANCELLATION, OrderEvent.Kind.REFUND_FAILED, OrderEvent.Kind.DISPUTE,
-            OrderEvent.Kind.DISPUTE_WON, OrderEvent.Kind.DISPUTE_LOST).flatMap(order::done)
+            OrderEvent.Kind.CAPTURE_FAILED, OrderEvent.Kind.REVERSAL, OrderEvent.Kind.DISPUTE_WON, OrderEvent.Kind.DISPUTE_LOST)
+            .flatMap(order::done)
             .filter(step -> !step.id().equals(new UUID(0, 0)));
     }
 

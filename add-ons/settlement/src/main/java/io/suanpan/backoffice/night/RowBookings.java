@@ -146,9 +146,8 @@ final class RowBookings {
         if (itemSale.order() != null) {
             moves(itemSale.order()).stream().filter(move -> move.fact != Fact.CHARGEBACK_REVERSAL && move.fact != Fact.FAILED_REFUND
                 && move.fact != Fact.CAPTURE)
-                .filter(
-                    move -> itemSale.order().done(OrderEvent.Kind.REFUND_FAILED, Objects.toString(move.step.number(), "")).findAny()
-                        .isEmpty())
+                .filter(move -> move.fact != Fact.REFUND
+                    || itemSale.order().done(OrderEvent.Kind.REFUND_FAILED, itemSale.order().numberOf(move.step)).findAny().isEmpty())
                 .filter(move -> claimed.add(move.step.id())).forEach(move -> debits.accept(move.step, move.amount));
         }
     }
@@ -174,11 +173,9 @@ final class RowBookings {
     }
 
     private LocalDate claim(final OpenItem item, final Fact fact, final BillOrders.Found found) {
-        final long amount = fact == Fact.FAILED_SALE ? Math.min(-item.owed(), found.order().captured()) : Math.abs(item.owed());
         for (final Move move : moves(found)) {
-            final boolean hasNumber = item.kind() != Kind.REFUND
-                || item.orderNo().equals(Objects.toString(move.step.number(), found.number()));
-            if (move.fact == fact && move.amount == amount && hasNumber && claimed.add(move.step.id())) {
+            final boolean hasNumber = item.kind() != Kind.REFUND || item.orderNo().equals(found.numberOf(move.step));
+            if (move.fact == fact && move.amount == Math.abs(item.owed()) && hasNumber && claimed.add(move.step.id())) {
                 return move.step.bookDate();
             }
         }
@@ -194,8 +191,9 @@ final class RowBookings {
                 case DISPUTE -> moves.add(new Move(step, Fact.CHARGEBACK, step.amount()));
                 case PAYMENT, CAPTURE -> moves.add(new Move(step, Fact.CAPTURE, step.isByChannel() ? step.amount() : 0));
                 case REFUND_FAILED -> moves.add(new Move(step, Fact.FAILED_REFUND, step.amount()));
-                case REFUND, CANCELLATION -> moves.add(Movement.FAILED_SALE.equals(step.number())
-                    ? new Move(step, Fact.FAILED_SALE, step.amount()) : new Move(step, Fact.REFUND, step.amount() + step.fee()));
+                case REFUND, CANCELLATION -> moves.add(new Move(step,
+                    Movement.FAILED_SALE.equals(step.number()) ? Fact.FAILED_SALE : Fact.REFUND, step.amount() + step.fee()));
+                case CAPTURE_FAILED, REVERSAL -> moves.add(new Move(step, Fact.FAILED_SALE, givenBack(step)));
                 case DISPUTE_WON, DISPUTE_LOST -> {
                     final long more = won(step) - Objects.requireNonNullElse(won.put(step.number(), won(step)), 0L);
                     moves.add(new Move(step, more > 0 ? Fact.CHARGEBACK_REVERSAL : Fact.CHARGEBACK, Math.abs(more)));
@@ -206,6 +204,15 @@ final class RowBookings {
             }
         }
         return moves.stream().filter(move -> move.amount > 0 && isNew(move.step.bookDate())).toList();
+    }
+
+    /** Amount that a step has credited to the channel. That of a reversal's event also has what it has only freed. */
+    private long givenBack(final OrderEvent step) {
+        return Weights.ofAll(books.legs(step.id()), Set.of(), Set.of()).getOrDefault(channel.account(), 0L);
+    }
+
+    private boolean hasShrunk(final BillOrders.Found found) {
+        return found.failures().anyMatch(step -> givenBack(step) > 0);
     }
 
     private boolean isNew(final LocalDate bookDate) {
@@ -219,28 +226,41 @@ final class RowBookings {
     /** Null = an operator must decide: the bill does not say which attempt has failed. */
     private static OrderCommand failure(final OpenItem item, final BillOrders.Found found) {
         final List<OrderEvent> made = found.refunds(item.orderNo());
-        return made.size() == 1 && made.get(0).amount() == item.failedRefund()
-            ? OrderCommand.failRefund(found.number(), item.orderNo()).attempt(made.get(0).attempt()) : null;
+        if (made.size() != 1 || made.get(0).amount() != item.failedRefund()) {
+            return null;
+        }
+        return (made.get(0).kind() == OrderEvent.Kind.CANCELLATION ? OrderCommand.failCancellation(found.number())
+            : OrderCommand.failRefund(found.number(), item.orderNo())).attempt(made.get(0).attempt());
     }
 
-    /** Null = an operator must decide: the row can be one of our refunds under another number, or have a part of a fee on top. */
+    /** Null = an operator must decide: the row can be our refund under another number or a reversal, or have a part of a surcharge. */
     private OrderCommand refund(final OpenItem item, final BillOrders.Found found) {
         final OrderRecord order = found.order();
         final List<OrderEvent> made = found.done(OrderEvent.Kind.REFUND).toList();
         final boolean isInDoubt = made.stream().anyMatch(step -> step.amount() == -item.owed() || item.orderNo().equals(step.number()))
-            || order.refunded() > made.stream().mapToLong(OrderEvent::amount).sum() || order.net() + order.fee() != order.captured();
+            || order.refunded() > made.stream().mapToLong(OrderEvent::amount).sum() || order.net() + order.fee() != order.captured()
+            || hasShrunk(found);
         return isInDoubt || !ReferenceFrames.isValid(item.orderNo()) ? null
-            : fromItsSellers(OrderCommand.refund(found.number(), item.orderNo()).amount(-item.owed()).byChannel(), item, found);
+            : fromItsSellers(OrderCommand.refund(found.number(), item.orderNo()).amount(-item.owed()).byChannel().includesFees(), item,
+                found);
     }
 
-    /** Null = an operator must decide: the row is not the whole sale, or some of it has gone back. */
-    private static OrderCommand failedSale(final OpenItem item, final BillOrders.Found found) {
+    /** Null = an operator must decide: the row is not the whole sale, some of it has gone back, or a reversal would free a hold instead. */
+    private OrderCommand failedSale(final OpenItem item, final BillOrders.Found found) {
         final OrderRecord order = found.order();
-        return -item.owed() == order.net() + order.fee() && order.refunded() + order.disputed() + order.chargedBack() == 0
-            ? OrderCommand.refund(found.number(), Movement.FAILED_SALE).amount(order.captured()).byChannel() : null;
+        if (-item.owed() != order.net() + order.fee() || order.refunded() + order.disputed() + order.chargedBack() != 0
+            || hasShrunk(found)) {
+            return null;
+        }
+        final List<OrderEvent> sales = found.sales().toList();
+        if (sales.size() == 1 && sales.get(0).kind() == OrderEvent.Kind.CAPTURE) {
+            return OrderCommand.failCapture(found.number(), sales.get(0).number()).attempt(sales.get(0).attempt());
+        }
+        return order.reserved() != 0 ? null
+            : OrderCommand.reverse(found.number(), Movement.FAILED_SALE).amount(-item.owed()).includesFees().payer(channel.account());
     }
 
-    /** Null = an operator must decide: a dispute with that amount can be the same one under another number. */
+    /** Null = an operator must decide: a dispute with that amount can be the same one under another number, and so can a failure. */
     private OrderCommand dispute(final OpenItem item, final BillOrders.Found found) {
         final long amount = Math.abs(item.owed());
         final Map<String, Long> taken = found.done(OrderEvent.Kind.DISPUTE)
@@ -251,7 +271,7 @@ final class RowBookings {
             final String ended = same.size() == 1 ? same.get(0) : number;
             return taken.getOrDefault(ended, 0L) < amount ? null : nextOutcome(found, ended, amount, taken.get(ended) == amount);
         }
-        if (!same.isEmpty()) {
+        if (!same.isEmpty() || found.failures().anyMatch(step -> givenBack(step) == amount)) {
             return null;
         }
         if (won(outcome(found, number)) >= amount) { // a second chargeback of the case
@@ -265,6 +285,7 @@ final class RowBookings {
 
     /** A call takes from all captures of a cart, or from one seller. Null = the row concerns some sellers, so it needs transfers. */
     private OrderCommand fromItsSellers(final OrderCommand call, final OpenItem item, final BillOrders.Found found) {
+        call.payer(channel.account());
         final List<RowCaptures.Capture> all = found.isCart() ? reconciliation.captures().all(found) : List.of();
         final List<RowCaptures.Capture> likely = reconciliation.captures().likely(all, item);
         if (likely.size() == all.size()) {

@@ -6,6 +6,7 @@ import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.engine.command.Id128;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.ListIterator;
 import java.util.Set;
@@ -199,6 +200,7 @@ public final class CarryOver implements Match.Listener {
         matches.removeIf(match -> match.theirs() == null && end(items.stream().filter(item -> item.isCompletedBy(match.ours())).toList()));
         matches.removeAll(List.copyOf(matches).stream().filter(this::changesItsItem).toList());
         matches.forEach(match -> items.add(new OpenItem(CorrectionFile.id(context, match), context.bookDate(), context.bookDate(), match)));
+        items.stream().filter(OpenItem::isFailureOfOurs).map(OpenItem::parts).distinct().toList().forEach(this::endNetSale);
         for (final OpenItem item : items) {
             if (item.match().hasMoved() || item.atRisk() < 0) {
                 pass(item);
@@ -206,6 +208,25 @@ public final class CarryOver implements Match.Listener {
         }
         items.clear();
         matches.clear();
+    }
+
+    /**
+     * A bill can show a sale less its failures and reversals, or lack a sale that has failed as a whole. So the items of an order end if
+     * they add up to nothing. A sale after a failure is another attempt, and needs its own row.
+     */
+    private void endNetSale(final KeyParts order) {
+        final List<OpenItem> own = items.stream().filter(item -> item.parts().fits(order) && item.match().hasMoved()).toList();
+        final OpenItem last = own.stream().filter(item -> item.match().ours() != null)
+            .max(Comparator.comparingLong(item -> item.match().ours().place())).orElse(null);
+        if (last != null && last.isFailureOfOurs() && own.stream().mapToLong(OpenItem::owed).sum() == 0
+            && own.stream().allMatch(item -> item.isOnlyOurs() ? item.parts().equals(order) : isPaidOnce(item.match()))) {
+            items.removeAll(own);
+            arrived += own.stream().filter(item -> item.since().isBefore(context.bookDate())).count();
+        }
+    }
+
+    private static boolean isPaidOnce(final Match match) {
+        return match.theirs().status() == Status.SUCCESS && !match.duplicate();
     }
 
     private boolean endsItsRefund(final Row failure) {

@@ -30,6 +30,8 @@ final class Matcher {
     private final Side ours;
     private final Side theirs;
     private final Match.Listener listener;
+    /** Whether a {@link CarryOver} gets the differences. A sale and its failure can then each end an item of an earlier date. */
+    private final boolean isCarried;
     private long unsettled;
     private int place;
     /** Places of unsettled rows count down, so that they do not change the ids of the other items. */
@@ -52,7 +54,8 @@ final class Matcher {
         }
     }
 
-    Matcher(final Side ours, final Side theirs, final Match.Listener listener) {
+    Matcher(final Side ours, final Side theirs, final boolean isCarried, final Match.Listener listener) {
+        this.isCarried = isCarried;
         this.ours = ours;
         this.theirs = theirs;
         this.listener = listener;
@@ -229,20 +232,19 @@ final class Matcher {
     }
 
     /**
-     * Takes the failures of refunds out of a group. A bill shows one as money that comes back, as a failed refund, or by lacking the refund
-     * that we have made on the same date.
+     * Takes the failures of refunds and sales out of a group. A bill shows one as money that comes back, as a failed row, or by lacking
+     * that much of the movement that we have made on the same date.
      */
-    private static Group failures(final Group group) {
+    private Group failures(final Group group) {
         final Group back = new Group();
         for (final Row failure : remove(group.ours, Status.UNDONE)) {
             final boolean isInBill = count(group.theirs, Status.UNDONE, failure) > count(back.ours, Status.UNDONE, failure);
             final int refund = indexOf(group.ours, Status.SUCCESS, failure);
             final int failed = indexOf(group.theirs, Status.FAILED, failure);
-            // A sale and its failure can each end an item of an earlier date.
-            final boolean isOneRow = failure.kind() != Kind.PAYMENT || failed >= 0;
+            final boolean isOneRow = failure.kind() != Kind.PAYMENT || failed >= 0 || !isCarried;
             if (!isInBill && isOneRow && count(group.ours, Status.SUCCESS, failure) > count(group.theirs, Status.SUCCESS, failure)) {
                 group.ours.set(refund, group.ours.get(refund).withStatus(Status.FAILED));
-            } else {
+            } else if (isCarried || isInBill || failed >= 0 || !shrinkSale(group, failure)) {
                 back.ours.add(failure);
                 if (!isInBill && failed >= 0) {
                     back.theirs.add(group.theirs.remove(failed).withStatus(Status.UNDONE));
@@ -251,6 +253,18 @@ final class Matcher {
         }
         back.theirs.addAll(remove(group.theirs, Status.UNDONE));
         return back;
+    }
+
+    /** Takes a partial reversal off an earlier sale that the bill does not have in full. Returns false if there is none. */
+    private static boolean shrinkSale(final Group group, final Row reversal) {
+        for (int i = 0; i < group.ours.size() && reversal.kind() == Kind.PAYMENT; i++) {
+            final Row sale = group.ours.get(i);
+            if (sale.moved() >= reversal.amount() && sale.place() < reversal.place() && count(group.theirs, Status.SUCCESS, sale) == 0) {
+                group.ours.set(i, sale.withAmount(sale.amount() - reversal.amount()));
+                return true;
+            }
+        }
+        return false;
     }
 
     private static List<Row> remove(final List<Row> rows, final Status status) {

@@ -6,6 +6,7 @@ import io.suanpan.backoffice.reconcile.bill.KeyParts;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.ledger.books.PostingRole;
 import java.io.IOException;
 import java.util.List;
@@ -29,7 +30,9 @@ public record Movement(Id128 id, String kind, boolean isDebit, int code, long am
 
     /** Kind of a posting that undoes a refund. */
     public static final String FAILED_REFUND = "failed_refund";
-    /** Number of the refund that takes back a sale which the channel has failed. No bill has it: it ends the difference of that sale. */
+    /** Kind of a posting that gives the payer back a failed capture, or what the channel has reversed. */
+    public static final String UNDONE_SALE = "undone_sale";
+    /** Number of the step that takes back a sale which a bill has failed. Stored books have it as a refund. No bill has that number. */
     public static final String FAILED_SALE = "sale-failed-at-channel";
 
     /** Step of a capture that can repeat an earlier one. Its row can be a repeat too, so it matches none. No number has a tab. */
@@ -53,12 +56,15 @@ public record Movement(Id128 id, String kind, boolean isDebit, int code, long am
         void onMovement(Movement movement) throws IOException;
     }
 
-    /** Kind of a posting with a role, which an operation has made. All postings of a refund's failure are alike for a bill. */
-    public static String kind(final PostingRole role, final boolean isOfFailure, final String operation) {
+    /** Kind of a posting that an operation has made, in a step or in none (null). All postings of a failure are alike for a bill. */
+    public static String kind(final PostingRole role, final OrderEvent.Kind step, final String operation, final boolean isDebit) {
         if (role == PostingRole.CHARGEBACK) {
             return DISPUTE;
         }
-        return isOfFailure ? FAILED_REFUND : operation;
+        if (PostingRole.failsSale(step) && !isDebit && operation.equals("refund")) {
+            return UNDONE_SALE;
+        }
+        return step == OrderEvent.Kind.REFUND_FAILED ? FAILED_REFUND : operation;
     }
 
     /** Number by which a bill knows a posting. */

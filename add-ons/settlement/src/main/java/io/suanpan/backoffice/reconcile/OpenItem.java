@@ -243,6 +243,11 @@ public final class OpenItem {
             && match.parts().fits(capture.parts());
     }
 
+    /** Returns true if the books have failed or reversed a sale, and no bill has. */
+    boolean isFailureOfOurs() {
+        return kind() == Kind.PAYMENT && isOnlyOurs() && Match.has(match.ours(), Status.UNDONE);
+    }
+
     private static boolean isUndoing(final Match match) {
         return Match.has(match.ours(), Status.UNDONE) || Match.has(match.theirs(), Status.UNDONE);
     }

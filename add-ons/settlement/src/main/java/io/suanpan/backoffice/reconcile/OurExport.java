@@ -141,6 +141,7 @@ final class OurExport {
             case "reverse" -> debit ? Status.FAILED : Status.SUCCESS;
             case "refund" -> debit ? null : Status.SUCCESS;
             case Movement.FAILED_REFUND -> debit ? Status.UNDONE : null;
+            case Movement.UNDONE_SALE -> Status.UNDONE;
             default -> null;
         };
     }
@@ -162,8 +163,8 @@ final class OurExport {
         final boolean isOfDispute = orderCall >= 0 && cells.text(orderCall).contains(Movement.DISPUTE);
         final OrderEvent.Kind step = STEPS.getOrDefault(orderStep < 0 ? "" : cells.text(orderStep),
             isOfDispute ? OrderEvent.Kind.DISPUTE : null);
-        return Movement.kind(PostingRole.ofStep(step, cells.text(KIND).equals("refund")), step == OrderEvent.Kind.REFUND_FAILED,
-            cells.text(KIND));
+        return Movement.kind(PostingRole.ofStep(step, cells.text(KIND).equals("refund")), step, cells.text(KIND),
+            cells.text(SIDE).equals(DEBIT));
     }
 
     private Id128 id(final int column) {

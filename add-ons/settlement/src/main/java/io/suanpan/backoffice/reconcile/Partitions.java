@@ -125,17 +125,20 @@ final class Partitions implements Closeable {
             final OrderControls.FailedSales failed = controls.new FailedSales();
             final PendingRows.SameBill pending = new PendingRows.SameBill();
             final Side ourSide = new Side(own, true, context.keys().addLegs(), compared, failed::onOurs);
-            final Matcher matcher = new Matcher(ourSide, new Side(other, false, false, kind -> true, failed::onTheirs), match -> {
-                final Match finding = source == null ? match : pending.filter(match);
-                if (!match.isUnsettled()) {
-                    counts.tallies.merge(new Summary.Group(match.outcome(), match.kind()), Summary.Tally.of(match), Summary.Tally::plus);
-                }
-                if (!match.isPlain()) {
-                    synchronized (this) {
-                        findings.add(finding.line());
+            final boolean isCarried = source != null;
+            final Matcher matcher = new Matcher(ourSide, new Side(other, false, false, kind -> true, failed::onTheirs), isCarried,
+                match -> {
+                    final Match finding = source == null ? match : pending.filter(match);
+                    if (!match.isUnsettled()) {
+                        counts.tallies.merge(new Summary.Group(match.outcome(), match.kind()), Summary.Tally.of(match),
+                            Summary.Tally::plus);
                     }
-                }
-            });
+                    if (!match.isPlain()) {
+                        synchronized (this) {
+                            findings.add(finding.line());
+                        }
+                    }
+                });
             matcher.run();
             failed.end();
             counts.rows += own.count() + other.count();

@@ -88,8 +88,11 @@ public record ReconcileSettings(
         if (kind != null && kind.isDispute() && bill.covers(kind)) {
             return kind;
         }
-        return OurExport.status(movement, isDebit) == null || !compares(code) ? null
-            : isDebit && !movement.equals(Movement.FAILED_REFUND) ? Kind.PAYMENT : Kind.REFUND;
+        final Status status = OurExport.status(movement, isDebit);
+        if (status == null || !compares(code)) {
+            return null;
+        }
+        return isDebit == (status == Status.UNDONE) ? Kind.REFUND : Kind.PAYMENT;
     }
 
     /** Whether a bill can contain transfers with a code. */

@@ -2,6 +2,7 @@ package io.suanpan.backoffice.settle;
 
 import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.settle.calculation.Line;
+import io.suanpan.backoffice.settle.plan.Codes;
 import io.suanpan.backoffice.settle.plan.Party;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
@@ -13,6 +14,7 @@ import io.suanpan.client.OrderEvent;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.ledger.books.PostingRole;
 import io.suanpan.text.Html;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -171,7 +173,7 @@ final class HtmlStatement implements MerchantRows.Reader {
     private String label(final Line line, final boolean isCredit) {
         return switch (line) {
             case BROUGHT_FORWARD -> isCredit ? say("Balance brought forward", "上期结余") : say("Your debt brought forward", "上期欠款");
-            case PAYMENTS -> say("Payments received", "收款");
+            case PAYMENTS -> isCredit ? say("Payments received", "收款") : say("Payments that have failed", "收款失败扣回");
             case REFUNDS -> isCredit ? say("Refunds that have failed", "退款失败退回") : say("Refunds and payments made", "退款及支出");
             case FEES -> isCredit ? say("Fees given back", "手续费退回") : say("Fees", "手续费");
             case CHARGEBACKS -> isCredit ? say("Chargebacks reversed", "拒付退回") : say("Chargebacks", "拒付");
@@ -264,16 +266,30 @@ final class HtmlStatement implements MerchantRows.Reader {
 
     private String type(final StatementRow row) {
         final boolean isCredit = settlement.proceeds().change(row) >= 0;
+        if (Codes.role(row) == PostingRole.DISPUTE_FEE) {
+            return say("Dispute fee", "争议手续费");
+        }
         return switch (line(row)) {
-            case PAYMENTS, REFUNDS -> switch (row.kind()) {
-                case "refund" -> row.step() == OrderEvent.Kind.REFUND_FAILED ? say("Refund that has failed", "退款失败退回")
-                    : isCredit ? say("Refund received", "收到退款") : say("Refund", "退款");
-                case "reverse" -> say("Cancellation", "撤销");
+            case PAYMENTS, REFUNDS -> switch (step(row)) {
+                case REFUND -> isCredit ? say("Refund received", "收到退款") : say("Refund", "退款");
+                case REFUND_FAILED -> say("Refund that has failed", "退款失败退回");
+                case CANCELLATION -> say("Cancellation", "撤销");
+                case CAPTURE_FAILED -> say("Capture that has failed", "请款失败扣回");
+                case REVERSAL -> say("Reversal", "冲正");
                 default -> isCredit ? say("Payment", "收款") : say("Payment made", "支出");
             };
             case FEES -> isCredit ? say("Fee given back", "手续费退回") : say("Fee", "手续费");
             case CHARGEBACKS -> isCredit ? say("Chargeback reversed", "拒付退回") : say("Chargeback", "拒付");
             default -> say("Other, code ", "其他，代码 ") + row.code();
+        };
+    }
+
+    /** The posting of a command with an id has the name of the step that would do the same. */
+    private static OrderEvent.Kind step(final StatementRow row) {
+        return row.step() != null ? row.step() : switch (row.kind()) {
+            case "refund" -> OrderEvent.Kind.REFUND;
+            case "reverse" -> OrderEvent.Kind.CANCELLATION;
+            default -> OrderEvent.Kind.PAYMENT;
         };
     }
 

@@ -297,7 +297,8 @@ final class Proceeds {
         final long free = balance() - held(now);
         // Money that no row explains can be that of forgotten sales, so it keeps a reserve.
         final long forgotten = forgottenNs == 0 ? 0 : Math.max(0, free - notDue - Arrays.stream(lines).sum());
-        return new Calculation.Sums(cutoff, free, lines[Line.PAYMENTS.ordinal()] + forgotten, notDue, laterDebits, reserve, reserveDue);
+        final long sales = Math.max(0, lines[Line.PAYMENTS.ordinal()] + forgotten); // earlier sales can have failed
+        return new Calculation.Sums(cutoff, free, sales, notDue, laterDebits, reserve, reserveDue);
     }
 
     /**

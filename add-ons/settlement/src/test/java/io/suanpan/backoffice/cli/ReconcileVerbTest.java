@@ -99,6 +99,32 @@ class ReconcileVerbTest {
         assertEquals(1, runFor("2026-11-25", "--bill", Files.writeString(bill, rows).toString(), "--format", "stripe"));
     }
 
+    /** The sale has 9.00. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # reversed | rows of the bill | exit code
+        900        |                  | 0
+        900        | 9,no             | 0
+        900        | 9,ok 9,no        | 0
+        900        | 9,ok             | 1
+        300        | 6,ok             | 0
+        300        | 9,ok 3,no        | 0
+        300        | 9,ok             | 1
+        300        |                  | 1
+        """)
+    void shouldCompareASaleLessItsReversal(final long reversed, final String rows, final int exit) throws Exception {
+        assertEquals(List.of("ok", "ok"), results("""
+            {"op":"pay_order","number":"7","payer":10010001,"payee":20010001,"amount":900}
+            {"op":"reverse_order","order_number":"7","number":"V","amount":%d}
+            """.formatted(reversed)));
+        final Path map = Files.writeString(directory.resolve("map.conf"),
+            "columns { merchant-no = no, amount = amount, status = state }, refunds = negative, statuses { ok = success, no = failed }");
+        final Path bill = Files.writeString(directory.resolve("bill.csv"),
+            "no,amount,state\n" + (rows == null ? "" : "7," + rows.replace(" ", "\n7,") + '\n'));
+        assertEquals(exit, runFor("2026-11-25", "--bill", bill.toString(), "--format", "csv", "--map", map.toString()),
+            () -> out.toString() + err);
+    }
+
     private static void assertShown(final String output) throws IOException {
         assertTrue(Files.readString(DOCS.resolve("operate/reconcile.md")).contains(output), output);
     }

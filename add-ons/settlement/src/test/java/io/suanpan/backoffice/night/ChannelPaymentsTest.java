@@ -61,7 +61,8 @@ class ChannelPaymentsTest {
             }
 
             assertEquals(call == null ? List.of() : List.of("{\"op\":\"pay_order\",\"number\":\"7\",\"attempt\":"
-                + (order.equals("twice") ? 3 : 2) + ",\"by_channel\":true,\"amount\":" + row + ",\"payer\":1001,\"code\":1," + call),
+                + (order.equals("twice") ? 3 : 2) + ",\"by_channel\":true,\"amount\":" + row
+                + ",\"includes_fees\":true,\"payer\":1001,\"code\":1," + call),
                 runNights(shop, "7," + row));
             assertEquals(List.of(owed, paid, open), figures(shop), shop.items()::toString);
         }
@@ -108,7 +109,7 @@ class ChannelPaymentsTest {
                 : OrderCommand.pay("7", Shop.CHANNEL, OTHER, 1_000).attempt(2).authorize(60));
 
             assertEquals(List.of("{\"op\":\"pay_order\",\"number\":NEW_NUMBER,\"attempt\":1,\"by_channel\":true,\"amount\":1000,"
-                + "\"payer\":1001,PAYEES_AND_RULE}"), runNights(shop, "7,1000"));
+                + "\"includes_fees\":true,\"payer\":1001,PAYEES_AND_RULE}"), runNights(shop, "7,1000"));
             assertEquals(List.of(0L, 0L, 1L), figures(shop));
         }
     }

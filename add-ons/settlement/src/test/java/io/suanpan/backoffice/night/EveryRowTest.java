@@ -284,8 +284,9 @@ class EveryRowTest {
         shop.cut();
         assertEquals(NightReport.Outcome.STOPPED,
             night(1, "dp_1,A,dispute,-0.30,0", "dp_2,B,dispute,-0.30,0", "dp_3,C,dispute,-0.40,0").outcome());
-        assertEquals(List.of(30L, 0L, 40L),
+        assertEquals(List.of(30L, 0L, 0L),
             Stream.of("A", "B", "C").map(number -> shop.client.execute(OrderRecord.read(number)).disputed()).toList());
+        assertTrue(shop.items().contains("difference 1 only_theirs /0.40"), "no call changes a number that an id has paid");
     }
 
     @Test

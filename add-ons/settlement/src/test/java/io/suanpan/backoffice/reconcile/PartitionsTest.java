@@ -52,7 +52,7 @@ class PartitionsTest {
             theirs.sort("", ReconcileProgress.NONE);
             final List<Match> all = new ArrayList<>();
             new Matcher(new Side(ours, true, false, compared, row -> {}), new Side(theirs, false, false, kind -> true, row -> {}),
-                all::add).run();
+                true, all::add).run();
 
             final List<Match> found = new ArrayList<>();
             final Partitions.Counts counts = rows.match(compared, new OrderControls(), ReconcileProgress.NONE, found::add);

@@ -159,4 +159,22 @@ class BankFormsTest extends OnLedger {
         assertEquals(Map.of("payments", 1_000L, "refunds", -100L, "holds", -300L), books.statements(date).get(1));
         assertShown(books, date, "B-7 / R-7 Refund -1.00");
     }
+
+    @Test
+    void shouldCallEachPostingByItsStep() throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY + ", statement-files = html, statement-issuer = Pay").merchants(1);
+        Stream.of(OrderCommand.pay("A", books.channel, books.account(1), 20_000), OrderCommand.reverse("A", "V").amount(300),
+            OrderCommand.dispute("A", "D").amount(10_000).fee(1_500, books.channel), OrderCommand.loseDispute("A", "D").returnFee(),
+            OrderCommand.pay("B", books.channel, books.account(1), 900).authorize(0), OrderCommand.reverse("B", "V").amount(100),
+            OrderCommand.capture("B", "C"), OrderCommand.failCapture("B", "C"), OrderCommand.pay("C", books.channel, books.account(1), 50),
+            OrderCommand.cancel("C"), OrderCommand.failCancellation("C"))
+            .forEach(call -> assertEquals(Reason.OK, books.client.execute(call).reason()));
+        final LocalDate date = books.cut();
+        books.settlement().run(date);
+        assertEquals(Map.of("payments", 19_750L, "chargebacks", -10_000L), books.statements(date).get(1));
+        for (final String row : List.of("A Reversal -3.00", "A / D Chargeback -100.00 -15.00", "A Dispute fee 0.00 15.00",
+            "B Capture that has failed -8.00", "C Cancellation -0.50", "C Refund that has failed 0.50")) {
+            assertShown(books, date, row);
+        }
+    }
 }

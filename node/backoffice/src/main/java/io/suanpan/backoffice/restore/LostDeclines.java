@@ -49,7 +49,7 @@ final class LostDeclines {
         if (!dry.replayed() && dry.code().isTransient()) {
             hasMoved |= !books.apply(call).code().isTransient();
         }
-        return dry.replayed() || dry.code().isTransient();
+        return dry.replayed() || dry.code().isTransient() || dry.code() == ResultCode.ATTEMPT_REPLACED;
     }
 
     private boolean declinePayment(final Command call) {

@@ -25,9 +25,13 @@ public record Codes(SortedSet<Integer> payments, SortedSet<Integer> fees, Sorted
             return role == PostingRole.CHARGEBACK ? Line.CHARGEBACKS : Line.FEES;
         }
         final int code = posting.code();
+        if (role == PostingRole.FAILED_SALE && payments.contains(code) && change < 0) {
+            return Line.PAYMENTS;
+        }
         // An earlier release does not tell fees from sales.
         final Line ofRole = named.contains(code) || (posting.role() == 0 && fees.contains(code)) ? null : switch (role) {
             case SALE -> change > 0 && !areNamed ? Line.PAYMENTS : null;
+            case FAILED_SALE -> change < 0 && !areNamed ? Line.PAYMENTS : null;
             case REFUND -> change < 0 && !areNamed ? Line.REFUNDS : null;
             case FAILED_REFUND -> change > 0 && !areNamed ? Line.REFUNDS : null;
             case FEE, FAILED_FEE_RETURN -> change <= 0 ? Line.FEES : ofReceiver(code);
@@ -43,9 +47,13 @@ public record Codes(SortedSet<Integer> payments, SortedSet<Integer> fees, Sorted
         if (record instanceof StatementRow row && row.role() != 0) {
             return PostingRole.ofNumber(row.role());
         }
-        return record.step() == null || record.step() == OrderEvent.Kind.OTHER ? PostingRole.NONE
-            : PostingRole.ofStep(io.suanpan.engine.command.OrderEvent.Kind.valueOf(record.step().name()),
-                record.kind().equals("refund") || record.reversed().equals("posting"));
+        return PostingRole.ofStep(step(record), record.kind().equals("refund") || record.reversed().equals("posting"));
+    }
+
+    /** Step of a record; null = it has none, or one of a later build. */
+    public static io.suanpan.engine.command.OrderEvent.Kind step(final Transfer record) {
+        return record.step() == null || record.step() == OrderEvent.Kind.OTHER ? null
+            : io.suanpan.engine.command.OrderEvent.Kind.valueOf(record.step().name());
     }
 
     /** The words that the fingerprints of earlier releases have. */
