@@ -76,7 +76,7 @@ final class OrderLawsTest {
     /** Calls that were done, and those with any answer that is final. */
     private final Set<Command> done = new HashSet<>();
     private final Set<Command> answered = new HashSet<>();
-    /** Calls that have answered {@code ok}, without {@code by_channel}. The same attempt from the other sender is a repeat. */
+    /** Calls that have answered {@code ok}, without the fields of a fact. The same attempt from the other sender is a repeat. */
     private final Set<Command> succeeded = new HashSet<>();
     /** Amount that the payer has got under each number of a refund or a dispute. */
     private final Map<String, Long> gotBack = new HashMap<>();
@@ -224,7 +224,8 @@ final class OrderLawsTest {
             || code == ResultCode.EXISTS || (copy.replayed() && rig.ledger().rules() == last)) {
             answered.add(call);
         }
-        final Command attempt = call.toBuilder().flags(call.flags() & ~OrderFrames.BY_CHANNEL).build();
+        final Command attempt = call.toBuilder()
+            .flags(call.flags() & ~(OrderFrames.BY_CHANNEL | OrderFrames.INCLUDES_FEES | OrderFrames.EXCLUDES_FEES)).build();
         if (code == ResultCode.OK) {
             succeeded.add(attempt);
         }

@@ -60,6 +60,7 @@ final class ModelOrder {
     private final Set<Long> givingBack = new HashSet<>();
     /** Payers of all attempts, as far as their records tell. */
     private final Set<Long> payers = new HashSet<>();
+    private ModelOrder beforeTakeBack;
     private long lastReversalNs;
     private boolean isRetried;
     private long raisedDueNs;
@@ -155,8 +156,14 @@ final class ModelOrder {
 
     /** Shows a posting as it is once an amount of it counts as never paid. */
     void takeBack(final Id128 id, final long amount) {
+        beforeTakeBack = beforeTakeBack == null ? new ModelOrder(number, Operation.REVERSE_ORDER) : beforeTakeBack;
         postings.replaceAll(leg -> !leg.target().id().equals(id) ? leg : new ModelMove(leg.kind(), leg.role(), leg.debit(), leg.credit(),
             leg.amount() - amount, leg.code(), leg.target().refunded(amount)));
+    }
+
+    /** The order as its records have it. */
+    ModelOrder recorded() {
+        return beforeTakeBack == null ? this : beforeTakeBack;
     }
 
     /** Returns true if a reversal after an event has taken back paid money. */
@@ -489,6 +496,9 @@ final class ModelOrder {
     ModelNote end(final ModelNote made) {
         if (made.isDone(Kind.DISPUTE)) {
             return last(made.event().number(), Kind.DISPUTE_WON, Kind.DISPUTE_LOST);
+        }
+        if (made.isDone(Kind.REFUND) && made.event().number().isEmpty()) { // of a command with an id
+            return null;
         }
         final Kind kind = made.isAttemptToPay() ? Kind.AUTHORIZATION_FAILED
             : made.isDone(Kind.CAPTURE) ? Kind.CAPTURE_FAILED : Kind.REFUND_FAILED;

@@ -9,6 +9,9 @@ import java.util.stream.IntStream;
 /** Part of an order that commands with ids have refunded without fees, as what is left of one fee shows it. */
 record ModelWithheld(ModelOrder order) {
     long amount() {
+        if (!order.recorded().equals(order)) {
+            return new ModelWithheld(order.recorded()).amount();
+        }
         final long byIds = order.refunded() - order.standingRefunds().mapToLong(note -> note.event().amount()).sum();
         if (order.number().state().rules() < 7 || order.rule() == null || byIds <= 0 || witness() == 0) {
             return 0;
@@ -54,7 +57,7 @@ record ModelWithheld(ModelOrder order) {
     }
 
     private int witness() {
-        final List<Long> amounts = order.rule().amounts(order.captured());
+        final List<Long> amounts = order.rule().amounts(order.recorded().captured());
         return IntStream.rangeClosed(1, order.rule().fees().size()).boxed()
             .filter(number -> amounts.get(number) > 0 && !order.rule().keeps(number) && fee(number).of() == 0)
             .filter(

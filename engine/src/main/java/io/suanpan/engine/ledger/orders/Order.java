@@ -390,6 +390,11 @@ final class Order {
         return amount;
     }
 
+    /** Returns true if the channel has failed its last attempt, or reversed all that this has reserved. */
+    boolean hasFailed() {
+        return opening.end != null || (hasReversal && amount() == 0);
+    }
+
     /** Returns true if its last attempt was made, and has ended without a capture. */
     boolean isVoid() {
         return isMade() && !needsIds && !hasOpenHold && legs.count() == 0 && (hasExpired || hasFailed());
@@ -612,11 +617,6 @@ final class Order {
             }
         }
         return null;
-    }
-
-    /** Returns true if the channel has failed its last attempt, or reversed all that this has reserved. */
-    private boolean hasFailed() {
-        return opening.end != null || (hasReversal && amount() == 0);
     }
 
     private void tally(final Step step) {

@@ -383,7 +383,8 @@ public final class Orders {
         if (last.isOutcome()) {
             return call.step.attempt <= last.attempt;
         }
-        return last.isDone() && (!hasEnded(last) || (last.end == null && call.step.attempt <= last.lastAttempt()));
+        final boolean hasFailed = last.isAttemptToPay() ? order.hasFailed() : last.end != null;
+        return last.isDone() && (!hasEnded(last) || (!hasFailed && call.step.attempt <= last.lastAttempt()));
     }
 
     /** Returns true if an attempt was declined, has failed or has expired. */
