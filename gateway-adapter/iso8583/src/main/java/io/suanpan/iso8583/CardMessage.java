@@ -1,6 +1,7 @@
 package io.suanpan.iso8583;
 
 import com.solab.iso8583.IsoMessage;
+import java.util.Set;
 
 /** Request of a switch. Its methods throw {@link FieldException} if a field is missing or has the wrong form. */
 final class CardMessage {
@@ -31,6 +32,9 @@ final class CardMessage {
     static final int ORIGINAL_DATA = 90;
     static final int REPLACEMENT_AMOUNTS = 95;
 
+    /** Approved; with identification; in part; for a VIP; with a new track 3; and twice by the chip. */
+    private static final Set<String> APPROVALS = Set.of("00", "08", "10", "11", "16", "Y1", "Y3");
+
     final IsoMessage parsed;
 
     CardMessage(final IsoMessage parsed) {
@@ -46,9 +50,14 @@ final class CardMessage {
         return type() == REVERSAL || type() == REVERSAL_ADVICE;
     }
 
-    /** Whether the message reports something that has already happened to money. */
-    boolean isReport() {
-        return isReversal() || type() == AUTHORISATION_ADVICE || type() == FINANCIAL_ADVICE;
+    /** Whether the message reports a payment that has already happened. */
+    boolean isAdvice() {
+        return type() == AUTHORISATION_ADVICE || type() == FINANCIAL_ADVICE;
+    }
+
+    /** Whether an advice has the response code with which the switch or the terminal has declined. */
+    boolean reportsDecline() {
+        return has(RESPONSE_CODE) && !APPROVALS.contains(text(RESPONSE_CODE));
     }
 
     boolean has(final int field) {
@@ -94,6 +103,10 @@ final class CardMessage {
     /** Whether the processing code is that of goods and services. */
     boolean isForGoods() {
         return digits(PROCESSING_CODE, 6).startsWith("00");
+    }
+
+    boolean isRefund() {
+        return digits(PROCESSING_CODE, 6).startsWith("20");
     }
 
     static boolean isDigits(final String text) {

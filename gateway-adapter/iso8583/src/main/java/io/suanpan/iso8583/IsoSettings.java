@@ -33,7 +33,6 @@ public final class IsoSettings {
     final int authorisationCode;
     final AccountLookup cards;
     final AccountLookup merchants;
-    final boolean usesLocalTime;
     final boolean hasAsciiLength;
     final MessageCodec codec;
     private final Config config;
@@ -55,7 +54,6 @@ public final class IsoSettings {
         holdTimeoutS = (int) duration("hold-timeout", Duration.ofSeconds(1)).toSeconds();
         purchaseCode = number("codes.purchase", 1, MAX_CODE);
         authorisationCode = number("codes.authorisation", 1, MAX_CODE);
-        usesLocalTime = isChosen("message-time", "local", "transmission");
         hasAsciiLength = isChosen("length-prefix", "ascii", "binary");
         codec = new MessageCodec(config, number("header-bytes", 0, 256), isChosen("bitmap", "binary", "hex"));
         cards = new AccountLookup(config, "cards", number("cards.field", 2, MessageCodec.LAST_FIELD));
@@ -99,8 +97,9 @@ public final class IsoSettings {
         }
     }
 
+    /** Both times identify a message, so {@code message-time} has nothing left to choose. */
     private static void refuseUnknown(final Config given) {
-        given.withoutPath("cards.accounts").withoutPath("merchants.accounts").entrySet()
+        given.withoutPath("message-time").withoutPath("cards.accounts").withoutPath("merchants.accounts").entrySet()
             .forEach(setting -> require(DEFAULTS.hasPath(setting.getKey()), setting.getKey() + ": no such setting"));
     }
 

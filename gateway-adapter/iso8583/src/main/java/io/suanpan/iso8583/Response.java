@@ -3,7 +3,6 @@ package io.suanpan.iso8583;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
 import java.util.Locale;
-import java.util.UUID;
 
 /**
  * Decision about a request.
@@ -15,10 +14,13 @@ import java.util.UUID;
  */
 record Response(String code, String approval, String detail, Idle idle) {
     static final Response DONE = new Response("00", null, null);
-    static final Response INVALID_TRANSACTION = new Response("12", null, null);
-    static final Response INVALID_AMOUNT = new Response("13", null, null);
-    static final Response NO_ACTION = new Response("21", null, null);
-    static final Response NO_ORIGINAL = new Response("25", null, null);
+    static final Response NO_MERCHANT = declined("03");
+    static final Response INVALID_TRANSACTION = declined("12");
+    static final Response INVALID_AMOUNT = declined("13");
+    static final Response NO_CARD = declined("14");
+    static final Response NO_ACTION = declined("21");
+    static final Response NO_ORIGINAL = declined("25");
+    static final Response DUPLICATE = declined("94");
 
     /** Reason why a reversal is done without returning money. */
     enum Idle {
@@ -43,9 +45,13 @@ record Response(String code, String approval, String detail, Idle idle) {
         return new Response(DONE.code, null, null, why);
     }
 
-    /** Approves a payment. The approval code is the beginning of its id, so a repeat gets the same one. */
-    static Response approved(final UUID id) {
-        return new Response(DONE.code, id.toString().substring(0, 6).toUpperCase(Locale.ROOT), null);
+    /** Approves a payment. The approval code follows from its first key, so a repeat gets the same one. */
+    static Response approved(final MessageKey key) {
+        return new Response(DONE.code, key.oldIds().get(0).toString().substring(0, 6).toUpperCase(Locale.ROOT), null);
+    }
+
+    static Response declined(final String code) {
+        return new Response(code, null, null);
     }
 
     static Response formatError(final FieldException fault) {
@@ -70,18 +76,11 @@ record Response(String code, String approval, String detail, Idle idle) {
         return new Response(code, null, null);
     }
 
-    /**
-     * Response code of a decline; null = the decline proves nothing. A full table may have room for the next copy. An id
-     * that exists with other accounts, code or timeout may be this message, paid before the settings changed.
-     */
+    /** Response code of a decline; null = the decline proves nothing. A full table may have room for the next copy. */
     static String declineCode(final Reason reason) {
         return switch (reason) {
             case CREDIT_ACCOUNT_NOT_FOUND, RULE_NOT_FOUND -> "03";
-            case ALREADY_REVERSED, ACCOUNTS_MUST_BE_DIFFERENT, ACCOUNTS_MUST_HAVE_THE_SAME_LEDGER -> "12";
-            case TRANSFER_MUST_HAVE_THE_SAME_LEDGER_AS_ACCOUNTS, ORIGINAL_NOT_REFUNDABLE -> "12";
-            case HOLD_HAS_DIFFERENT_DEBIT_ACCOUNT_ID, HOLD_HAS_DIFFERENT_CREDIT_ACCOUNT_ID, HOLD_HAS_DIFFERENT_LEDGER -> "12";
-            case HOLD_ALREADY_CAPTURED, HOLD_ALREADY_RELEASED, HOLD_EXPIRED -> "12";
-            case EXCEEDS_HOLD_AMOUNT, EXCEEDS_ORIGINAL_AMOUNT -> "13";
+            case ACCOUNTS_MUST_BE_DIFFERENT, ACCOUNTS_MUST_HAVE_THE_SAME_LEDGER, STEPS_EXHAUSTED -> "12";
             case DEBIT_ACCOUNT_NOT_FOUND -> "14";
             case HOLD_NOT_FOUND, ORIGINAL_NOT_FOUND -> "25";
             case EXCEEDS_CREDITS -> "51";
@@ -89,8 +88,6 @@ record Response(String code, String approval, String detail, Idle idle) {
             case EXCEEDS_DEBITS, EXCEEDS_VELOCITY_AMOUNT -> "61";
             case DEBIT_ACCOUNT_CLOSED, DEBIT_ACCOUNT_FROZEN -> "62";
             case EXCEEDS_VELOCITY_COUNT -> "65";
-            case EXISTS_WITH_DIFFERENT_AMOUNT, EXISTS_WITH_DIFFERENT_FLAGS, EXISTS_WITH_DIFFERENT_HOLD_ID -> "94";
-            case EXISTS_WITH_DIFFERENT_LEDGER -> "94";
             default -> null;
         };
     }

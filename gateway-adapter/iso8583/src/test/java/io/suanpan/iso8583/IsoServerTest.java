@@ -8,15 +8,29 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import io.suanpan.access.KeyFile;
+import io.suanpan.access.Keys;
 import io.suanpan.access.Role;
 import io.suanpan.client.Account;
+import io.suanpan.client.Batch;
 import io.suanpan.client.Command;
+import io.suanpan.client.DerivedIds;
+import io.suanpan.client.OrderRecord;
 import io.suanpan.client.Reason;
 import io.suanpan.client.SuanpanClient;
+import io.suanpan.client.Transfer;
+import io.suanpan.engine.Node;
+import io.suanpan.engine.Suanpan;
+import io.suanpan.engine.SuanpanContext;
+import io.suanpan.engine.keys.Bound;
+import io.suanpan.engine.keys.Bounds;
+import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
 import io.suanpan.iso8583.Metrics.Drop;
+import io.suanpan.tcp.TcpContext;
+import io.suanpan.tcp.TcpDoor;
 import io.suanpan.testkit.TestLedger;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,7 +57,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
@@ -97,7 +111,7 @@ class IsoServerTest {
         try (InputStream in = server.metricsUrl().toURL().openStream()) {
             final String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             assertTrue(text.contains("suanpan_iso8583_responses_total{type=\"0200\",code=\"51\"} 2\n"), text);
-            assertTrue(text.contains("suanpan_iso8583_dropped_total{reason=\"unknown_outcome\"} 2\n"), text);
+            assertTrue(text.contains("suanpan_iso8583_dropped_total{reason=\"unknown_outcome\"} 1\n"), text);
         }
     }
 
@@ -116,11 +130,8 @@ class IsoServerTest {
         final SuanpanClient client = keep(SuanpanClient.connect("127.0.0.1:" + proxy.getLocalPort())).within(Duration.ofMinutes(5));
         final Socket front = keep(proxy.accept());
         final Socket back = keep(new Socket(InetAddress.getLoopbackAddress(), URI.create("//" + ledger.address()).getPort()));
-        final AtomicBoolean isLosing = new AtomicBoolean();
-        forward(front, back, new AtomicBoolean());
-        forward(back, front, isLosing);
-        client.execute(Account.read(CARD));
-        isLosing.set(true);
+        forward(front, back, () -> false);
+        forward(back, front, () -> ledger.balance(CARD) == 4_000);
         final IsoSettings settings = settings("");
         final CompletableFuture<Response> decision = new Issuer(settings, client, Clock.fixed(now, ZoneOffset.UTC))
             .decide(settings.codec.decode(PURCHASE.substring(2).getBytes(StandardCharsets.ISO_8859_1)));
@@ -135,8 +146,7 @@ class IsoServerTest {
     void shouldNotDeclineAPaidPurchaseAfterItsCardWasRemoved() throws IOException {
         start("").play("purchase");
         final Link link = start("cards.patterns = [\"9(9)\"]");
-        link.send(PURCHASE);
-        assertSilent(link, Drop.UNKNOWN_OUTCOME, 1);
+        link.play("purchase");
         link.play("second reversal");
         ledger.assertBalance(CARD, 10_000);
     }
@@ -153,17 +163,46 @@ class IsoServerTest {
     }
 
     @Test
-    void shouldReverseOnceWhenTheMerchantHasMoneyAgain() throws IOException {
+    void shouldKeepItsStoredIdsAndNotes() throws IOException {
+        start("").play("purchase");
+        final String number = "0200/20261231235950/000004/4801/TILL0001";
+        assertEquals(6_000, ledger.client().execute(OrderRecord.read(number)).captured());
+        final Transfer note = ledger.client().execute(Transfer.read(DerivedIds.of("iso8583 note", number, 1)));
+        assertEquals(List.of(1, 6_000L, new UUID(3_261_231_235_950_000_004L, 3_261_231_235_950_000_004L)),
+            List.of(note.userData32(), note.userData64(), note.userData128()));
+    }
+
+    @Test
+    void shouldRepeatAndReverseAPurchaseWithTheIdThatTheReleaseGaveIt() throws IOException {
+        ledger.client().execute(Command.transfer().id(UUID.fromString("46ece5cc-e357-8e87-99b9-682272e026c7"))
+            .reference("0200/20261231235950/000004/4801/TILL0001").debitAccountId(CARD).creditAccountId(MERCHANT).amount(6_000).ledger(156)
+            .code(1));
         final Link link = start("");
-        link.play("purchase");
-        move(MERCHANT, TestLedger.BANK, 1);
-        assertEquals("51", link.code(REVERSAL));
-        move(TestLedger.BANK, MERCHANT, 50_000);
-        assertEquals("00", link.code(REVERSAL));
-        assertEquals("00", link.code(REVERSAL));
-        link.send(PURCHASE);
-        assertSilent(link, Drop.UNKNOWN_OUTCOME, 1);
+        link.play("its repeat");
+        ledger.assertBalance(CARD, 4_000);
+        link.play("second reversal");
         ledger.assertBalance(CARD, 10_000);
+    }
+
+    @Test
+    void shouldLeaveAnAdviceWithTheSwitchUntilItsKeyMayBookFacts(@TempDir final Path home) throws IOException {
+        final KeyFile file = new KeyFile(home.resolve("keys"));
+        final String narrow = file.createWithin("old", Role.TRANSACT, 0, null, Bounds.parse("ledgers=156"));
+        final String right = file.createWithin("new", Role.TRANSACT, 0, null, Bounds.parse("ledgers=156").with(Bound.CHANNEL_FACTS, null));
+        final Suanpan engine = keep(Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(10).transfers(1_000).holds(10))));
+        final TcpDoor door = keep(new TcpDoor(new TcpContext().port(0).keys(new Keys(file)), new Node(engine, Durability.MEMORY)));
+        door.open();
+        final SuanpanClient client = keep(SuanpanClient.at("127.0.0.1:" + door.port()).key(right).connect()).within(Duration.ofMinutes(1));
+        client
+            .execute(new Batch().add(Command.openAccount(CARD).ledger(156).code(1)).add(Command.openAccount(MERCHANT).ledger(156).code(1)));
+        final String nodes = "nodes = [\"127.0.0.1:" + door.port() + "\"]";
+        final Link link = start(nodes, narrow);
+        link.play("purchase");
+        link.send(REVERSAL);
+        assertSilent(link, Drop.UNKNOWN_OUTCOME, 1);
+        assertEquals(0, client.execute(Account.read(CARD)).creditsPosted());
+        start(nodes, right).play("second reversal");
+        assertEquals(6_000, client.execute(Account.read(CARD)).creditsPosted());
     }
 
     @Test
@@ -172,8 +211,9 @@ class IsoServerTest {
         link.play("another authorisation");
         ledger.advance(Duration.ofDays(8));
         ledger.assertAvailable(CARD, 10_000);
-        link.play("its completion");
         link.play("its reversal");
+        link.play("its completion");
+        ledger.assertAvailable(CARD, 9_300);
     }
 
     @Test
@@ -327,7 +367,11 @@ class IsoServerTest {
     }
 
     private Link start(final String more) throws IOException {
-        server = keep(new IsoServer(settings(more), null, null, Clock.fixed(now, ZoneOffset.UTC)));
+        return start(more, null);
+    }
+
+    private Link start(final String more, final String nodeKey) throws IOException {
+        server = keep(new IsoServer(settings(more), nodeKey, null, Clock.fixed(now, ZoneOffset.UTC)));
         server.open();
         return connect();
     }
@@ -354,11 +398,11 @@ class IsoServerTest {
         return "nodes = [\"127.0.0.1:" + node.getLocalPort() + "\"]";
     }
 
-    private static void forward(final Socket from, final Socket to, final AtomicBoolean isLosing) {
+    private static void forward(final Socket from, final Socket to, final BooleanSupplier isLosing) {
         new Thread(() -> {
             final byte[] bytes = new byte[1_024];
             try {
-                for (int read = 0; read >= 0 && !isLosing.get(); read = from.getInputStream().read(bytes)) {
+                for (int read = 0; read >= 0 && !isLosing.getAsBoolean(); read = from.getInputStream().read(bytes)) {
                     to.getOutputStream().write(bytes, 0, read);
                 }
             } catch (final IOException e) {

@@ -8,18 +8,16 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import com.solab.iso8583.IsoMessage;
-import com.solab.iso8583.IsoType;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
+import io.suanpan.client.DerivedIds;
+import io.suanpan.client.OrderCommand;
+import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
+import io.suanpan.client.Request;
 import io.suanpan.testkit.TestLedger;
 import java.io.IOException;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -33,7 +31,6 @@ import org.slf4j.LoggerFactory;
 
 /** Every kind of message after every earlier state, against a real ledger. {@code pairs.table} explains its columns. */
 class IssuerTableTest {
-    private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-11T12:00:00Z"), ZoneOffset.UTC);
     private static final String TIME = "1111120000";
     private static final long AMOUNT = 1_000;
     private static final Logger LOG = (Logger) LoggerFactory.getLogger(Issuer.class);
@@ -46,6 +43,7 @@ class IssuerTableTest {
     private Issuer issuer;
     /** Newest authorisation, purchase or completion, which a reversal names. */
     private String original;
+    private long spent;
 
     @BeforeAll
     static void open() {
@@ -70,7 +68,7 @@ class IssuerTableTest {
         final String earlier, final String message, final String code, final long paid, final long held, final String log)
         throws IOException {
         final IsoSettings settings = IsoSettingsTest.example("merchants.accounts { SHOP = " + merchant + " }");
-        issuer = new Issuer(settings, ledger.client(), CLOCK);
+        issuer = new Issuer(settings, ledger.client(), Messages.CLOCK);
         ledger.wallet(card, 10 * AMOUNT);
         ledger.wallet(merchant, 0);
         for (final String step : earlier.split(", ", -1)) {
@@ -82,6 +80,7 @@ class IssuerTableTest {
         final Account account = ledger.client().execute(Account.read(card));
         assertEquals(paid, account.debitsPosted() - account.creditsPosted() + 10 * AMOUNT, "paid");
         assertEquals(held, account.debitsPending(), "held");
+        ledger.assertBalance(merchant, paid - spent);
         assertEquals(log == null ? 0 : 1, LINES.list.size(), LINES.list::toString);
         if (log != null) {
             assertReported(message(message), response, log);
@@ -92,7 +91,7 @@ class IssuerTableTest {
         final String line = LINES.list.get(0).getFormattedMessage();
         assertFalse(line.contains("6200000"), line);
         if (log.equals("NOT BOOKED")) {
-            assertTrue(line.startsWith(log) && line.contains("/2026" + TIME + "/"), line);
+            assertTrue(line.startsWith(log) && line.contains("/20261111"), line);
             return;
         }
         assertTrue(line.matches("NO MONEY RETURNED: .*, the reversal of 0[12].0/2026.*" + log + ".*"), line);
@@ -106,12 +105,17 @@ class IssuerTableTest {
         switch (words[0]) {
             case "awaited" -> original = words[1];
             case "expire" -> ledger.advance(Duration.ofDays(8));
-            case "release" -> execute(Command.release(originalId()));
-            case "capture" -> execute(Command.capture(originalId()).amount(Long.parseLong(words[1])).notFinal());
-            case "refund" -> execute(Command.refund(originalId()).amount(Long.parseLong(words[1])));
-            case "reverse" -> execute(Command.reverse(originalId()));
-            case "spend" -> move(merchant, TestLedger.BANK);
-            case "earn" -> move(TestLedger.BANK, merchant);
+            case "cancel" -> execute(OrderCommand.cancel(reference("0100".equals(original) ? original : "0200", TIME)));
+            case "capture" -> execute(OrderCommand.capture(reference("0100", TIME), "C").amount(Long.parseLong(words[1])).notFinal());
+            case "refund" -> execute(OrderCommand.refund(reference("0220".equals(original) ? "0100" : original, TIME), "R")
+                .amount(Long.parseLong(words[1])));
+            case "fail" ->
+                execute(OrderCommand.failRefund(reference("0200", TIME), reference("0200", TIME).replace("/000001/", "/000002/")));
+            case "freeze" -> execute(Command.freeze(card, Command.Side.DEBIT));
+            case "spend" -> spend(AMOUNT);
+            case "earn" -> spend(-AMOUNT);
+            case "thaw" -> execute(Command.unfreeze(card, Command.Side.DEBIT));
+            case "old" -> bookWithIds(words[1], words.length > 2 ? "1111" + words[2] + "0000" : TIME);
             default -> {
                 send(step);
                 original = step.startsWith("04") ? original : words[0];
@@ -119,16 +123,39 @@ class IssuerTableTest {
         }
     }
 
-    private UUID originalId() {
-        return MessageKey.of(message(original), false, LocalDate.now(CLOCK)).id();
+    /** Sends the command that release 0.7.0 sends, whatever its result is. The time is that of its setting {@code message-time}. */
+    private void bookWithIds(final String message, final String time) {
+        original = message.startsWith("0") ? message : original;
+        final String reference = reference(original, time);
+        final UUID id = DerivedIds.of("iso8583", reference, 1);
+        final Command command = switch (message) {
+            case "0100" -> withParties(Command.hold().code(5).timeoutS(604_800).id(id));
+            case "0200" -> withParties(Command.transfer().code(1).id(id));
+            case "0220" -> withParties(Command.capture(DerivedIds.of("iso8583", reference("0100", time), 1)).id(id));
+            case "reversal" -> Command.reverse(id).id(DerivedIds.of("iso8583 reversal", reference, 1));
+            case "partial" -> Command.refund(id).id(DerivedIds.of("iso8583 partial reversal", reference, 1)).amount(400);
+            default -> throw new IllegalArgumentException(message);
+        };
+        ledger.client().execute(command.reference(reference));
     }
 
-    private static void move(final long from, final long to) {
-        execute(Command.transfer().debitAccountId(from).creditAccountId(to).amount(AMOUNT).ledger(TestLedger.CURRENCY).code(1));
+    private Command withParties(final Command command) {
+        return command.amount(AMOUNT).ledger(TestLedger.CURRENCY).debitAccountId(card).creditAccountId(merchant);
     }
 
-    private static void execute(final Command command) {
-        assertEquals(Reason.OK, ledger.client().execute(command.id(UUID.randomUUID())).reason());
+    private String reference(final String type, final String time) {
+        return type + "/2026" + time + "/000001/4801/" + card;
+    }
+
+    private void spend(final long amount) {
+        spent += amount;
+        final String number = UUID.randomUUID().toString();
+        execute(amount > 0 ? OrderCommand.pay(number, merchant, TestLedger.BANK, amount)
+            : OrderCommand.pay(number, TestLedger.BANK, merchant, -amount));
+    }
+
+    private static void execute(final Request<Outcome> command) {
+        assertEquals(Reason.OK, ledger.client().execute(command).reason());
     }
 
     private Response send(final String text) {
@@ -153,13 +180,14 @@ class IssuerTableTest {
             switch (change[0]) {
                 case "keep" -> fields.put(95, String.format(Locale.ROOT, "%012d", Long.parseLong(change[1])));
                 case "of" -> fields.put(90, change[1] + "000001" + TIME);
+                case "was" -> fields.put(90, fields.get(90).substring(0, 4) + "00000" + change[1] + TIME);
+                case "at" -> fields.put(90, fields.get(90).substring(0, 14) + change[1] + "0000");
+                case "sent" -> fields.put(7, "1111" + change[1] + "0000");
+                case "local" -> fields.putAll(Map.of(13, "1111", 12, change[1] + "0000"));
+                case "refund" -> fields.putAll(Map.of(3, "200000", 4, change[1], 11, "000002"));
                 default -> fields.put(Integer.parseInt(change[0]), change[1]);
             }
         }
-        fields.values().removeIf(String::isEmpty);
-        final IsoMessage message = new IsoMessage();
-        message.setType(Integer.parseInt(words[0], 16));
-        fields.forEach((field, value) -> message.setValue(field, value, IsoType.LLVAR, 0));
-        return new CardMessage(message);
+        return Messages.of(words[0], fields);
     }
 }

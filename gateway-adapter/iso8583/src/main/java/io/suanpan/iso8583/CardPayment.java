@@ -1,0 +1,195 @@
+package io.suanpan.iso8583;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.suanpan.client.Command;
+import io.suanpan.client.OrderCommand;
+import io.suanpan.iso8583.Note.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * One try to book an authorisation, a purchase, a completion or a refund. A request is a decision. An advice is a fact: if the order of
+ * its original cannot take it, it gets an order of its own. Never blocks.
+ */
+final class CardPayment {
+    private final IsoSettings settings;
+    private final CardBooks books;
+    private final Reversals reversals;
+    private final CardMessage message;
+    private final List<MessageKey> keys;
+    private final MessageKey key;
+    private final long amount;
+    private final OptionalLong card;
+    private final OptionalLong merchant;
+
+    CardPayment(final IsoSettings settings, final CardBooks books, final Reversals reversals, final CardMessage message,
+        final List<MessageKey> keys) {
+        this.settings = settings;
+        this.books = books;
+        this.reversals = reversals;
+        this.message = message;
+        this.keys = keys;
+        key = keys.get(0);
+        amount = message.amount();
+        card = settings.cards.find(message);
+        merchant = settings.merchants.find(message);
+    }
+
+    CompletableFuture<Response> decide() {
+        if (!message.isForGoods() && !(message.isRefund() && key.type() != CardMessage.AUTHORISATION)) {
+            return completedFuture(Response.INVALID_TRANSACTION);
+        }
+        if (message.currency() == 0) {
+            throw new FieldException(CardMessage.CURRENCY, "not a currency");
+        }
+        return books.find(keys).thenCompose(own -> {
+            if (!own.bookings().isEmpty()) {
+                return repeat(own);
+            }
+            return message.isAdvice() ? bookAdvice(own) : decideRequest(own);
+        });
+    }
+
+    /** Answers a message that is booked. Gives the booking the new time of this copy, and applies the reversals that were waiting. */
+    private CompletableFuture<Response> repeat(final Found own) {
+        final Booking first = own
+            .booking(found -> found.amount() == amount && found.isRefund() == message.isRefund() && found.hasCurrencyOf(message))
+            .orElse(null);
+        if (first == null) {
+            return completedFuture(Response.DUPLICATE);
+        }
+        if (!first.hasAccountsOf(message, settings)) { // the settings may have changed, so this message may be paid
+            throw new NoResponseException(first.key().reference() + " was booked with other accounts");
+        }
+        final OptionalLong kept = own.keptEarly(amount);
+        final boolean isApproved = message.isAdvice() || (first.stands() && kept.orElse(1) > 0);
+        return books.change(own.add(first.note()), null)
+            .thenCompose(noted -> kept.isPresent() ? reversals.lower(first, kept.getAsLong()) : completedFuture(noted))
+            .thenApply(lowered -> isApproved ? Response.approved(first.key()) : Response.INVALID_TRANSACTION);
+    }
+
+    /** A decline is noted before it is sent, so that no late copy of the request can move money. */
+    private CompletableFuture<Response> decideRequest(final Found own) {
+        final Optional<Note> declined = own.decline();
+        if (declined.isPresent()) {
+            return declined.get().amount() == amount ? decline(own, declined.get().asDecline()) : completedFuture(Response.DUPLICATE);
+        }
+        if (own.keptEarly(amount).orElse(1) == 0) {
+            return decline(own, Response.INVALID_TRANSACTION);
+        }
+        return book(own).thenCompose(response -> response.isDone() ? approve(own) : decline(own, response));
+    }
+
+    /** An advice that cannot be booked leaves no trace, so its repeat is booked once the cause is gone. */
+    private CompletableFuture<Response> bookAdvice(final Found own) {
+        if (message.reportsDecline()) {
+            return completedFuture(Response.INVALID_TRANSACTION);
+        }
+        return isBookedAsRequest().thenCompose(isBooked -> isBooked ? completedFuture(Response.DUPLICATE) : book(own))
+            .thenCompose(response -> response.isDone() ? approve(own) : completedFuture(response));
+    }
+
+    /** A switch that has missed our approval can approve in our place, and then report the same payment. */
+    private CompletableFuture<Boolean> isBookedAsRequest() {
+        if (key.type() != CardMessage.FINANCIAL_ADVICE) {
+            return completedFuture(false);
+        }
+        return books.find(keys.stream().map(own -> own.withType(CardMessage.FINANCIAL)).toList()).thenApply(found -> found
+            .booking(request -> request.stands() && request.isRefund() == message.isRefund() && hasPartiesOf(request)).isPresent());
+    }
+
+    private CompletableFuture<Response> approve(final Found own) {
+        return own.keptEarly(amount).isPresent() ? books.find(keys).thenCompose(this::repeat) : completedFuture(Response.approved(key));
+    }
+
+    private CompletableFuture<Response> decline(final Found own, final Response response) {
+        return books.change(own.add(Note.decline(amount, response.code())), null).thenApply(noted -> response);
+    }
+
+    private CompletableFuture<Response> book(final Found own) {
+        if (key.type() == CardMessage.AUTHORISATION || !message.has(CardMessage.ORIGINAL_DATA)) {
+            return message.isRefund() && !message.isAdvice() ? completedFuture(Response.NO_ORIGINAL) : pay(own, List.of());
+        }
+        final List<MessageKey> originals = MessageKey.originals(message, keys);
+        if (!message.isRefund() && originals.get(0).type() != CardMessage.AUTHORISATION) {
+            throw new FieldException(CardMessage.ORIGINAL_DATA, "type not 0100");
+        }
+        return books.find(originals).thenCompose(found -> message.isRefund() ? refund(own, found) : complete(own, found));
+    }
+
+    private CompletableFuture<Response> complete(final Found own, final Found originals) {
+        if (originals.bookings().isEmpty()) { // a late authorisation must not reserve what is paid
+            return message.isAdvice() ? pay(own, originals.add(new Note(Kind.EARLY_REVERSAL, Note.ANY_AMOUNT, 0)))
+                : completedFuture(Response.NO_ORIGINAL);
+        }
+        final Booking authorisation = originals.booking(this::hasPartiesOf).orElse(null);
+        if (authorisation == null) {
+            return message.isAdvice() ? pay(own, List.of()) : completedFuture(Response.INVALID_TRANSACTION);
+        }
+        if (!message.isAdvice() && (!authorisation.isOpen() || amount > authorisation.left())) {
+            return completedFuture(authorisation.isOpen() ? Response.INVALID_AMOUNT : Response.INVALID_TRANSACTION);
+        }
+        final List<Command> commands = new ArrayList<>(List.of(authorisation.notes().add(new Note(Kind.COMPLETION, amount, 0))));
+        if (authorisation.hasOrder()) {
+            final OrderCommand capture = OrderCommand.capture(authorisation.order().number(), key.reference()).amount(amount);
+            return change(own, commands, authorisation.note().order(), capture);
+        }
+        if (authorisation.isOpen()) {
+            commands
+                .add(Command.release(authorisation.notes().old().id()).id(UUID.randomUUID()).reference(authorisation.key().reference()));
+        }
+        // The hold has passed all checks, so they must not stop its completion.
+        return change(own, commands, key.packed(), order(authorisation.card(), authorisation.merchant()).byChannel());
+    }
+
+    private CompletableFuture<Response> refund(final Found own, final Found originals) {
+        final Booking sale = originals
+            .booking(found -> found.hasOrder() && !found.isAuthorisation() && !found.isRefund() && hasPartiesOf(found))
+            .orElse(null);
+        if (sale != null && amount > 0 && amount <= Math.min(sale.left(), sale.kept() - sale.order().refunded())) {
+            return change(own, List.of(), sale.note().order(), OrderCommand.refund(sale.order().number(), key.reference()).amount(amount));
+        }
+        if (message.isAdvice()) {
+            return pay(own, List.of());
+        }
+        return completedFuture(sale == null ? Response.NO_ORIGINAL : Response.INVALID_AMOUNT);
+    }
+
+    /** Books the message as an order of its own. A call has no currency, so the card's account is compared with it first. */
+    private CompletableFuture<Response> pay(final Found own, final List<Command> commands) {
+        if (card.isEmpty() || merchant.isEmpty()) {
+            return completedFuture(card.isEmpty() ? Response.NO_CARD : Response.NO_MERCHANT);
+        }
+        return books.accounts(card.getAsLong(), merchant.getAsLong()).thenCompose(accounts -> {
+            if (accounts.get(0) == null || accounts.get(1) == null) {
+                return completedFuture(accounts.get(0) == null ? Response.NO_CARD : Response.NO_MERCHANT);
+            }
+            return accounts.get(0).ledger() != message.currency() ? completedFuture(Response.INVALID_TRANSACTION)
+                : change(own, commands, key.packed(), order(card.getAsLong(), merchant.getAsLong()));
+        });
+    }
+
+    private OrderCommand order(final long cardId, final long merchantId) {
+        if (message.isRefund()) {
+            return OrderCommand.pay(key.reference(), merchantId, cardId, amount).code(settings.purchaseCode);
+        }
+        final OrderCommand sale = OrderCommand.pay(key.reference(), cardId, merchantId, amount);
+        return key.type() == CardMessage.AUTHORISATION ? sale.code(settings.authorisationCode).authorize(settings.holdTimeoutS)
+            : sale.code(settings.purchaseCode);
+    }
+
+    private CompletableFuture<Response> change(final Found own, final List<Command> more, final long order, final OrderCommand call) {
+        final Note note = new Note(message.isRefund() ? Kind.REFUND : Kind.PAYMENT, amount, key.packed(), order);
+        return books.change(Stream.concat(own.add(note).stream(), more.stream()).toList(), message.isAdvice() ? call.byChannel() : call);
+    }
+
+    private boolean hasPartiesOf(final Booking other) {
+        return other.hasCurrencyOf(message) && other.hasAccountsOf(message, settings);
+    }
+}
