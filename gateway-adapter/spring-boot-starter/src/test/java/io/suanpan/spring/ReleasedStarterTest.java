@@ -94,7 +94,7 @@ class ReleasedStarterTest {
                 assertEquals(863, wallets.balance(user).available());
                 new TransactionTemplate(new DataSourceTransactionManager(pool))
                     .executeWithoutResult(status -> wallets.pay("not committed", user, WalletFixture.share(shop, 10)));
-                assertTrue(overHttp(node, "not committed", user, shop).contains("\"result\":\"exists\""));
+                assertTrue(overHttp(node, "not committed", user, shop).contains("\"result\":\"belongs_to_order\""));
                 assertEquals(127, wallets.balance(shop).balance());
                 assertEquals(863, wallets.balance(user).available());
             }
