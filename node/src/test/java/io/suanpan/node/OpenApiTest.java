@@ -184,11 +184,16 @@ class OpenApiTest {
         for (final String line : """
             declined  {"number":"A","payer":39,"payee":32,"amount":9}
             authorized  {"number":"A","attempt":2,"payer":31,"payees":[{"account":32,"amount":9}],"amount":9,"rule":"o","capture":false,"metadata":{"k":"v"}}
+            authorized /{number}/reversals {"number":"V","amount":1,"payer":31,"includes_fees":false}
+            authorized /{number}/captures {"number":"A","amount":2,"final":false}
+            authorized /{number}/captures/{capture}/fail {}
             paid /{number}/captures {"number":"C"}
+            paid /{number}/reversals {"number":"W","amount":1}
             paid /{number}/refunds {"number":"R","amount":10}
-            disputed /{number}/disputes {"number":"A","fee":1}
+            disputed /{number}/disputes {"number":"A","amount":5,"payer":31,"fee":1}
             paid /{number}/disputes/{dispute}/close {"outcome":"won"}
             cancelled /{number}/cancel {}
+            paid /{number}/cancel/fail {}
             """
             .lines().toList()) {
             final String[] call = line.split(" ", 3);
@@ -325,7 +330,7 @@ class OpenApiTest {
             command.remove("id");
             command.put("reference", "ORDER-9");
         }
-        if (member.equals("includes_fees") && String.valueOf(command.get("op")).matches("(capture|refund)_order")) {
+        if (member.equals("includes_fees") && String.valueOf(command.get("op")).matches("(pay|capture|refund)_order")) {
             command.put("by_channel", true);
             command.putIfAbsent("amount", 1);
         }

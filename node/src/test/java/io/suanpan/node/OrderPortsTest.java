@@ -21,18 +21,24 @@ import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.stream.Campaign;
+import io.suanpan.engine.stream.Seeds;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.exec.BadLineException;
 import io.suanpan.node.exec.Script;
+import io.suanpan.node.exec.ScriptClock;
 import io.suanpan.standalone.compose.EngineOpening;
 import io.suanpan.standalone.compose.StandaloneNode;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -113,6 +119,42 @@ class OrderPortsTest {
             ports.overHttp(shop, ACCOUNTS);
             assertEquals("ok", ports.overHttp(shop, PAY));
         }
+    }
+
+    @Test
+    void shouldTakeTheThirdStateOfIncludesFeesOnlyUnderVersion8() throws IOException {
+        final String fact = REFUND.replace("}", json(",'by_channel':true}"));
+        final String excluded = fact.replace("}", json(",'includes_fees':false}"));
+        try (Suanpan engine = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(10).transfers(1_000).holds(10))
+            .state(empty -> empty.rules(RulesVersion.V7)));
+            KeyedPorts ports = new KeyedPorts(new Node(engine, Durability.MEMORY), new Keys(keys))) {
+            ports.overHttp(operator, ACCOUNTS);
+            ports.overHttp(operator,
+                json("{'op':'set_rule','rule':'r','fees':[{'credit_account_id':2,'code':2,'fixed':9,'on_top':true}]}"));
+            assertEquals("ok", ports.overHttp(operator, PAY.replace("}", json(",'rule':'r'}"))));
+            assertSays(ports.overHttp(operator, excluded), "refund_order: ", "needs newer");
+
+            engine.execute(Command.of(Operation.UPGRADE).id(RulesVersion.V8.number()).build());
+            assertSays(ports.http(operator, "/v1/commands", fact).body(), "'amount_is_ambiguous'", "'detail':'add includes_fees");
+            assertEquals("ok", ports.overHttp(operator, excluded));
+        }
+    }
+
+    /** The compatibility tests will send this script to the next release. */
+    @Test
+    @Tag(Campaign.LONG)
+    void shouldBookEveryCallOfTheRandomScript() throws Exception {
+        final String script = new OrderScript(Seeds.next(OrderPortsTest.class), RulesVersion.NEWEST).next(20_000, "");
+        final ScriptClock clock = new ScriptClock();
+        final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (Suanpan engine = Suanpan.open(
+            new SuanpanContext().clock(clock).ledger(new LedgerContext().accounts(10).transfers(300_000).holds(20_000)))) {
+            new Script(engine::submit, clock, new ByteArrayInputStream(script.getBytes(StandardCharsets.UTF_8)), out).run();
+        }
+        final Set<String> booked = Pattern.compile("\"op\":\"(\\w+)\"[^{}]*\"result\":\"ok\"").matcher(out.toString(StandardCharsets.UTF_8))
+            .results().map(call -> call.group(1)).collect(Collectors.toSet());
+        Stream.of(Operation.values()).filter(operation -> operation.layout() == Operation.Layout.ORDER)
+            .forEach(call -> assertTrue(booked.contains(call.text()), call.text()));
     }
 
     /** The payment is in a snapshot, and its refund only in the journal. */

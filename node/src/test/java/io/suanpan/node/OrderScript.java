@@ -22,6 +22,7 @@ final class OrderScript {
     private final boolean hasFacts;
     private final boolean hasAllFacts;
     private final boolean hasChannelAmounts;
+    private final boolean hasReversals;
     private final List<String> sent = new ArrayList<>();
     private final List<String> made = new ArrayList<>(List.of("1"));
     /** Number of the newest order that only calls name. */
@@ -33,6 +34,7 @@ final class OrderScript {
         hasFacts = rules.has(RuleChange.CHANNEL_FACTS);
         hasAllFacts = rules.has(RuleChange.ALL_FACTS);
         hasChannelAmounts = rules.has(RuleChange.REFUND_HAS_CHANNELS_AMOUNT);
+        hasReversals = rules.has(RuleChange.SALE_CAN_SHRINK);
     }
 
     /** Draws a script. Its commands can name the payments in the answers to the script before it. */
@@ -92,6 +94,9 @@ final class OrderScript {
     /** Draws a call with the operations and members of {@link RuleChange#CHANNEL_FACTS}. */
     private String laterStep(final int sale) {
         final String step = name("order_number", sale) + ",'number':'" + random.nextInt(2) + "'" + any("", "", ",'metadata':{'by':'渠道'}");
+        if (hasReversals && random.nextInt(5) == 0) {
+            return exactFact(sale, step);
+        }
         if (hasChannelAmounts && random.nextInt(8) == 0) {
             return "'op':'" + any("refund_order", "capture_order") + "'," + step + ",'by_channel':true,'amount':" + any("333", "4000")
                 + any("", ",'includes_fees':true");
@@ -119,6 +124,19 @@ final class OrderScript {
             case 2, 3 -> "'op':'refund_order'," + step + ",'amount':90,'payees':[{'account':4,'amount':70},{'account':3,'amount':20}]";
             case 4 -> "'op':'cancel_order'," + name("number", sale) + any("", ",'attempt':2");
             default -> "'op':'fail_refund'," + name("order_number", sale) + ",'number':'单-" + sale + "'" + any("", ",'attempt':1");
+        };
+    }
+
+    /** Draws a call with the operations and members that came with {@link RuleChange#SALE_CAN_SHRINK}. */
+    private String exactFact(final int sale, final String step) {
+        final String amount = ",'amount':" + any("333", "4000") + ",'includes_fees':" + random.nextBoolean() + any("", ",'payer':1");
+        return switch (random.nextInt(6)) {
+            case 0 -> "'op':'fail_capture'," + step + any("", ",'attempt':1");
+            case 1 -> "'op':'fail_cancellation'," + name("number", sale) + any("", ",'attempt':1");
+            case 2, 3 -> "'op':'reverse_order'," + step + any("", amount, amount);
+            case 4 ->
+                "'op':'pay_order'," + name("number", sale) + sale(sale) + ",'by_channel':true,'includes_fees':" + random.nextBoolean();
+            default -> "'op':'" + any("refund_order", "capture_order") + "'," + step + ",'by_channel':true" + amount;
         };
     }
 

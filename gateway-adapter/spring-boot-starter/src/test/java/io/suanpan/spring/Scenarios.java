@@ -81,7 +81,8 @@ abstract class Scenarios {
                 wallets.credit(number + " top-up", buyer, Amount.minor(1_000));
             } else if (line.matches("\\w.*") && (hasRestrictedKey() || !"forbidden".equals(cells.get(3)))) {
                 final String outcome = caller.apply(members(number, cells)).replaceAll("succeeded .*", "done").replace("declined ", "")
-                    .replaceAll("unknown exists_with.*", "taken").replaceAll("(not_applied|error) .*out_of_bounds.*", "forbidden");
+                    .replaceAll("unknown (exists_with|previous_attempt|attempt_replaced).*", "taken")
+                    .replaceAll("(not_applied|error) .*out_of_bounds.*", "forbidden");
                 assertEquals(cells.subList(3, 7), List.of(outcome, caller.apply(Map.of("op", "state", "scope", "shop", "number", number)),
                     Long.toString(wallets.balance(buyer).available()), Long.toString(wallets.balance(shop).available())),
                     number + ": " + line);
@@ -92,7 +93,7 @@ abstract class Scenarios {
     private Map<String, String> members(final String number, final List<String> cells) {
         final Map<String, String> row = new HashMap<>(Map.of("op", cells.get(0), "scope", "shop", "number", number));
         if (!"-".equals(cells.get(1))) {
-            row.putAll(Map.of("order_number", number, "number", "=".equals(cells.get(1)) ? number : number + " " + cells.get(1)));
+            row.putAll(Map.of("order_number", number, "number", number + " " + cells.get(1)));
         } else if ("pay_order".equals(cells.get(0))) {
             row.putAll(Map.of("payer", Long.toString(buyer.accountId()), "payee", Long.toString(shop.accountId()), "rule", "tenth"));
         } else if ("list".equals(cells.get(0))) {
@@ -181,6 +182,9 @@ abstract class Scenarios {
             case "cancel_order" -> OrderCommand.cancel(number);
             case "fail_order" -> OrderCommand.fail(number);
             case "fail_refund" -> OrderCommand.failRefund(order, number);
+            case "fail_capture" -> OrderCommand.failCapture(order, number);
+            case "fail_cancellation" -> OrderCommand.failCancellation(number);
+            case "reverse_order" -> OrderCommand.reverse(order, number);
             case "dispute_order" -> OrderCommand.dispute(order, number);
             default -> row.get("outcome").equals("won") ? OrderCommand.winDispute(order, number) : OrderCommand.loseDispute(order, number);
         };
@@ -194,7 +198,7 @@ abstract class Scenarios {
                 case "fees" -> call.keepFees();
                 case "despite_refunds" -> call.despiteRefunds();
                 case "by_channel" -> call.byChannel();
-                case "includes_fees" -> call.includesFees();
+                case "includes_fees" -> call.includesFees(Boolean.parseBoolean(value));
                 case "dry_run" -> call.dryRun();
                 default -> assertTrue(member.matches("op|scope|(order_)?number|paye[re]|outcome"), member);
             }
