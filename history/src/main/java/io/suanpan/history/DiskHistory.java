@@ -327,6 +327,11 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
+    public boolean beganLate() {
+        return store.deleted().last() > 0 && store.deleted().beforeMs() == 0;
+    }
+
+    @Override
     public String forgetting() {
         return store.forgetting();
     }

@@ -2,6 +2,7 @@ package io.suanpan.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -213,6 +214,34 @@ class LateHistoryTest {
     }
 
     @Test
+    void shouldCompleteAHistoryThatBeganWithoutTheArchive() throws Exception {
+        final ReleasedData files = new ReleasedData(home);
+        writeWithoutHistory(RulesVersion.V7);
+        new SnapshotCatalog(data()).retire(1);
+        files.run(0, "journal archive --data @data --to @archive");
+        run("", suanpan -> assertTrue(warning(suanpan).contains("its history lacks the first")));
+        run("", suanpan -> Orders.pay(suanpan, 100_001, 100_010));
+        files.run(0, "backup --data @data --to @backup");
+
+        for (final String settings : List.of("journal.archive-to = \"" + home.resolve("archive") + '"', "")) {
+            run(settings, suanpan -> {
+                assertNull(warning(suanpan));
+                List.of(Orders.order(1), Orders.order(99_999), Orders.order(100_001), WITH_TIME, capture(13))
+                    .forEach(command -> Orders.requireKnown(suanpan, command));
+                assertFalse(suanpan.execute(capture(14)).code() == ResultCode.OK);
+                assertFalse(suanpan.execute(refund(15, 41)).code() == ResultCode.OK);
+            });
+        }
+        files.run(0, "audit --data @data --archive @archive");
+    }
+
+    private static String warning(final Suanpan suanpan) {
+        final CompletableFuture<String> warning = new CompletableFuture<>();
+        suanpan.onLedger(ledger -> warning.complete(new IdMemory(ledger).warning()));
+        return warning.join();
+    }
+
+    @Test
     void shouldRefuseNewBooksThatForgetAlsoWithAnEmptyArchive() throws IOException {
         final EngineOpening opening = new EngineOpening(NodeSettings.parse(SETTINGS + TABLES + "history.enabled = false"))
             .keptIn(data(), Durability.PROCESS).archives(List.of(Files.createDirectory(home.resolve("archive"))));
@@ -227,9 +256,7 @@ class LateHistoryTest {
         run("", suanpan -> Orders.pay(suanpan, 100_001, 100_000 + BEYOND_MEMORY));
         run("", suanpan -> {
             Orders.requireKnown(suanpan, Orders.order(99_999));
-            final CompletableFuture<String> warning = new CompletableFuture<>();
-            suanpan.onLedger(ledger -> warning.complete(new IdMemory(ledger).warning()));
-            assertTrue(warning.join().contains("TWICE: its history lacks the first 97004 records"), warning::join);
+            assertTrue(warning(suanpan).contains("TWICE: its history lacks the first 97004 records"), () -> warning(suanpan));
         });
     }
 

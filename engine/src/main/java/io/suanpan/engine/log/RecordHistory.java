@@ -240,6 +240,11 @@ public interface RecordHistory extends AutoCloseable {
      */
     void beginAfter(long ordinal);
 
+    /** Whether it lacks the records before {@link #beginAfterForgotten}, and has deleted none for their age. */
+    default boolean beganLate() {
+        return false;
+    }
+
     /** As {@link #beginAfter}, for records that a ledger without a history has forgotten. Their ids count as new. */
     default void beginAfterForgotten(final long ordinal) {
         beginAfter(ordinal);

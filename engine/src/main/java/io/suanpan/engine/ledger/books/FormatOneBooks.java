@@ -59,7 +59,9 @@ public final class FormatOneBooks {
     public void describeEnd(
         final UnsafeBuffer commands, final int command, final long startSequence, final long startHorizon, final boolean isMarked) {
         final long[] times = retention.past().summary();
-        final long[] words = {startSequence, startHorizon, times[0], times[1], times[2], isMarked ? 1 : 0};
+        // A later start can find the journal before the replay. The ids in it can have any time, so no time proves an id new.
+        final long newestNs = isMarked && startSequence > 0 ? Long.MAX_VALUE : times[0];
+        final long[] words = {startSequence, startHorizon, newestNs, times[1], times[2], isMarked ? 1 : 0};
         for (int i = 0; i < words.length; i++) {
             commands.putLong(command + (FIRST_WORD + i) * Long.BYTES, words[i], ByteOrder.LITTLE_ENDIAN);
         }

@@ -27,12 +27,13 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A journal that began without a history is replayed by its own rules, and the history receives what the ledger forgets. Then the
  * commands of {@link MigratedJournal} end the forgetting, and a snapshot saves later starts and backups from doing it again. A crash at any
- * moment leaves a directory in which the next start continues.
+ * moment leaves a directory in which the next start continues. A history that began without the first journal files is completed by the
+ * first start that finds them.
  */
 public final class HistoryRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryRecovery.class);
     private static final String HISTORY = "history";
-    /** File that exists from the creation of a late history until its snapshot. */
+    /** File that exists from the creation of a late history until its snapshot, and for as long as it lacks the first records. */
     private static final String BEGINS = "history-begins";
 
     private final ChronicleCommandLog log;
@@ -84,7 +85,8 @@ public final class HistoryRecovery {
     private Ledger withLateHistory(final LedgerRecovery steps) {
         final RecordHistory history = steps.history();
         Ledger ledger = steps.load();
-        final boolean lacksRecords = new IdMemory(ledger).forgets() || history.durable() < ledger.memoryAfter() || history.lost() > 0;
+        final boolean lacksRecords = new IdMemory(ledger).forgets() || history.durable() < ledger.memoryAfter() || history.lost() > 0
+            || history.beganLate();
         if (ledger.sequence() > 0 && lacksRecords && isWholeUpTo(ledger.sequence())) {
             LOG.info("The history in {} lacks records, so the journal is replayed from its first command", files.directory());
             ledger = null; // the heap may have room for only one
@@ -97,7 +99,9 @@ public final class HistoryRecovery {
             } else {
                 steps.replay(ledger, () -> {});
             }
-            Files.deleteIfExists(files.directory().resolve(BEGINS));
+            if (!history.beganLate()) {
+                Files.deleteIfExists(files.directory().resolve(BEGINS));
+            }
             return ledger;
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot begin the history in " + files.directory(), e);
