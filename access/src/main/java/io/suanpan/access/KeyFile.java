@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
@@ -48,10 +48,17 @@ public final class KeyFile {
     private static final HexFormat HEX = HexFormat.of();
 
     private final Path path;
+    private final KeysNote note;
 
-    /** Names a file, which need not exist. */
+    /** Names a file in the data directory of its node. It need not exist. */
     public KeyFile(final Path path) {
+        this(path, new KeysNote(path.resolveSibling(KeysNote.NAME)));
+    }
+
+    /** Names a file, and the note of the books whose keys it has. Neither need exist. */
+    public KeyFile(final Path path, final KeysNote note) {
         this.path = path;
+        this.note = note;
     }
 
     public Path path() {
@@ -82,6 +89,12 @@ public final class KeyFile {
             }
         }
         return rows;
+    }
+
+    /** Whether the books know the number of a key as that of an earlier one. */
+    boolean reusesNumber(final KeyRow row) throws IOException {
+        final Map.Entry<Integer, Instant> used = note.used().ceilingEntry(row.number());
+        return used != null && row.createdAt().isAfter(used.getValue());
     }
 
     private static KeyRow row(final String text) {
@@ -155,12 +168,13 @@ public final class KeyFile {
         }
     }
 
-    private static KeyRow add(final List<KeyRow> rows, final String name, final Role role, final int rate, final Instant expiresAt,
-        final byte[] hash, final Bounds bounds) {
+    private KeyRow add(final List<KeyRow> rows, final String name, final Role role, final int rate, final Instant expiresAt,
+        final byte[] hash, final Bounds bounds) throws IOException {
         if (rate < 0) {
             throw new IllegalArgumentException("rate: must not be negative, is " + rate);
         }
-        final int number = rows.isEmpty() ? 1 : rows.get(rows.size() - 1).number() + 1;
+        final Map.Entry<Integer, Instant> used = Files.isReadable(note.path()) ? note.used().lastEntry() : null; // the node checks too
+        final int number = Math.max(rows.isEmpty() ? 0 : rows.get(rows.size() - 1).number(), used == null ? 0 : used.getKey()) + 1;
         final KeyRow row = new KeyRow(number, name, role, rate, now(), null, expiresAt, HEX.formatHex(hash), bounds);
         if (row(text(row)) == null) {
             throw new IllegalArgumentException("name: must be 1 to 64 letters, digits, dots, dashes or underscores, is " + name);
@@ -203,8 +217,12 @@ public final class KeyFile {
         return Instant.now().truncatedTo(ChronoUnit.SECONDS);
     }
 
+    private interface Change {
+        KeyRow apply(List<KeyRow> rows) throws IOException;
+    }
+
     /** Replaces the file. A second writer at the same time is refused, because it could lose the change of the first. */
-    private KeyRow change(final Function<List<KeyRow>, KeyRow> change) throws IOException {
+    private KeyRow change(final Change change) throws IOException {
         DurableFiles.createDirectories(path.toAbsolutePath().getParent());
         final Path next = path.resolveSibling(path.getFileName() + ".new");
         try {

@@ -260,9 +260,10 @@ public final class Keys {
     }
 
     /** Takes over the rows. A key that is the same keeps its counters; one that is no longer there is unknown. */
-    private void replace(final List<KeyRow> rows) {
+    private void replace(final List<KeyRow> rows) throws IOException {
+        final List<KeyRow> owners = ownersOfTheirNumbers(rows);
         final Map<Long, Held> next = new HashMap<>();
-        for (final KeyRow row : rows) {
+        for (final KeyRow row : owners) {
             final long index = index(HEX.parseHex(row.hash()));
             final Held before = held.get(index);
             final boolean isSame = before != null && before.row.number() == row.number() && before.row.role() == row.role()
@@ -280,10 +281,23 @@ public final class Keys {
                 before.key.fault(Refusal.KEY_UNKNOWN);
             }
         });
-        names = rows.stream().collect(Collectors.toUnmodifiableMap(KeyRow::number, KeyRow::name));
+        names = owners.stream().collect(Collectors.toUnmodifiableMap(KeyRow::number, KeyRow::name));
         held = next;
         if (areNeeded() || !rows.isEmpty()) {
             requireKeys();
         }
+    }
+
+    private List<KeyRow> ownersOfTheirNumbers(final List<KeyRow> rows) throws IOException {
+        final List<KeyRow> owners = new ArrayList<>();
+        for (final KeyRow row : rows) {
+            if (!file.reusesNumber(row)) {
+                owners.add(row);
+            } else if (row.revokedAt() == null) {
+                LOG.warn("The key {} is refused, because the restored books know its number {} as that of another key. Revoke it, and "
+                    + "create it again with the --config and --data of this node", row.name(), row.number());
+            }
+        }
+        return owners;
     }
 }

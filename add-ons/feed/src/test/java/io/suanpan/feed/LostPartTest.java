@@ -345,6 +345,26 @@ final class LostPartTest {
         assertEquals("2024-03-05", send("{'op':'lookup_transfer','id':2}").get("book_date").asText());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"--requests @requests", "--events @events --requests @requests"})
+    void shouldAddTheFirstCutOfTheSchedule(final String files) throws IOException {
+        settings += "day-cut { at = \"00:00\", zone = UTC }\n";
+        begin();
+        backUp();
+        final List<String> dates = List.of("2024-03-04", "2024-03-05");
+        for (final String date : dates) {
+            ask("{'op':'day_cut','book_date':'" + date + "'}"); // as the schedule does, so no gateway saves it
+            send(move("transfer", 1 + dates.indexOf(date), 1, 2, ""));
+            clock.addAndGet(TimeUnit.DAYS.toNanos(1));
+        }
+        final String books = lose();
+
+        restore(files);
+
+        assertEquals(books, books());
+        assertEquals(dates, Stream.of(1, 2).map(id -> send("{'op':'lookup_transfer','id':" + id + "}").get("book_date").asText()).toList());
+    }
+
     @Test
     void shouldKeepTheKeyAndTakeLargerTablesFromTheSettings() throws IOException {
         settings += "ledger.accounts = 7\n";

@@ -52,9 +52,9 @@ public final class BackupVerb extends Verb {
             if (backup.lostRecords() > 0) {
                 err().println("NOT COMPLETE: the backup in " + to + " lacks records 1 to " + backup.lostRecords()
                     + ", which the history has lost. Keep older backups. Run `suanpan history rebuild`, and make another backup");
-            } else {
-                out().println("the backup in " + to + " is complete");
+                return ExitCode.FAILED;
             }
+            out().println("the backup in " + to + " is complete");
             return ExitCode.OK;
         } catch (final AccessDeniedException e) {
             throw VerbException.failed("no backup was made: access to " + e.getFile() + " is denied", e);
@@ -83,7 +83,7 @@ public final class BackupVerb extends Verb {
             backup = NodeBackup.make(settings, from, to, earlier);
             return backup;
         } finally {
-            new TaskNotes(from).note(Task.BACKUP, backup != null);
+            new TaskNotes(from).note(Task.BACKUP, backup != null && backup.lostRecords() == 0);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.suanpan.node.compose.ArchiveReplay;
 import io.suanpan.node.compose.ProgressReport;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.restore.BooksResource;
+import io.suanpan.node.restore.JournaledKeys;
 import io.suanpan.replication.member.ClusterFiles;
 import java.io.IOException;
 import java.net.URI;
@@ -115,6 +116,7 @@ public final class RestoreVerb extends RestoringVerb {
             try (ProgressReport progress = progress("replaying")) {
                 result = new ArchiveReplay(settings, directory, from, progress).run();
             }
+            JournaledKeys.applyTo(directory);
             out().println(result.after() == result.before() ? "the archive has nothing that these books lack"
                 : "replayed sequence " + (result.before() + 1) + " to " + result.after());
             return ExitCode.OK;

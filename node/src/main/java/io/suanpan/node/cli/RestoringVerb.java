@@ -103,6 +103,10 @@ abstract class RestoringVerb extends Verb {
         final List<String> steps = new ArrayList<>();
         steps.add("If anything was answered after that end, run this command again with its --events or --requests, before any start.");
         steps.addAll(result.replayed().gaps());
+        if (result.lostRecords() > 0) {
+            steps.add("NOT COMPLETE: the backup lacks records 1 to " + result.lostRecords() + ", so commands that need them answer "
+                + "recall_needed. Run suanpan history rebuild with the archive, or restore an older backup.");
+        }
         if (!closes) {
             steps.add("STOP ALL CLIENTS FIRST: these rules have no read-only state, so the node takes payments as soon as it starts.");
         }
@@ -110,7 +114,7 @@ abstract class RestoringVerb extends Verb {
             steps.add("Make sure that no capture is missing: under these rules, holds that are due expire as soon as the node starts.");
         }
         steps.add(result.isMember() ? "Copy the data directory to each other member, and then start all of them." : "Start the node.");
-        steps.add("Revoke again the keys that were revoked since the backup, if the file of keys is that old.");
+        steps.add("Check suanpan keys list, and revoke again the keys that were revoked after the end of the backup and the archive.");
         if (closes) {
             steps.add("Open the books: suanpan restore open");
         }

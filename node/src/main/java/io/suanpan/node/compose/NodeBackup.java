@@ -1,5 +1,6 @@
 package io.suanpan.node.compose;
 
+import io.suanpan.access.KeysNote;
 import io.suanpan.engine.file.BackupFiles;
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
@@ -124,10 +125,12 @@ public record NodeBackup(long snapshotSequence, JournalBackup journal, int share
         return new NodeBackup(snapshot, journal, files.shared(), lost);
     }
 
-    /** Copies the file of keys of a data directory, if it has one. Without it, a node would let every client in. */
+    /** Copies the file of keys of a data directory and its note, if it has them. Without both, a node would let every client in. */
     public static void copyKeys(final Path data, final Path to) throws IOException {
-        if (FileLookup.exists(data.resolve("keys"))) {
-            Files.copy(data.resolve("keys"), to.resolve("keys"));
+        for (final String name : List.of("keys", KeysNote.NAME)) {
+            if (FileLookup.exists(data.resolve(name))) {
+                Files.copy(data.resolve(name), to.resolve(name));
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.suanpan.access.KeyFile;
+import io.suanpan.access.KeysNote;
 import io.suanpan.access.PortContext;
 import io.suanpan.access.Tls;
 import io.suanpan.http.HttpContext;
@@ -77,7 +78,7 @@ public final class NodeSettings extends StandaloneSettings {
      */
     public KeyFile keys(final Path directory) {
         final String file = reader().text("keys.file");
-        return new KeyFile(file.isEmpty() ? directory.resolve("keys") : Path.of(file));
+        return new KeyFile(file.isEmpty() ? directory.resolve("keys") : Path.of(file), KeysNote.in(directory));
     }
 
     /** Whether the settings name the file with the keys. */

@@ -100,6 +100,11 @@ abstract class CopiedBooks implements RestoredBooks, AutoCloseable {
 
     abstract Ledger recover(JournalProgress progress) throws IOException;
 
+    /** Number of the first records that the history has lost. A member does not open with such a history. */
+    long lostRecords() {
+        return 0;
+    }
+
     /** Keeps the commands that were applied. */
     abstract void finish(Path scratch) throws IOException;
 
@@ -168,13 +173,18 @@ abstract class CopiedBooks implements RestoredBooks, AutoCloseable {
 
         @Override
         public ResultBatch apply(final CommandBatch batch, final long timeNs) {
-            if (recovery.history() != null && recovery.history().lost() > 0) {
+            if (lostRecords() > 0) {
                 throw new OpeningException("the backup's history lacks records. Run suanpan history rebuild on it, or use another", null);
             }
             final ResultBatch results = applier.applyAgain(batch, timeNs, 0);
             log.commit();
             log.doDeferredWork();
             return results;
+        }
+
+        @Override
+        long lostRecords() {
+            return recovery.history() == null ? 0 : recovery.history().lost();
         }
 
         @Override

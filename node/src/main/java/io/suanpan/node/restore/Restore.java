@@ -51,11 +51,12 @@ public final class Restore {
     /**
      * End of the restored books.
      *
-     * @param archived number of sequences that came from the archive
-     * @param bookDate epoch day; 0 = before the first day-cut
+     * @param archived    number of sequences that came from the archive
+     * @param bookDate    epoch day; 0 = before the first day-cut
+     * @param lostRecords number of the first records that the history has lost
      */
     public record Result(Path source, boolean isMember, long archived, LostPart.Replayed replayed, BooksMark end, long digest, int bookDate,
-        RulesVersion rules) {}
+        RulesVersion rules, long lostRecords) {}
 
     /**
      * Prepares the restore of a directory.
@@ -106,6 +107,7 @@ public final class Restore {
                 }
                 final Path copy = Files.createDirectory(scratch).resolve("books");
                 final Result result = complete(source, copy, scratch);
+                JournaledKeys.applyTo(copy);
                 DurableFiles.forceTree(copy);
                 clear(source, scratch);
                 DurableFiles.rename(copy, data);
@@ -146,7 +148,7 @@ public final class Restore {
             RestoreMark.putResult(copy, ledger.sequence());
             return new Result(source.equals(data) ? beside(STANDBY) : source, isMember, archived, replayed,
                 new BooksMark(ledger.lineage().identity(), ledger.sequence(), ledger.timestamp()), ledger.digest(), ledger.bookDate(),
-                ledger.rules());
+                ledger.rules(), books.lostRecords());
         }
     }
 

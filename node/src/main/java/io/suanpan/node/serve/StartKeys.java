@@ -2,7 +2,7 @@ package io.suanpan.node.serve;
 
 import io.suanpan.access.KeyFile;
 import io.suanpan.access.Keys;
-import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.access.KeysNote;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.node.config.NodeSettings;
@@ -14,11 +14,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keys with which a node starts. A node without keys lets everybody do everything, so a wrong name or a lost file must not lead there.
- * A file in the data directory notes that the node has had keys.
  */
 final class StartKeys {
     private static final Logger LOG = LoggerFactory.getLogger(StartKeys.class);
-    private static final String NOTE = "keys-in-use";
     /** The service's settings name this file, and the service starts before its first key exists. */
     private static final Path OF_SERVICE = Path.of("/var/lib/suanpan/keys");
 
@@ -33,7 +31,7 @@ final class StartKeys {
     static Keys read(final NodeSettings settings, final Path directory) throws IOException {
         final KeyFile file = settings.keys(directory);
         final Keys keys = new Keys(file);
-        final Path note = directory.resolve(NOTE);
+        final KeysNote note = KeysNote.in(directory);
         keys.whenNeeded(() -> {
             if (settings.durability() != Durability.MEMORY || FileLookup.isDirectory(directory)) {
                 write(note);
@@ -44,9 +42,9 @@ final class StartKeys {
         }
         final boolean exists = FileLookup.exists(file.path());
         final String fault = "keys.file: " + file.path() + (exists ? " has no key" : " does not exist");
-        if (FileLookup.exists(note)) {
-            throw new SettingsException(fault + ", but this node has had keys. Put the file back, or correct the setting. To let all "
-                + "clients in without a key, delete " + note, null);
+        if (note.exists()) {
+            throw new SettingsException(fault + ", but this node has had keys. Put the file back, correct the setting, or create new "
+                + "keys. To let all clients in without a key, delete " + note.path(), null);
         }
         if (settings.namesKeys() && !exists && !file.path().equals(OF_SERVICE)) {
             throw new SettingsException(fault + ". Correct the setting, or create a key with suanpan keys create. To let all clients in "
@@ -58,14 +56,11 @@ final class StartKeys {
         return keys;
     }
 
-    private static void write(final Path note) {
+    private static void write(final KeysNote note) {
         try {
-            if (!FileLookup.exists(note)) {
-                DurableFiles.createDirectories(note.getParent());
-                DurableFiles.write(note, "");
-            }
+            note.put();
         } catch (final IOException e) { // a node must start on a full disk too
-            LOG.warn("Cannot write {}, so a start without the file of keys would not be refused: {}", note, e.toString());
+            LOG.warn("Cannot write {}, so a start without the file of keys would not be refused: {}", note.path(), e.toString());
         }
     }
 }

@@ -29,10 +29,13 @@ import io.suanpan.engine.stream.Seeds;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.damage.DataDirectory;
+import io.suanpan.node.golden.ReleasedData;
 import io.suanpan.snapshot.SnapshotOutcome.Kind;
 import io.suanpan.standalone.compose.EngineOpening;
 import io.suanpan.standalone.compose.NodeEngine;
 import io.suanpan.standalone.compose.OpeningException;
+import io.suanpan.standalone.notes.Task;
+import io.suanpan.standalone.notes.TaskNotes;
 import io.suanpan.text.RecordTexts;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -180,7 +183,12 @@ class NodeHistoryTest {
                 assertInstanceOf(OrderList.Refused.class, assertThrows(ExecutionException.class, () -> ordersOf(3, node)).getCause());
             }
         }
-        assertTrue(NodeBackup.make(settings(home), home.resolve("data"), home.resolve("short"), null).lostRecords() > 0);
+        final ReleasedData files = new ReleasedData(home);
+        final TaskNotes notes = new TaskNotes(home.resolve("data"));
+        notes.prepare();
+        assertTrue(files.run(1, "backup --config @suanpan.conf --data @data --to @short").contains("NOT COMPLETE"));
+        assertTrue(notes.hasFailed(Task.BACKUP));
+        assertTrue(files.run(0, "restore --config @suanpan.conf --data @restored --from @short").contains("NOT COMPLETE"));
         try (NodeEngine node = open(home, false)) {
             final JournalFiles journal = JournalFiles.of(home.resolve("data"));
             new HistoryRebuild(settings(home), journal, (documents, sequence, bytes, totalBytes) -> {}).run();

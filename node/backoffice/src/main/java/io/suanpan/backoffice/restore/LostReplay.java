@@ -148,14 +148,15 @@ final class LostReplay implements Unanswered.Books {
         }
         final boolean isInFeed = next.timestamp() >= files.eventsNs.getMin() && next.timestamp() <= files.eventsNs.getMax();
         final LocalDate due = isInFeed ? null : books.scheduledDate(nowNs);
-        while (due != null && ledger.bookDate() != 0 && ledger.bookDate() < due.toEpochDay()) {
-            final LocalDate today = LocalDate.ofEpochDay(ledger.bookDate());
-            if (files.cutDates.contains(today.plusDays(1).toString())
-                || next.timestamp() <= files.lastNsOfDate.getOrDefault(today.toString(), 0L)) {
+        while (due != null && ledger.bookDate() < due.toEpochDay()) {
+            final boolean isFirst = ledger.bookDate() == 0;
+            final LocalDate date = isFirst ? due : LocalDate.ofEpochDay(ledger.bookDate() + 1L);
+            if (files.cutDates.contains(date.toString()) || next.timestamp() <= (isFirst ? files.lastUndatedNs
+                : files.lastNsOfDate.getOrDefault(date.minusDays(1).toString(), 0L))) {
                 return; // the files show that the cut came later
             }
-            final ResultCode result = send(Command.of(Operation.DAY_CUT).bookDate(ledger.bookDate() + 1).build(),
-                books.scheduledCutNs(today.plusDays(1)));
+            final ResultCode result = send(Command.of(Operation.DAY_CUT).bookDate((int) date.toEpochDay()).build(),
+                books.scheduledCutNs(date));
             if (result != ResultCode.OK) {
                 throw new DifferenceException(next, "the scheduled day-cut before it would answer " + result.text());
             }

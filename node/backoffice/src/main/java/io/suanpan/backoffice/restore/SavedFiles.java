@@ -52,6 +52,8 @@ final class SavedFiles implements Closeable {
     final Set<String> cutDates = new HashSet<>();
     /** Last time at which an answer shows each book date. */
     final Map<String, Long> lastNsOfDate = new HashMap<>();
+    /** Last time at which an event shows that the books had no date yet. */
+    long lastUndatedNs;
     /** Times of all events, also of those that the books have. */
     final LongSummaryStatistics eventsNs = new LongSummaryStatistics();
     /** Whether the files reach back to the end of the books. */
@@ -173,6 +175,9 @@ final class SavedFiles implements Closeable {
             final JsonValue request = event.at("request");
             require(!request.at("commands").items().isEmpty(), "the event has no request, so it cannot be applied again. Save whole "
                 + "events, from a feed of this release or a later one");
+            if (!event.has(Saved.BOOK_DATE)) {
+                lastUndatedNs = Math.max(lastUndatedNs, timestamp);
+            }
             keep(new Saved(Saved.Source.EVENT, place, timestamp, sequence, author(request), request.at("commands").items(),
                 List.of(event)));
         }
