@@ -131,7 +131,7 @@ test("facts of the channel, and lists", async () => {
     };
     assert.equal(new Set(await list(shop)).size, 121);
     assert.deepEqual(await list(shop, {state: "partly_refunded"}), ["1 70"]);
-    await client.dayCut({book_date: "2020-01-01"});
+    await client.dayCut({book_date: "2020-01-01", flags: ["far_ahead"]});
     assert.deepEqual(await list(shop, {fromDate: "2999-01-01"}), []);
     await assert.rejects(list(shop + 100), /no account/);
 });
@@ -196,7 +196,7 @@ test("calls of operators and all reads", async () => {
     await client.increment({id: randomUUID(), hold_id: hold.id, amount: 5});
     assert.equal((await client.lookupTransfer({id: hold.id})).answer.remaining, 15n);
     assert.equal((await client.reverse({id: randomUUID(), original_id: hold.id})).answer.reversed, "hold");
-    await client.dayCut({book_date: "2020-01-01"});
+    await client.dayCut({book_date: "2020-01-01", flags: ["far_ahead"]});
     await client.setVelocity({account_id, max_debit_amount: 7});
     assert.equal((await pay(client, {debit_account_id: account_id, amount: 8})).reason, "exceeds_velocity_amount");
     assert.equal((await client.lookupAccount({id: account_id})).answer.available, 100n);

@@ -102,7 +102,7 @@ class ClientTest(unittest.TestCase):
         client.refund_order(**step, attempt=2, amount=30)
         self.assertEqual(len({one["number"] for one in client.orders(shop)}), 121)
         self.assertEqual([(one["number"], one["kept"]) for one in client.orders(shop, "partly_refunded")], [("1", 70)])
-        client.day_cut(book_date=date(2020, 1, 1))
+        client.day_cut(book_date=date(2020, 1, 1), flags=["far_ahead"])
         self.assertEqual(list(client.orders(shop, from_date="2999-01-01")), [])
         self.assertRaises(ValueError, list, client.orders(shop + 100))
 
@@ -163,7 +163,7 @@ class ClientTest(unittest.TestCase):
         client.increment(id=uuid4(), hold_id=hold.id, amount=5)
         self.assertEqual(client.lookup_transfer(id=hold.id).answer["remaining"], 15)
         self.assertEqual(client.reverse(id=uuid4(), original_id=hold.id).answer["reversed"], "hold")
-        client.day_cut(book_date=date(2020, 1, 1))
+        client.day_cut(book_date=date(2020, 1, 1), flags=["far_ahead"])
         client.set_velocity(account_id=account, max_debit_amount=7)
         self.assertEqual(pay(client, debit_account_id=account, amount=8).reason, "exceeds_velocity_amount")
         self.assertEqual(client.lookup_account(id=account).answer["available"], 100)

@@ -61,7 +61,8 @@ def leg(debit: int, credit: int, amount: int, code: int) -> dict[str, int]:
 
 
 def cut(ledger: Any, to: date) -> None:
-    must(ledger.day_cut(book_date=str(to)), "book_date_must_advance")
+    # The dates of this week are far from today's. Your own day-cuts need no flag.
+    must(ledger.day_cut(book_date=str(to), flags=["far_ahead"]), "book_date_must_advance")
 
 
 def trade(ledger: Any, today: date) -> None:

@@ -72,7 +72,7 @@ const times = (length, make) => Array.from({ length }, (_, i) => make(i));
 
 /** Opens 100 merchants, and wallets in thousands. Some wallets have no money, and some are frozen. */
 async function openAccounts(node, wallets) {
-  await send(node, [{ op: 'day_cut', book_date: '2026-11-11' }, open(CHANNEL, 1001), open(FEES, 4001),
+  await send(node, [{ op: 'day_cut', book_date: '2026-11-11', flags: ['far_ahead'] }, open(CHANNEL, 1001), open(FEES, 4001),
     open(SUSPENSE, 2901), ...times(100, i => open(MERCHANT + i, 2001, { flags: GUARD }))]);
   for (let first = FIRST_WALLET; first < FIRST_WALLET + wallets; first += 1000) {
     await send(node, times(1000, i => open(first + i, 2004,

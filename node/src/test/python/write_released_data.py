@@ -340,7 +340,7 @@ class Traffic:
                 for account in range(1, ACCOUNTS + 1)
             ]
         )
-        self.send([{"op": "day_cut", "book_date": DATES[0]}])
+        self.send([{"op": "day_cut", "book_date": DATES[0], "flags": ["far_ahead"]}])
         self.send(
             [
                 self.payment("transfer", debit_account_id=1, credit_account_id=account, amount=9000)

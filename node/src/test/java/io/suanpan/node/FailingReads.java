@@ -47,8 +47,9 @@ abstract class FailingReads {
     static final int FIRST_CONTROL = 20;
     private static final String OPENING = IntStream.range(1, FIRST_CONTROL + MERCHANTS)
         .mapToObj(id -> "{'op':'open_account','id':" + id + ",'ledger':156,'code':1},")
-        .collect(Collectors.joining("", "[", "{'op':'day_cut','book_date':'" + DATE + "'},{'op':'set_rule','rule':'r','fees':["
-            + String.join(",", Collections.nCopies(FEES, "{'credit_account_id':3,'code':2,'fixed':1}")) + "]}]"));
+        .collect(Collectors.joining("", "[",
+            "{'op':'day_cut','book_date':'" + DATE + "','flags':['far_ahead']},{'op':'set_rule','rule':'r','fees':["
+                + String.join(",", Collections.nCopies(FEES, "{'credit_account_id':3,'code':2,'fixed':1}")) + "]}]"));
     private static final String NEXT_DAY = "{'op':'day_cut','book_date':'2024-03-05'}";
     static final int BATCH = 200;
     /** With their fees, so many orders push the first ones out of memory. */

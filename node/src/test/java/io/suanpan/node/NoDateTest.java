@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -67,6 +68,15 @@ class NoDateTest {
         assertEquals(Reason.DAY_CUT_NEEDED, client.execute(Command.setVelocity(1, 50_000, 0)).reason());
         final String limit = ports.http(key, "/v1/commands", "{\"op\":\"set_velocity\",\"account_id\":1,\"max_debit_count\":1}").body();
         assertTrue(limit.contains("\"day_cut_needed\"") && limit.contains(SETTING), limit);
+    }
+
+    @Test
+    void shouldTakeAFirstDateOfLastYearOnlyWithItsFlag() {
+        final String cut = "{\"op\":\"day_cut\",\"book_date\":\"%s\"%s}";
+        final LocalDate lastYear = LocalDate.now(ZoneOffset.UTC).minusYears(1);
+        assertEquals("book_date_too_far", ports.overHttp(key, cut.formatted(lastYear, "")));
+        assertEquals("ok", ports.overHttp(key, cut.formatted(lastYear, ",\"flags\":[\"far_ahead\"]")));
+        assertEquals("ok", ports.overHttp(key, cut.formatted(lastYear.plusDays(1), "")));
     }
 
     @Test

@@ -60,7 +60,7 @@ class OpenApiTest {
     static void start() throws IOException {
         node = new ServingNode(home, home.resolve("data"), ServingNode.SETTINGS + "node.durability = process\n");
         api = new ApiDescription(node.get("/openapi.json").body());
-        node.post("{'op':'day_cut','book_date':'2026-11-09'}"); // lists by date need one
+        node.post("{'op':'day_cut','book_date':'2026-11-09','flags':['far_ahead']}"); // lists by date need one
     }
 
     @AfterAll

@@ -77,7 +77,7 @@ class OrderListTest {
         ports = new KeyedPorts(node, new Keys(file));
         client = ports.client(keys.get("all"));
         IntStream.rangeClosed(1, 12).forEach(id -> send("open_account id=" + id));
-        send("day_cut book_date=" + FIRST_DAY);
+        send("day_cut flags=[far_ahead] book_date=" + FIRST_DAY);
         succeed(OrderCommand.pay("A", 1, 2, 100).scope(SHOP), OrderCommand.pay("B", 1, 2, 100), OrderCommand.refund("B", "R").amount(1),
             OrderCommand.pay("C", 1, 2, 100).authorize(0), OrderCommand.fail("C"));
         send("day_cut book_date=" + FIRST_DAY.plusDays(1));

@@ -42,7 +42,7 @@ class NightServeTest {
             for (final long account : new long[] {10010001, 10020001, 20010001, 29010001, 29090001}) {
                 send(node, "{'op':'open_account','id':" + account + ",'ledger':156,'code':" + account / 10_000 + "}");
             }
-            send(node, "{'op':'day_cut','book_date':'2026-11-23'}",
+            send(node, "{'op':'day_cut','book_date':'2026-11-23','flags':['far_ahead']}",
                 "{'op':'hold','id':1,'reference':'ORDER-1','amount':10000," + PAYS + "}",
                 "{'op':'day_cut','book_date':'2026-11-24'}", "{'op':'capture','id':2,'hold_id':1}",
                 "{'op':'transfer','id':3,'reference':'ORDER-2','amount':20000," + PAYS + "}",
@@ -85,7 +85,8 @@ class NightServeTest {
         Files.createFile(home.resolve("2026-11-24.csv.none"));
         try (ServingNode node = new ServingNode(home, home.resolve("data"))) {
             send(node, "{'op':'open_account','id':10010001,'ledger':156,'code':1001}",
-                "{'op':'open_account','id':20010001,'ledger':156,'code':2001}", "{'op':'day_cut','book_date':'2026-11-23'}",
+                "{'op':'open_account','id':20010001,'ledger':156,'code':2001}",
+                "{'op':'day_cut','book_date':'2026-11-23','flags':['far_ahead']}",
                 "{'op':'transfer','id':1,'reference':'ORDER-1','amount':100," + PAYS + "}", "{'op':'day_cut','book_date':'2026-11-24'}",
                 "{'op':'transfer','id':2,'reference':'ORDER-1','amount':100," + PAYS + "}", "{'op':'day_cut','book_date':'2026-11-25'}");
             assertTrue(night(node, 0).out().contains("ORDER-1 was paid more than once"));

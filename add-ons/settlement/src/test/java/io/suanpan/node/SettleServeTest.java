@@ -65,7 +65,7 @@ class SettleServeTest {
     /** The bank has the file of Monday, of which neither the ledger nor the directory knows. */
     private void settleAfterARestore(final ServingNode node) throws IOException {
         node.post("[{'op':'transfer','id':1,'debit_account_id':10010001,'credit_account_id':20010001,'amount':5000,'ledger':156,'code':1},"
-            + "{'op':'day_cut','book_date':'2024-11-26'},"
+            + "{'op':'day_cut','book_date':'2024-11-26','flags':['far_ahead']},"
             + "{'op':'transfer','id':2,'debit_account_id':10010001,'credit_account_id':20010001,'amount':3000,'ledger':156,'code':1},"
             + "{'op':'day_cut','book_date':'2024-11-27'}]");
         for (final String action : List.of("close", "open")) {

@@ -27,6 +27,9 @@ public final class DayCuts {
     /** A day-cut has its bound where other commands have a code; 0 = none. */
     public static final Field DAYS = Field.CODE;
 
+    /** Bit beside the bound of a day-cut that came as text. Programs calculate their dates, but a person can mistype the year. */
+    public static final int TYPED = 1 << 15;
+
     private static final int DAYS_OF_YEAR = 366;
 
     private DayCuts() {}
@@ -36,7 +39,7 @@ public final class DayCuts {
         if (!rules.has(RuleChange.CLUSTER_BOUNDS_DAY_CUT)) {
             bound(buffer, offset, DAYS_OF_YEAR, rules);
         } else if (isDayCut(buffer, offset)) {
-            bound(buffer, offset, DAYS.lo(buffer, offset) == 0 ? DAYS_AHEAD : MOST_DAYS_AHEAD, rules);
+            bound(buffer, offset, days(buffer, offset, rules) == 0 ? DAYS_AHEAD : MOST_DAYS_AHEAD, rules);
         }
     }
 
@@ -47,16 +50,30 @@ public final class DayCuts {
      */
     public static void bound(final UnsafeBuffer buffer, final int offset, final int days, final RulesVersion rules) {
         if (days > 0 && isDayCut(buffer, offset) && rules.has(RuleChange.DAY_CUT_HAS_BOUND)) {
-            final long given = DAYS.lo(buffer, offset);
-            DAYS.put(buffer, offset, 0, given == 0 ? days : Math.min(given, days));
+            final long given = days(buffer, offset, rules);
+            DAYS.put(buffer, offset, 0, typed(buffer, offset, rules) | (given == 0 ? days : Math.min(given, days)));
         }
     }
 
-    /** Whether the date of a stamped day-cut is beyond its bound. Days count from the date of its timestamp in UTC. */
-    public static boolean isTooFar(final UnsafeBuffer buffer, final int offset) {
-        final long days = DAYS.lo(buffer, offset);
+    /** Marks the day-cuts of a batch that was parsed from text, if the rules know the mark. */
+    public static void markTyped(final CommandBatch batch, final RulesVersion rules) {
+        for (int i = 0; (batch.operations() & BIT) != 0 && i < batch.count(); i++) {
+            if (isDayCut(batch.buffer(), i << CommandFrame.SHIFT) && rules.has(RuleChange.FIRST_CUT_IS_RECENT)) {
+                DAYS.put(batch.buffer(), i << CommandFrame.SHIFT, 0, TYPED);
+            }
+        }
+    }
+
+    /**
+     * Whether the date of a stamped day-cut is beyond its bound. Days count from the date of its timestamp in UTC.
+     *
+     * @param isFirst whether the books have no date yet. A date in the past would make their new payments old
+     */
+    public static boolean isTooFar(final UnsafeBuffer buffer, final int offset, final RulesVersion rules, final boolean isFirst) {
+        final long days = days(buffer, offset, rules);
+        final long ahead = CommandFrame.bookDate(buffer, offset) - TimeUnit.NANOSECONDS.toDays(CommandFrame.timestamp(buffer, offset));
         return days != 0 && (CommandFrame.flags(buffer, offset) & PageFlags.FAR_AHEAD) == 0
-            && CommandFrame.bookDate(buffer, offset) > TimeUnit.NANOSECONDS.toDays(CommandFrame.timestamp(buffer, offset)) + days;
+            && (ahead > days || (isFirst && typed(buffer, offset, rules) != 0 && -ahead > days));
     }
 
     /** Whether a command is a day-cut to a date after the last. No node takes one from a client, whatever its rules are. */
@@ -68,6 +85,14 @@ public final class DayCuts {
     public static boolean isAccepted(final UnsafeBuffer buffer, final int offset, final RulesVersion rules) {
         return !isDayCut(buffer, offset) || (rules.has(RuleChange.DAY_CUT_HAS_BOUND) ? !isBeyondLastDate(buffer, offset)
             : (CommandFrame.flags(buffer, offset) & PageFlags.FAR_AHEAD) == 0 && DAYS.lo(buffer, offset) == 0);
+    }
+
+    private static long days(final UnsafeBuffer buffer, final int offset, final RulesVersion rules) {
+        return DAYS.lo(buffer, offset) - typed(buffer, offset, rules);
+    }
+
+    private static long typed(final UnsafeBuffer buffer, final int offset, final RulesVersion rules) {
+        return rules.has(RuleChange.FIRST_CUT_IS_RECENT) ? DAYS.lo(buffer, offset) & TYPED : 0;
     }
 
     private static boolean isDayCut(final UnsafeBuffer buffer, final int offset) {

@@ -140,10 +140,14 @@ public enum RuleChange {
     LIMIT_NEEDS_DATE(8),
     /** A day-cut from a direct client of a cluster has the default bound of nodes, not one of a year. */
     CLUSTER_BOUNDS_DAY_CUT(8),
+    /** A first day-cut that a person can have typed has its bound in the past too. */
+    FIRST_CUT_IS_RECENT(8),
     /** A key that names accounts but no scopes cannot tell the ids and order numbers of others from free ones. */
     NUMBERS_NEED_SCOPES(8),
     /** A key that names accounts and scopes opens no account that can be overdrawn. */
     SHOPS_OPEN_GUARDED(8),
+    /** A dispute and its outcome can overdraw an account, so a restricted key needs the right for facts. */
+    DISPUTES_NEED_RIGHT(8),
     /** Only the attempt that was made answers {@code exists}. The next one is refused until its end is recorded. */
     ATTEMPT_FOLLOWS_END(8),
     /** A cancellation is no attempt of the refund that has the order's number. */

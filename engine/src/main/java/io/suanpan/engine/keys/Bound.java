@@ -28,7 +28,7 @@ public enum Bound {
     NEEDS_RULE(0),
     /** It neither opens nor decides a dispute. */
     NO_DISPUTES(0),
-    /** It speaks for the channel: it fails refunds, disputes refunded money, decides any dispute, and changes outcomes. */
+    /** It speaks for the channel: it records disputes, failures and all other facts that can overdraw an account. */
     CHANNEL_FACTS(0);
 
     private final long most;

@@ -284,15 +284,15 @@ class CallFramesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         // bounds | a new order | then, of another key's order: a read | a dispute | a refund
-        "scopes=a,b | ok paid | ok paid | ok disputed | ok disputed",
-        "scopes=b | out_of_bounds | out_of_bounds | out_of_bounds | out_of_bounds",
-        "accounts=1-2 | out_of_bounds | ok paid | ok disputed | ok disputed",
-        "accounts=1-2 rules=r | ok paid | ok paid | ok disputed | ok disputed",
-        "accounts=2 | out_of_bounds | ok paid | out_of_bounds | out_of_bounds",
-        "accounts=3-5 | out_of_bounds | out_of_bounds | out_of_bounds | out_of_bounds",
-        "ledgers=2 | out_of_bounds | out_of_bounds | out_of_bounds | out_of_bounds",
-        "max-amount=10 | out_of_bounds | ok paid | ok disputed | out_of_bounds disputed",
-        "guarded-only | out_of_bounds | ok paid | out_of_bounds | out_of_bounds paid"})
+        "scopes=a,b channel-facts | ok paid | ok paid | ok disputed | ok disputed",
+        "scopes=b channel-facts | out_of_bounds | out_of_bounds | out_of_bounds | out_of_bounds",
+        "accounts=1-2 channel-facts | out_of_bounds | ok paid | ok disputed | ok disputed",
+        "accounts=1-2 rules=r channel-facts | ok paid | ok paid | ok disputed | ok disputed",
+        "accounts=2 channel-facts | out_of_bounds | ok paid | out_of_bounds | out_of_bounds",
+        "accounts=3-5 channel-facts | out_of_bounds | out_of_bounds | out_of_bounds | out_of_bounds",
+        "ledgers=2 channel-facts | out_of_bounds | out_of_bounds | out_of_bounds | out_of_bounds",
+        "max-amount=10 channel-facts | out_of_bounds | ok paid | ok disputed | out_of_bounds disputed",
+        "guarded-only channel-facts | out_of_bounds | ok paid | out_of_bounds | out_of_bounds paid"})
     void shouldKeepAKeyInsideItsBounds(final String bounds, final String pay, final String read, final String dispute,
         final String refund) {
         send("", OrderCall.pay("1", 1, 2, 100).scope("a").rule("r").build());
@@ -321,6 +321,23 @@ class CallFramesTest {
         final CommandBatch read = batch(List.of(OrderCall.read("declined").build()));
         Signatures.sign(read, 2, Bounds.parse("accounts=2,6"));
         assertEquals(showsFigures, apply(read).get(0).figures() != null);
+    }
+
+    /** The payee and the payer have spent all that they had, so each of these calls would overdraw one of them. */
+    @ParameterizedTest
+    @CsvSource({"V7, accounts=1-9 scopes=a, true", "V8, accounts=1-9 scopes=a, false", "V8, ledgers=1, false",
+        "V8, accounts=1-9 scopes=a channel-facts, true", "V8, '', true"})
+    void shouldLetOnlyAKeyForFactsOverdrawByADispute(final RulesVersion rules, final String bounds, final boolean overdraws) {
+        ledger.rules(rules);
+        IntStream.of(6, 7).forEach(id -> send("", Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(1).code(1)
+            .flags(AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS).build()));
+        Stream.of(OrderCall.pay("in", 1, 6, 100), OrderCall.pay("1", 6, 7, 100), OrderCall.dispute("1", "D").amount(10),
+            OrderCall.pay("2", 6, 1, 10), OrderCall.pay("3", 7, 1, 90))
+            .forEach(call -> assertTrue(send("", call.scope("a").build()).startsWith("ok")));
+
+        Stream.of(OrderCall.dispute("1", "E"), OrderCall.dispute("1", "E").amount(1).fee(1_000_000, 2), OrderCall.winDispute("1", "D"))
+            .map(call -> send(bounds, call.scope("a").dryRun().build()))
+            .forEach(answer -> assertTrue(answer.startsWith(overdraws ? "ok" : "out_of_bounds"), answer));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.suanpan.engine.model;
 
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.Figures;
 import io.suanpan.engine.command.Id128;
@@ -214,9 +215,12 @@ final class ModelRules {
         if (bookDate <= 0 || bookDate <= state.bookDate()) {
             return stamped.decline(ResultCode.BOOK_DATE_MUST_ADVANCE);
         }
-        final int bound = stamped.command().code();
+        final boolean isTyped = state.rules() >= 8 && stamped.command().code() >= DayCuts.TYPED;
+        final int bound = stamped.command().code() - (isTyped ? DayCuts.TYPED : 0);
         final LocalDate today = LocalDate.ofInstant(Instant.ofEpochSecond(0, stamped.timestamp()), ZoneOffset.UTC);
-        if (bound > 0 && (stamped.command().flags() & PageFlags.FAR_AHEAD) == 0 && bookDate > today.plusDays(bound).toEpochDay()) {
+        final boolean isTooEarly = isTyped && state.bookDate() == 0 && bookDate < today.minusDays(bound).toEpochDay();
+        if (bound > 0 && (stamped.command().flags() & PageFlags.FAR_AHEAD) == 0
+            && (isTooEarly || bookDate > today.plusDays(bound).toEpochDay())) {
             return stamped.decline(ResultCode.BOOK_DATE_TOO_FAR);
         }
         state.books().cut(bookDate);

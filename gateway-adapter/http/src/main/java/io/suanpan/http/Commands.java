@@ -6,6 +6,7 @@ import io.suanpan.access.Entrance;
 import io.suanpan.access.SequenceWait;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.host.Resend;
@@ -174,6 +175,7 @@ final class Commands {
         final Workbench bench = borrow();
         try {
             final TextLine line = bench.parser.parse(input.bytes, 0, input.length, input.ofUrl, bench.batch);
+            DayCuts.markTyped(bench.batch, node.host().rules());
             final Problem refusal = keys.refusal(exchange.key(), bench.batch);
             if (refusal != null) {
                 exchange.problem(refusal);

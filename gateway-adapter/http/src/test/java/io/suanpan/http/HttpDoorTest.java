@@ -158,7 +158,7 @@ class HttpDoorTest {
     @Test
     void shouldReadStatementsAndBooks() {
         client.post("[{'op':'open_account','id':1,'ledger':156,'code':1001},{'op':'open_account','id':2,'ledger':156,"
-            + "'code':1002},{'op':'day_cut','book_date':'2026-11-11'}]");
+            + "'code':1002},{'op':'day_cut','book_date':'2026-11-11','flags':['far_ahead']}]");
         client.post("{'op':'transfer','id':7,'debit_account_id':1,'credit_account_id':2,'amount':9940,'ledger':156,'code':1}");
         client.post("{'op':'day_cut','book_date':'2026-11-12'}");
         assertEquals(

@@ -116,7 +116,7 @@ class HttpKeysTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', nullValues = "-", value = {
         "POST /v1/snapshots     | -                                                                                   | 200",
-        "POST /v1/commands      | {'op':'day_cut','book_date':'2026-11-11'}                                           | 200",
+        "POST /v1/commands      | {'op':'day_cut','book_date':'2026-11-11','flags':['far_ahead']}                     | 200",
         "POST /v1/commands      | {'op':'freeze','account_id':1,'side':'both'}                                        | 403",
         "POST /v1/commands      | [{'op':'day_cut','book_date':'2026-11-11'},{'op':'release','id':2,'hold_id':1}]     | 403",
         "POST /v1/commands      | {'op':'transfer','id':1,'debit_account_id':1,'credit_account_id':2,'amount':1,'ledger':1,'code':1} | 403",

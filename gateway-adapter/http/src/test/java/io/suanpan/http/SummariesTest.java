@@ -131,7 +131,7 @@ class SummariesTest {
 
     @Test
     void shouldShowTheUseOfDailyLimitsUntilTheDayCut() {
-        client.post("{'op':'day_cut','book_date':'2026-11-10'}");
+        client.post("{'op':'day_cut','book_date':'2026-11-10','flags':['far_ahead']}");
         client.post("{'op':'set_velocity','account_id':1,'max_debit_amount':100,'max_debit_count':9}");
         pay(3, i -> 2);
         final String limits = "/v1/limits?account_id=";

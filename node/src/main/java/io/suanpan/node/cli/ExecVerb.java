@@ -3,6 +3,8 @@ package io.suanpan.node.cli;
 import io.suanpan.backoffice.past.PastBooks;
 import io.suanpan.backoffice.past.Until;
 import io.suanpan.engine.Node;
+import io.suanpan.engine.command.DayCuts;
+import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.host.Resend;
 import io.suanpan.engine.log.Durability;
@@ -126,7 +128,7 @@ public final class ExecVerb extends Verb {
         }
         try (ClusterConnection connection = new ClusterConnection(NodeSettings.of(config), members())) {
             awaitLeader(connection.client().status());
-            new Script(marking(connection.client()), null, in, out).run();
+            new Script(marking(connection.client()), null, in, out).checking(batch -> DayCuts.markTyped(batch, RulesVersion.NEWEST)).run();
         }
     }
 

@@ -5,6 +5,7 @@ import io.suanpan.backoffice.past.ReadOnlyException;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.host.Resend;
 import io.suanpan.engine.ring.Submission;
@@ -50,6 +51,7 @@ public final class Script {
     private Supplier<Throwable> fault = () -> null;
     private Function<CommandBatch, String> refusals = commands -> null;
     private BooleanSupplier isClosed = () -> false;
+    private Consumer<CommandBatch> marks = commands -> {};
     private long lineNumber;
 
     /**
@@ -78,6 +80,7 @@ public final class Script {
         answers.texts(() -> RecordTexts.of(node));
         node.host().maxDaysAhead(() -> clock != null && clock.isSet() ? 0 : maxDaysAhead);
         refusals = node.host()::refusal;
+        marks = commands -> DayCuts.markTyped(commands, node.host().rules());
         isClosed = () -> node.host().lineage().isClosed();
         return this;
     }
@@ -130,6 +133,7 @@ public final class Script {
         if (line.kind() == TextLine.Kind.CLOCK) {
             setClock(line.atNs());
         }
+        marks.accept(batch);
         check.accept(batch);
         final String refusal = refusals.apply(batch);
         if (refusal != null) {

@@ -89,9 +89,12 @@ class GoldenScriptTest {
         final String cut = "{\"op\":\"day_cut\",\"book_date\":\"9062-01-01\"}\n";
         final ScriptClock clock = new ScriptClock();
         try (Suanpan engine = Suanpan.open(context(clock))) {
-            final String[] answers = run(engine, clock, cut + "{\"op\":\"clock\",\"at_ns\":9000000000000000000}\n" + cut).split("\n", -1);
+            final String[] answers = run(engine, clock, cut + cut.replace("9062", "2020")
+                + "{\"op\":\"clock\",\"at_ns\":9000000000000000000}\n" + cut.replace("9062", "2020") + cut).split("\n", -1);
             assertTrue(answers[0].contains("\"book_date_too_far\""), answers[0]);
-            assertTrue(answers[2].contains("\"ok\""), answers[2]);
+            assertTrue(answers[1].contains("\"book_date_too_far\""), answers[1]);
+            assertTrue(answers[3].contains("\"ok\""), answers[3]);
+            assertTrue(answers[4].contains("\"ok\""), answers[4]);
         }
     }
 

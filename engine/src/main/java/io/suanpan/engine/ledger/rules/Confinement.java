@@ -285,7 +285,7 @@ public final class Confinement {
             case CLOSE_DISPUTE -> OrderFrames.attempt(buffer, offset) > 1;
             default -> !isOfDispute && Field.BY_CHANNEL.lo(buffer, offset) != 0;
         };
-        final boolean needsRight = isOfChannel
+        final boolean needsRight = isOfChannel || (isOfDispute && books.rules().has(RuleChange.DISPUTES_NEED_RIGHT))
             || (CommandFrame.flags(buffer, offset) & (OrderFrames.DESPITE_REFUNDS | OrderFrames.RETURN_FEE)) != 0;
         return (!isOfDispute || lacks(Bound.NO_DISPUTES))
             && (!(isOfChannel || call == Operation.DISPUTE_ORDER) || lacks(Bound.GUARDED_ONLY))

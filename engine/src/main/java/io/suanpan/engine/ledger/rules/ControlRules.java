@@ -53,7 +53,7 @@ public final class ControlRules {
         if (bookDate <= books.bookDate()) {
             return ResultCode.BOOK_DATE_MUST_ADVANCE;
         }
-        if (DayCuts.isTooFar(commands, command)) {
+        if (DayCuts.isTooFar(commands, command, books.rules(), books.bookDate() == 0)) {
             return ResultCode.BOOK_DATE_TOO_FAR;
         }
         books.dates.cut(bookDate, CommandFrame.sequence(commands, command));

@@ -49,8 +49,8 @@ final class BoundOptions {
     private boolean hasNoDisputes;
 
     @Option(names = "--channel-facts",
-        description = "Let a restricted key record what the channel reports: fail refunds, dispute refunded money, decide the operator's "
-            + "disputes, and change outcomes.")
+        description = "Let a restricted key record what the channel reports: disputes, failures, reversals and by_channel. These can "
+            + "overdraw an account.")
     private boolean hasChannelFacts;
 
     /**
