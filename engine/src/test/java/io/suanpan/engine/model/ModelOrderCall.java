@@ -370,10 +370,7 @@ final class ModelOrderCall {
             }
             attempt = capture.event().attempt();
             amount = capture.event().amount();
-            if (order.isReversedAfter(capture)) {
-                return ResultCode.AMOUNT_IS_AMBIGUOUS;
-            }
-            if (!reversal.fail(capture)) {
+            if (order.isReversedAfter(capture) || !reversal.fail(capture)) {
                 return exceeds(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, reversal.paid());
             }
         }

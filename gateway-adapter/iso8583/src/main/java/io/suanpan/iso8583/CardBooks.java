@@ -30,7 +30,7 @@ final class CardBooks {
     /** Results that the adapter has ruled out by its reads, so the books have changed since. */
     private static final Set<Reason> OUTDATED = Set.of(Reason.EXCEEDS_ORIGINAL_AMOUNT, Reason.EXCEEDS_HOLD_AMOUNT,
         Reason.ORDER_NOT_AUTHORIZED, Reason.ORDER_NOT_PAID, Reason.ORDER_CANCELLED, Reason.HOLD_EXPIRED,
-        Reason.HOLD_ALREADY_CAPTURED, Reason.HOLD_ALREADY_RELEASED, Reason.AMOUNT_IS_AMBIGUOUS);
+        Reason.HOLD_ALREADY_CAPTURED, Reason.HOLD_ALREADY_RELEASED);
 
     private final SuanpanClient ledger;
 

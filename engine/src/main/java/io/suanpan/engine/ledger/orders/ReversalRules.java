@@ -49,17 +49,16 @@ final class ReversalRules {
         }
         step.attempt = capture.attempt;
         step.amount = capture.amount;
-        if (order.lastReversalNs > capture.timestamp) {
-            return ResultCode.AMOUNT_IS_AMBIGUOUS;
-        }
         final long left = parts.weighLeft(order.legs);
+        boolean isWhole = order.lastReversalNs < capture.timestamp;
         takings.read(capture);
-        for (int i = 0; i < takings.postings.count(); i++) {
+        for (int i = 0; i < takings.postings.count() && isWhole; i++) {
             final Leg posting = takings.postings.get(i);
             final Leg paid = order.legs.find(posting.idLo, posting.idHi);
-            if (paid != null && (paid.role == Roles.SALE || paid.isOnTop) && !take(paid, posting.amount)) {
-                return ruling.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, left, 0);
-            }
+            isWhole = paid == null || !(paid.role == Roles.SALE || paid.isOnTop) || take(paid, posting.amount);
+        }
+        if (!isWhole) {
+            return ruling.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, left, 0);
         }
         takeBack();
         return judgeRoom(order.hasNoRoomForNotes());
