@@ -90,7 +90,8 @@ class PayoutsServeTest {
         }
         node.post(
             """
-                [{'op':'day_cut','book_date':'2026-11-27','flags':['far_ahead']},{'op':'set_rule','rule':'r','fees':[{'credit_account_id':4,'code':2,'rate_ppm':10000}]},
+                [{'op':'day_cut','book_date':'2026-11-27','flags':['far_ahead']},
+                 {'op':'set_rule','rule':'r','fees':[{'credit_account_id':4,'code':2,'rate_ppm':10000}]},
                  {'op':'pay_order','scope':'tea','number':'A','payer':1,'payee':21,'amount':10000,'rule':'r'},
                  {'op':'refund_order','scope':'tea','order_number':'A','number':'R','amount':1000},
                  {'op':'pay_order','scope':'tea','number':'B','payer':1,'payee':21,'amount':6000,'rule':'r'},
