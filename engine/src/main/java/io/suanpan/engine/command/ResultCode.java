@@ -289,7 +289,8 @@ public enum ResultCode {
     @Internal
     public String advice() {
         return switch (this) {
-            case PREVIOUS_ATTEMPT_NOT_DECLINED -> "an earlier attempt has not ended; read the order. A second real payment needs a new number";
+            case PREVIOUS_ATTEMPT_NOT_DECLINED ->
+                "an earlier attempt has not ended; read the order. A second real payment needs a new number";
             case ATTEMPT_REPLACED -> "a later attempt stands; read the order. A second real payment needs a new number";
             case PAYER_MUST_BE_NAMED -> "the order has had several payers; add the payer whose money the channel has moved";
             case AMOUNT_IS_AMBIGUOUS ->

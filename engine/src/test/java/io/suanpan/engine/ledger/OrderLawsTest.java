@@ -118,7 +118,8 @@ final class OrderLawsTest {
     private void tell(final long seed, final RulesVersion from, final RulesVersion to) {
         random = new SplittableRandom(seed);
         last = to;
-        for (final Runnable kind : List.<Runnable>of(this::liveThroughAnOrder, this::shipInTwoSequences, this::shrinkASale, this::reportOfOnePayer,
+        for (final Runnable kind : List.<Runnable>of(this::liveThroughAnOrder, this::shipInTwoSequences, this::shrinkASale,
+            this::reportOfOnePayer,
             this::spendUnderALimit, this::reportInTwoSequences, this::refundInBothWays, this::surchargeInTwoSequences,
             this::failARefundOrACancellation)) {
             rig = new OrderRig(OrderOracle.forgetting(1_024), posting -> {}, seed, 64);

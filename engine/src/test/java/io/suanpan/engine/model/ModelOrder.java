@@ -226,7 +226,8 @@ final class ModelOrder {
         if (attempt.isDone(Kind.RAISE)) {
             return state.rules() >= 6 && !needsIds() && (!attemptOf(attempt).equals(opening) || hasEnded(opening));
         }
-        return !attempt.isDone() || (Stream.of(Kind.CAPTURE, Kind.REFUND, Kind.CANCELLATION).anyMatch(attempt::isDone) && end(attempt) != null);
+        return !attempt.isDone()
+            || (Stream.of(Kind.CAPTURE, Kind.REFUND, Kind.CANCELLATION).anyMatch(attempt::isDone) && end(attempt) != null);
     }
 
     /** Result of the repeat of an event, with the same content and any attempt. */

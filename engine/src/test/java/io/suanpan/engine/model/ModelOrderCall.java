@@ -75,7 +75,8 @@ final class ModelOrderCall {
     Result apply(final ModelLegs legs, final boolean endsChain) {
         final ResultCode ofState = ModelStateTable.refusal(command, order);
         final ModelNote last = last();
-        if (state.rules() >= 8 && order.state() == null && terms.scope().matches("(?=.*[A-F])\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
+        if (state.rules() >= 8 && order.state() == null
+            && terms.scope().matches("(?=.*[A-F])\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
             return refuse(ResultCode.SCOPE_MUST_BE_LOWERCASE);
         }
         if (ofState == ResultCode.ORDER_NOT_FOUND) {
@@ -350,7 +351,8 @@ final class ModelOrderCall {
         }
         final boolean includesFees = stamped.has(OrderFrames.INCLUDES_FEES);
         amount = includesFees ? planner.saleIn(order, command.debitAccountId(), amount) : amount;
-        moves = planner.pay(paymentKind(), payers(), payees(), Math.max(1, command.code()), includesFees ? command.amount() - amount : null);
+        moves = planner.pay(paymentKind(), payers(), payees(), Math.max(1, command.code()),
+            includesFees ? command.amount() - amount : null);
         isForced = stamped.has(OrderFrames.BY_CHANNEL);
         return null;
     }
@@ -654,7 +656,8 @@ final class ModelOrderCall {
     }
 
     private boolean isFull() {
-        final List<Kind> counted = kind() == Kind.DISPUTE ? List.of(Kind.DISPUTE) : List.of(Kind.CAPTURE, Kind.RAISE, Kind.REFUND, Kind.REVERSAL);
+        final List<Kind> counted = kind() == Kind.DISPUTE ? List.of(Kind.DISPUTE)
+            : List.of(Kind.CAPTURE, Kind.RAISE, Kind.REFUND, Kind.REVERSAL);
         final long count = order.events().stream().filter(note -> counted.contains(note.event().kind())).count();
         return count >= (kind() == Kind.DISPUTE ? MOST_DISPUTES : MOST_STEPS);
     }

@@ -239,7 +239,8 @@ final class ModelOrderMoves {
                 rest -= set.get(leg.target().id());
             }
         }
-        final boolean completes = state.rules() < 8 && Math.min(order.captured(), refunded(order)) + amount == order.captured() && !facts.refundsFirstPayer(call)
+        final boolean completes = state.rules() < 8 && Math.min(order.captured(), refunded(order)) + amount == order.captured()
+            && !facts.refundsFirstPayer(call)
             && order.standingRefunds().noneMatch(note -> note.has(OrderFrames.INCLUDES_FEES) && note.event().fee() > 0);
         if (facts.isOfChannel(call) && !completes) {
             long rest = onTop;
@@ -478,7 +479,8 @@ final class ModelOrderMoves {
         for (int number = 1; number <= fees.size(); number++) {
             final int role = ModelMove.SALE + number;
             final long rise = Math.max(0, changes.get(number - 1));
-            final Optional<ModelMove> hold = order.openHolds().stream().filter(leg -> leg.role() == role && (isLast || rise > 0) && state.rules() < 8)
+            final Optional<ModelMove> hold = order.openHolds().stream()
+                .filter(leg -> leg.role() == role && (isLast || rise > 0) && state.rules() < 8)
                 .findFirst();
             hold.ifPresent(leg -> moves.add(leg.capture(rise, isLast)));
             if (hold.isEmpty() && isByChannel && fee(number).onTop()) {

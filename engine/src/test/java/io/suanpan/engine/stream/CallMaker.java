@@ -133,8 +133,10 @@ final class CallMaker {
             case DISPUTE_ORDER -> List.of(OrderCall.winDispute(name.number(), step).amount(1 + stream.amount(500)).returnFee(),
                 OrderCall.loseDispute(name.number(), step).round(2));
             case CANCEL_ORDER ->
-                hasAllFacts ? List.of(canShrink ? OrderCall.failCancellation(name.number()) : OrderCall.failRefund(name.number(), name.number()),
-                    OrderCall.cancel(name.number()).attempt(1 + random.nextInt(3))) : List.of();
+                hasAllFacts
+                    ? List.of(canShrink ? OrderCall.failCancellation(name.number()) : OrderCall.failRefund(name.number(), name.number()),
+                        OrderCall.cancel(name.number()).attempt(1 + random.nextInt(3)))
+                    : List.of();
             case RAISE_ORDER ->
                 hasAllFacts ? List.of(OrderCall.fail(name.number()), pay(name.number()).authorize(0).attempt(2)) : List.of();
             case CAPTURE_ORDER -> canShrink

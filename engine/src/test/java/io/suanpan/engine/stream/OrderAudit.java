@@ -171,8 +171,9 @@ public final class OrderAudit implements PostingListener {
         } else if (command.operation() == Operation.REFUND_ORDER) {
             done.remove(order + " " + Operation.FAIL_REFUND + " " + command.order().stepNumber());
         } else if (command.operation() == Operation.FAIL_CAPTURE || command.operation() == Operation.CAPTURE_ORDER) {
-            done.remove(order + " " + (command.operation() == Operation.FAIL_CAPTURE ? Operation.CAPTURE_ORDER : Operation.FAIL_CAPTURE) + " "
-                + command.order().stepNumber());
+            done.remove(
+                order + " " + (command.operation() == Operation.FAIL_CAPTURE ? Operation.CAPTURE_ORDER : Operation.FAIL_CAPTURE) + " "
+                    + command.order().stepNumber());
         } else if (command.operation() == Operation.CANCEL_ORDER) {
             done.remove(order + " " + Operation.FAIL_REFUND + " " + command.order().number());
             done.remove(order + " " + Operation.FAIL_CANCELLATION + " ");

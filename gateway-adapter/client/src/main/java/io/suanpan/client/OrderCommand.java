@@ -529,7 +529,8 @@ public final class OrderCommand extends Request<Outcome> {
 
     /** Only a fact with an amount says that it is without the surcharge. All other amounts are. */
     private short sentFlags() {
-        final boolean hasChannelsAmount = (operation == Operation.REVERSE_ORDER || (flags & Layout.BY_CHANNEL) != 0) && amount != Command.ALL;
+        final boolean hasChannelsAmount = (operation == Operation.REVERSE_ORDER || (flags & Layout.BY_CHANNEL) != 0)
+            && amount != Command.ALL;
         return hasChannelsAmount || !Member.INCLUDES_FEES.isOf(operation) ? flags : (short) (flags & ~Layout.EXCLUDES_FEES);
     }
 

@@ -83,7 +83,8 @@ public final class Orders {
         final LegWalk walk = new LegWalk(books, idempotency);
         plan = new Plan(books, checks, velocities, confinement);
         final Surcharges surcharges = new Surcharges(books, order, plan, fees);
-        final FeePlanner planner = new FeePlanner(books, order, plan, fees, new PayeeFees(books, walk, call, order, plan, fees), surcharges);
+        final FeePlanner planner = new FeePlanner(books, order, plan, fees, new PayeeFees(books, walk, call, order, plan, fees),
+            surcharges);
         reader = new OrderReader(books, walk, confinement, call, order, fees, recalls);
         facts = new FactRules(books, walk, ruling, call, order, plan, planner, surcharges);
         payments = new PaymentRules(books, confinement, call, order, plan, planner, facts);

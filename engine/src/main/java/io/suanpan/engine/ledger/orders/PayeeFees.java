@@ -43,7 +43,8 @@ final class PayeeFees {
     /** Returns true for a paid order whose fees can come to need this class. */
     boolean mayApply() {
         return order.payees.count > 1 && order.legs.count() > 0 && order.rule != FeeRules.NONE
-            && (order.holds.count() > 0 || books.rules().has(RuleChange.SALE_CAN_SHRINK)) && books.rules().has(RuleChange.PAYEES_PAY_OWN_FEES);
+            && (order.holds.count() > 0 || books.rules().has(RuleChange.SALE_CAN_SHRINK))
+            && books.rules().has(RuleChange.PAYEES_PAY_OWN_FEES);
     }
 
     /**
