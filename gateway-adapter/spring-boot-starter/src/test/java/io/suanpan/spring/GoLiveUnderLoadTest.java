@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.client.Reason;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
@@ -133,7 +134,7 @@ class GoLiveUnderLoadTest extends GoLiveFixture {
             final WalletOperations wallets = instances.get(random.nextInt(2)).wallets();
             final int choice = random.nextInt(5);
             if (choice == 0 && !made.isEmpty()) {
-                assertTrue(made.get(random.nextInt(made.size())).operation.apply(wallets).isRepeat());
+                repeat(made.get(random.nextInt(made.size())), wallets, made);
             } else {
                 final Call call = choice == 1 && !followUps.isEmpty() ? followUps.remove(random.nextInt(followUps.size())) : next(random);
                 if (make(call, wallets, random.nextInt(6))) {
@@ -145,6 +146,14 @@ class GoLiveUnderLoadTest extends GoLiveFixture {
             do { // on a busy machine, the load must not outrun the bookings
                 LockSupport.parkNanos(12_000_000);
             } while (!isEnding && !isLedgerDown && jdbc.queryForObject("SELECT COUNT(*) FROM suanpan_bookings", Integer.class) > 40);
+        }
+    }
+
+    private static void repeat(final Call call, final WalletOperations wallets, final List<Call> made) {
+        if (call.followUps.stream().anyMatch(later -> later.unfreezes && made.contains(later))) {
+            WalletFixture.assertDeclined(Reason.ALREADY_REVERSED, () -> call.operation.apply(wallets));
+        } else {
+            assertTrue(call.operation.apply(wallets).isRepeat());
         }
     }
 
@@ -176,7 +185,8 @@ class GoLiveUnderLoadTest extends GoLiveFixture {
         return switch (random.nextInt(4)) {
             case 0 -> new Call(wallets -> wallets.credit("C" + number, wallet(from), money), () -> balances.addAndGet(from, amount));
             case 1 -> new Call(wallets -> wallets.freeze(number, wallet(from), money), () -> freeze(from, amount), List.of(
-                random.nextBoolean() ? new Call(wallets -> wallets.unfreeze(number, wallet(from), money), () -> freeze(from, -amount))
+                random.nextBoolean()
+                    ? new Call(wallets -> wallets.unfreeze(number, wallet(from), money), () -> freeze(from, -amount), List.of(), true)
                     : new Call(wallets -> wallets.takeFrozen(number, wallet(from), money), () -> frozen.addAndGet(from, -amount))));
             default -> new Call(wallets -> wallets.pay(number, wallet(from), share(wallet(to), amount)), () -> move(from, to, amount),
                 List.of(new Call(wallets -> wallets.refund("R" + number, number, wallet(from), share(wallet(to), amount)),
@@ -194,7 +204,11 @@ class GoLiveUnderLoadTest extends GoLiveFixture {
         frozen.addAndGet(id, amount);
     }
 
-    private record Call(Function<WalletOperations, Receipt> operation, Runnable effect, List<Call> followUps) {
+    private record Call(Function<WalletOperations, Receipt> operation, Runnable effect, List<Call> followUps, boolean unfreezes) {
+        Call(final Function<WalletOperations, Receipt> operation, final Runnable effect, final List<Call> followUps) {
+            this(operation, effect, followUps, false);
+        }
+
         Call(final Function<WalletOperations, Receipt> operation, final Runnable effect) {
             this(operation, effect, List.of());
         }
