@@ -36,9 +36,9 @@ public record KeysNote(Path path) {
         }
     }
 
-    /** Notes that the books have used the numbers up to one, all before a time. */
+    /** Notes that the books have used the numbers up to one, all before a time; 0 = none. */
     public void add(final int number, final Instant lastUse) throws IOException {
-        if (used().ceilingKey(number) == null) {
+        if (number > 0 && used().ceilingKey(number) == null) {
             DurableFiles.write(path, (exists() ? Files.readString(path) : "") + number + ' ' + lastUse + '\n');
         }
     }

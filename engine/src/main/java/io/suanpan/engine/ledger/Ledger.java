@@ -9,6 +9,7 @@ import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.PostingListener;
+import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.ledger.books.UnbalancedException;
 import io.suanpan.engine.ledger.cache.Lookahead;
 import io.suanpan.engine.ledger.recall.FrameIds;
@@ -173,6 +174,18 @@ public final class Ledger {
     /** Writes no results for references and details from now on, because the caller reads none. Between two entries. */
     public void omitResultsOfExtensions() {
         judge.references().omitResults();
+    }
+
+    /** Highest number of a key among the postings in memory; 0 = none has a key. Reads them all. */
+    public int highestKey() {
+        int highest = 0;
+        for (long ordinal = memoryAfter() + 1; ordinal <= books.records.inserted(); ordinal++) {
+            final int at = books.records.at(books.records.rowOf(ordinal));
+            if (books.records.isPosting(at)) {
+                highest = Math.max(highest, RecordKeys.key(books.records, at));
+            }
+        }
+        return highest;
     }
 
     /** Last record that has left the memory; 0 = none. A history must have all up to it. */

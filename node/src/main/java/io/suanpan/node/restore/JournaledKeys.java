@@ -6,6 +6,7 @@ import io.suanpan.access.KeysNote;
 import io.suanpan.engine.acts.Act;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.wire.KeyFrames;
 import io.suanpan.journal.JournalFiles;
 import io.suanpan.journal.JournalReader;
@@ -30,15 +31,19 @@ public final class JournaledKeys {
     public static void applyTo(final Path data) throws IOException {
         final JournaledKeys journaled = new JournaledKeys();
         journaled.read(data);
-        if (journaled.highest > 0) {
-            KeysNote.in(data).add(journaled.highest, Instant.EPOCH.plusNanos(journaled.lastUseNs));
-        }
+        KeysNote.in(data).add(journaled.highest, Instant.EPOCH.plusNanos(journaled.lastUseNs));
         final KeyFile file = new KeyFile(data.resolve("keys"));
         for (final KeyRow row : file.read()) {
             if (row.revokedAt() == null && !journaled.revoked.getOrDefault(row.number(), Instant.MIN).isBefore(row.createdAt())) {
                 file.revoke(row.name());
             }
         }
+    }
+
+    /** As {@link #applyTo(Path)}, with the keys of the ledger's postings too. A cluster's backup has no journal before its snapshot. */
+    static void applyTo(final Path data, final Ledger ledger) throws IOException {
+        applyTo(data);
+        KeysNote.in(data).add(ledger.highestKey(), Instant.EPOCH.plusNanos(ledger.timestamp()));
     }
 
     /** The recovery has checked all that follows the snapshot. Damage in an older file must not stop a restore. */

@@ -107,7 +107,6 @@ public final class Restore {
                 }
                 final Path copy = Files.createDirectory(scratch).resolve("books");
                 final Result result = complete(source, copy, scratch);
-                JournaledKeys.applyTo(copy);
                 DurableFiles.forceTree(copy);
                 clear(source, scratch);
                 DurableFiles.rename(copy, data);
@@ -144,6 +143,7 @@ public final class Restore {
                 }
             }
             books.finish(scratch.resolve("log"));
+            JournaledKeys.applyTo(copy, ledger);
             LineageNote.writeAll(copy, ledger.lineage());
             RestoreMark.putResult(copy, ledger.sequence());
             return new Result(source.equals(data) ? beside(STANDBY) : source, isMember, archived, replayed,

@@ -11,8 +11,14 @@ import io.suanpan.access.Keys;
 import io.suanpan.access.Refusal;
 import io.suanpan.access.Role;
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.ResultBatch;
+import io.suanpan.engine.keys.Signatures;
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.ring.ResultHandler;
+import io.suanpan.engine.ring.Submission;
+import io.suanpan.journal.JournalFiles;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.golden.ReleasedData;
 import io.suanpan.settings.SettingsException;
@@ -21,6 +27,7 @@ import io.suanpan.standalone.compose.NodeEngine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,9 +62,13 @@ class RestoredKeysTest {
     private void serve() throws IOException {
         try (NodeEngine node = new EngineOpening(NodeSettings.parse(SETTINGS)).keptIn(home.resolve("data"), Durability.PROCESS).open()) {
             new ActJournal(node.engine()::submit).addChangesOf(start("data"));
-            for (int i = 0; i < 2_000; i++) {
-                node.engine().execute(Command.of(Operation.OPEN_ACCOUNT).id(1).ledger(1).code(1).build());
-            }
+            fillJournal(node);
+        }
+    }
+
+    private static void fillJournal(final NodeEngine node) {
+        for (int i = 0; i < 2_000; i++) {
+            node.engine().execute(Command.of(Operation.OPEN_ACCOUNT).id(1).ledger(1).code(1).build());
         }
     }
 
@@ -110,6 +121,34 @@ class RestoredKeysTest {
 
         requireNoStart();
         assertEquals(2, numberOfNewKey());
+    }
+
+    /** The backup of a cluster has no journal before its snapshot either, and no file of keys. */
+    @Test
+    void shouldKnowTheKeysOfPostingsThatOnlyTheSnapshotHas() throws Exception {
+        try (NodeEngine node = new EngineOpening(NodeSettings.parse(SETTINGS)).keptIn(home.resolve("data"), Durability.PROCESS)
+            .takingSnapshots().open()) {
+            List.of(1, 2).forEach(id -> node.engine().execute(Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(1).code(1).build()));
+            final CommandBatch batch = CommandBatch.onHeap(1);
+            Command.of(Operation.TRANSFER).id(1).debitAccountId(1).creditAccountId(2).amount(1).ledger(1).code(1).build().encode(batch);
+            Signatures.sign(batch.buffer(), 0, 7);
+            assertEquals(Submission.ACCEPTED, node.engine().submit(batch, new ResultHandler() {
+                @Override
+                public void onResults(final ResultBatch results) {}
+
+                @Override
+                public void onUnknown(final Throwable cause) {}
+            }));
+            fillJournal(node);
+            node.snapshotter().request().get();
+        }
+        files.run(0, "journal archive --data @data --to @archive");
+        assertTrue(JournalFiles.of(home.resolve("data")).list().get(0).firstSequence() > 10);
+        files.run(0, "backup --config @conf --data @data --to @backup");
+        files.run(0, RESTORE);
+
+        requireNoStart();
+        assertEquals(8, numberOfNewKey());
     }
 
     @Test
