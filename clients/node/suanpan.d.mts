@@ -356,8 +356,12 @@ export interface FailCancellation extends OfOrder, Change {
 
 export interface ReverseOrder extends OfOrder, Change {
     order_number: string;
+    /** Attempt to pay that the channel has reversed. It is needed if the order has had several. */
+    attempt?: number;
     /** In the smallest unit of the currency. Where it can be left out, it is then all that remains. */
     amount?: Integer;
+    /** False = the channel has freed reserved money. By default it has taken back paid money. */
+    capture?: boolean;
     /** The only payer that the step concerns. The default is all, but a fact must name one of several. */
     payer?: Integer;
     /** The only payee that the step concerns. The default is all. */
@@ -654,7 +658,7 @@ export class Client {
     failCapture(members: FailCapture): Promise<Outcome>;
     /** Undoes what a cancellation has given back, because the channel has failed that refund. */
     failCancellation(members: FailCancellation): Promise<Outcome>;
-    /** Lowers a sale by what the channel has reversed: first what is reserved, then what is paid. */
+    /** Lowers a sale by what the channel has reversed: of its paid money, or of its reservation. */
     reverseOrder(members: ReverseOrder): Promise<Outcome>;
     // End of the generated part
 

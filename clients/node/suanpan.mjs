@@ -33,7 +33,7 @@ const WITH_ID = new Set(`capture entry hold increment pay refund release reverse
 const ON_ORDER = new Set(`cancel_order capture_order close_dispute dispute_order fail_cancellation fail_capture fail_order fail_refund
     lookup_order pay_order raise_order refund_order reverse_order`.split(/\s+/));
 const WITH_ATTEMPTS = new Set(`capture capture_order dispute_order hold increment pay pay_order raise_order refund refund_order release
-    reverse transfer`.split(/\s+/));
+    reverse reverse_order transfer`.split(/\s+/));
 const ORDER_INTEGERS = new Set(`amount captured charged_back disputed fee fee_refunded kept net refunded reserved`.split(/\s+/));
 // End of the generated part
 

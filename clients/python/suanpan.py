@@ -477,8 +477,12 @@ class _ReverseOrder(OfOrder, Change):
 
 
 class ReverseOrder(_ReverseOrder, total=False):
+    attempt: int
+    """Attempt to pay that the channel has reversed. It is needed if the order has had several."""
     amount: int
     """In the smallest unit of the currency. Where it can be left out, it is then all that remains."""
+    capture: bool
+    """False = the channel has freed reserved money. By default it has taken back paid money."""
     payer: int
     """The only payer that the step concerns. The default is all, but a fact must name one of several."""
     payee: int
@@ -693,7 +697,7 @@ _WITH_ID = frozenset("""capture entry hold increment pay refund release reverse 
 _ON_ORDER = frozenset("""cancel_order capture_order close_dispute dispute_order fail_cancellation fail_capture fail_order fail_refund
     lookup_order pay_order raise_order refund_order reverse_order""".split())
 _WITH_ATTEMPTS = frozenset("""capture capture_order dispute_order hold increment pay pay_order raise_order refund refund_order release
-    reverse transfer""".split())
+    reverse reverse_order transfer""".split())
 _ORDER_INTEGERS = frozenset("""amount captured charged_back disputed fee fee_refunded kept net payee payer refunded reserved""".split())
 # End of the generated part
 
@@ -1365,7 +1369,7 @@ class Client:
         return self.execute("fail_cancellation", **members)
 
     def reverse_order(self, **members: Unpack[ReverseOrder]) -> Outcome:
-        """Lowers a sale by what the channel has reversed: first what is reserved, then what is paid."""
+        """Lowers a sale by what the channel has reversed: of its paid money, or of its reservation."""
         return self.execute("reverse_order", **members)
     # End of the generated part
 

@@ -106,7 +106,7 @@ async function tellStepsApart(page) {
   await send(node, [{ op: 'pay_order', number: 'STEPS', scope: 's', payer: CHANNEL, payee: MERCHANT, amount: 900, capture: false },
     { op: 'capture_order', ...order, number: 'C', amount: 500, final: false },
     { op: 'dispute_order', ...order, number: 'D', amount: 100, fee: 15, fee_account: CHANNEL },
-    { op: 'reverse_order', ...order, number: 'V', amount: 50 },
+    { op: 'reverse_order', ...order, number: 'V', amount: 50, capture: false },
     { op: 'transfer', reference: 'BY-ID', debit_account_id: CHANNEL, credit_account_id: MERCHANT, amount: 700, ledger: 156, code: 1 }]);
   await page.evaluate(id => location.hash = `#account?id=${id}`, MERCHANT);
   await see(/Reversal.*\(0\.50\).*Dispute fee.*0\.15.*Dispute.*1\.00.*Capture/s, panel('Statement'));

@@ -184,11 +184,11 @@ class OpenApiTest {
         for (final String line : """
             declined  {"number":"A","payer":39,"payee":32,"amount":9}
             authorized  {"number":"A","attempt":2,"payer":31,"payees":[{"account":32,"amount":9}],"amount":9,"rule":"o","capture":false,"metadata":{"k":"v"}}
-            authorized /{number}/reversals {"number":"V","amount":1,"payer":31,"includes_fees":false}
+            authorized /{number}/reversals {"number":"V","attempt":2,"capture":false,"amount":1,"payer":31,"includes_fees":false}
             authorized /{number}/captures {"number":"A","amount":2,"final":false}
             authorized /{number}/captures/{capture}/fail {}
             paid /{number}/captures {"number":"C"}
-            paid /{number}/reversals {"number":"W","amount":1}
+            paid /{number}/reversals {"number":"W","attempt":2,"amount":1}
             paid /{number}/refunds {"number":"R","amount":10}
             disputed /{number}/disputes {"number":"A","amount":5,"payer":31,"fee":1}
             paid /{number}/disputes/{dispute}/close {"outcome":"won"}

@@ -133,7 +133,7 @@ final class OrderScript {
         return switch (random.nextInt(6)) {
             case 0 -> "'op':'fail_capture'," + step + any("", ",'attempt':1");
             case 1 -> "'op':'fail_cancellation'," + name("number", sale) + any("", ",'attempt':1");
-            case 2, 3 -> "'op':'reverse_order'," + step + any("", amount, amount);
+            case 2, 3 -> "'op':'reverse_order'," + step + any("", amount, amount) + any("", ",'capture':false");
             case 4 ->
                 "'op':'pay_order'," + name("number", sale) + sale(sale) + ",'by_channel':true,'includes_fees':" + random.nextBoolean();
             default -> "'op':'" + any("refund_order", "capture_order") + "'," + step + ",'by_channel':true" + amount;

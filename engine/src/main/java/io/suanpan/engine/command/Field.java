@@ -149,6 +149,10 @@ public enum Field {
     ROUND(FieldType.U16, OrderFrames.ATTEMPT),
     /** Attempt that has failed. It is needed if several were made. */
     FAILED_ATTEMPT(ATTEMPT, FieldType.U16, OrderFrames.ATTEMPT),
+    /** Attempt to pay that the channel has reversed. It is needed if the order has had several. */
+    REVERSED_ATTEMPT(ATTEMPT, FieldType.U16, OrderFrames.ATTEMPT),
+    /** False = the channel has freed reserved money. By default it has taken back paid money. */
+    REVERSES_PAID(CAPTURE, FieldType.IF_FALSE),
     /** Amount to reserve in addition, in the smallest unit. */
     ADDED_AMOUNT(AMOUNT, FieldType.U63),
     /** Seconds from now until the order expires. By default, its time stays. */

@@ -123,9 +123,9 @@ public enum Operation {
     FAIL_CAPTURE(42, OperationKind.BOOKING, Layout.ORDER, Fields.OF_STEP.and(Field.FAILED_ATTEMPT, Field.METADATA)),
     /** Undoes what a cancellation has given back, because the channel has failed that refund. */
     FAIL_CANCELLATION(43, OperationKind.BOOKING, Layout.ORDER, Fields.OF_ORDER.and(Field.FAILED_ATTEMPT, Field.METADATA)),
-    /** Lowers a sale by what the channel has reversed: first what is reserved, then what is paid. */
+    /** Lowers a sale by what the channel has reversed: of its paid money, or of its reservation. */
     REVERSE_ORDER(44, OperationKind.BOOKING, Layout.ORDER,
-        Fields.OF_STEP.and(Field.AMOUNT).and(Fields.OF_PARTY).and(Field.INCLUDES_FEES));
+        Fields.OF_STEP.and(Field.REVERSED_ATTEMPT, Field.AMOUNT, Field.REVERSES_PAID).and(Fields.OF_PARTY).and(Field.INCLUDES_FEES));
 
     /** SBE message that carries an operation. */
     public enum Layout {

@@ -113,9 +113,16 @@ public final class OrderCall {
         return new OrderCall(Operation.FAIL_CANCELLATION, number, "");
     }
 
-    /** Lowers a sale by all of it, or by the {@link #amount} that the channel has reversed. The reversal has a number of its own. */
+    /** Takes back all that is paid and left of an order, or the {@link #amount} that the channel has reversed, as never paid. */
     public static OrderCall reverse(final String orderNumber, final String number) {
         return new OrderCall(Operation.REVERSE_ORDER, orderNumber, number);
+    }
+
+    /** Frees all that an order reserves, or the {@link #amount} that the channel has reversed. */
+    public static OrderCall reverseAuthorization(final String orderNumber, final String number) {
+        final OrderCall call = reverse(orderNumber, number);
+        call.flags = OrderFrames.AUTHORIZE;
+        return call;
     }
 
     /** Reserves a further amount for an authorized order. With a {@link #timeout}, the amount can be 0. */

@@ -220,6 +220,8 @@ public enum ResultCode {
     CAPTURE_FAILED(151, false),
     /** A UUID as the scope of a new order must be in lowercase. */
     SCOPE_MUST_BE_LOWERCASE(152, false),
+    /** The order has a surcharge, and has had a capture or a reversal. Authorize the further amount as a new order. */
+    SURCHARGE_IS_FIXED(153, false),
     /** The requested record does not exist. */
     NOT_FOUND(200, false),
     /** The table of accounts is full. Nothing was changed, and the id can be used again. */

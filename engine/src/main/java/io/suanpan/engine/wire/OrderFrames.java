@@ -10,7 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Fields that only the calls on orders and their extensions have. Payer, payee, amount, code and timeout stand as in a transfer. */
 public final class OrderFrames {
-    /** Flag: the money is only reserved. */
+    /** Flag: the money of a payment or a reversal is only reserved. */
     public static final int AUTHORIZE = 1 << 1;
     /** Flag: the payers and payees are in extensions. */
     public static final int HAS_PARTIES = 1 << 2;

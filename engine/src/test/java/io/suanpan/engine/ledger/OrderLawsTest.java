@@ -212,6 +212,12 @@ final class OrderLawsTest {
         if (code == ResultCode.OK) {
             attempts.add(attemptOf(call));
         }
+        if (code == ResultCode.OK && call.operation() == Operation.REVERSE_ORDER) { // it means the last attempt, and one kind of money
+            require((attemptsMade < 2 || call.order().attempt() > 1) && ((call.flags() & OrderFrames.AUTHORIZE) == 0
+                ? before.get(PAYER).debitsPending() == after.get(PAYER).debitsPending() : back == 0), Law.FACT_MOVES_ITS_AMOUNT);
+        }
+        require(code != ResultCode.EXISTS || call.operation() != Operation.CANCEL_ORDER || after.get(PAYER).debitsPending() == 0,
+            Law.SUCCESS_HAS_HAPPENED);
         require(code != ResultCode.EXISTS || !WITH_ATTEMPTS.contains(call.operation()) || attempts.contains(attemptOf(call)),
             Law.SUCCESS_HAS_HAPPENED);
         if (done.contains(call)) {
@@ -349,11 +355,15 @@ final class OrderLawsTest {
             case 14 -> OrderCall.fail("A");
             case 18, 19 -> OrderCall.failCapture("A", "C" + step);
             case 20 -> OrderCall.failCancellation("A");
-            case 21 -> part(OrderCall.reverse("A", "V" + step), draw);
-            case 22 -> OrderCall.reverse("A", "V" + step).amount(1 + draw.nextLong(SHARE)).includesFees(draw.nextBoolean());
+            case 21 -> part(reversal("V" + step, draw), draw);
+            case 22 -> reversal("V" + step, draw).amount(1 + draw.nextLong(SHARE)).includesFees(draw.nextBoolean());
             case 23 -> OrderCall.capture("A", "C" + step).byChannel().amount(1 + draw.nextLong(2 * SHARE)).includesFees();
             default -> OrderCall.cancel("A");
         };
+    }
+
+    private static OrderCall reversal(final String number, final RandomGenerator draw) {
+        return draw.nextBoolean() ? OrderCall.reverse("A", number) : OrderCall.reverseAuthorization("A", number);
     }
 
     private OrderCall part(final OrderCall step, final RandomGenerator draw) {
@@ -445,7 +455,7 @@ final class OrderLawsTest {
             final OrderCall fact = switch (random.nextInt(4)) {
                 case 0 -> OrderCall.capture("A", "F" + i).byChannel().amount(amount).includesFees().notFinal();
                 case 1 -> OrderCall.refund("A", "F" + i).byChannel().amount(amount).includesFees();
-                case 2 -> OrderCall.reverse("A", "F" + i).amount(amount).includesFees();
+                case 2 -> reversal("F" + i, random).amount(amount).includesFees();
                 default -> OrderCall.dispute("A", "F" + i).amount(amount);
             };
             final List<Balances> before = balances();

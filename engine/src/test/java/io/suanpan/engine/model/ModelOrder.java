@@ -185,8 +185,13 @@ final class ModelOrder {
     }
 
     private boolean hasFailed(final ModelNote attempt) {
-        return end(attempt) != null || (attempt.equals(opening) && amount() == 0
-            && events.stream().anyMatch(note -> note.isDone(Kind.REVERSAL) && attemptOf(note).equals(opening)));
+        return end(attempt) != null || (attempt.equals(opening) && amount() == 0 && isPartlyFreed());
+    }
+
+    /** Returns true if a reversal has freed reserved money of the last attempt. */
+    boolean isPartlyFreed() {
+        return events.stream()
+            .anyMatch(note -> note.isDone(Kind.REVERSAL) && note.has(OrderFrames.AUTHORIZE) && attemptOf(note).equals(opening));
     }
 
     boolean needsIds() {
@@ -246,7 +251,7 @@ final class ModelOrder {
         final boolean renews = done.isAttemptToPay() && attempt > done.event().attempt() && openHolds().isEmpty() && captured() < amount();
         return ModelChecks.first(hasFailed(attemptOf(done)) ? ResultCode.AUTHORIZATION_FAILED : null,
             hasExpired() || !attemptOf(done).equals(opening) ? ResultCode.HOLD_EXPIRED : null,
-            isMade() && ordered().stream().anyMatch(hold -> hold.target().status() == HoldStatus.RELEASED)
+            isMade() && (isPartlyFreed() || ordered().stream().anyMatch(hold -> hold.target().status() == HoldStatus.RELEASED))
                 ? ResultCode.HOLD_ALREADY_RELEASED : null,
             renews ? ResultCode.HOLD_ALREADY_CAPTURED : ResultCode.EXISTS);
     }
@@ -505,8 +510,8 @@ final class ModelOrder {
             : made.isDone(Kind.CAPTURE) ? Kind.CAPTURE_FAILED : Kind.REFUND_FAILED;
         return events.stream().filter(failure -> failure.isDone(kind) && failure.event().attempt() == made.event().attempt())
             .filter(failure -> !newNotes.contains(made.event().timestamp()) || newNotes.contains(failure.event().timestamp()))
-            .filter(failure -> made.isDone(Kind.CANCELLATION) && newNotes.contains(failure.event().timestamp())
-                ? failure.event().number().isEmpty() && givingBack.contains(made.event().timestamp())
+            .filter(failure -> (made.isDone(Kind.CANCELLATION) && newNotes.contains(failure.event().timestamp()))
+                ? (failure.event().number().isEmpty() && givingBack.contains(made.event().timestamp()))
                 : failure.event().number().equals(made.event().number()))
             .findFirst().orElse(null);
     }

@@ -18,6 +18,7 @@ import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.wire.OrderFrames;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -89,6 +90,9 @@ final class ModelOrderCall {
             return refuse(ResultCode.ORDER_NEEDS_IDS);
         }
         if (isFailure() && (terms.attempt() == 0 ? order.made(terms.stepNumber(), subjectKind()).size() > 1 : mayMeanCancellation())) {
+            return refuse(ResultCode.ATTEMPT_MUST_BE_NAMED);
+        }
+        if (kind() == Kind.REVERSAL && terms.attempt() == 0 && order.opening() != null && order.opening().event().attempt() > 1) {
             return refuse(ResultCode.ATTEMPT_MUST_BE_NAMED);
         }
         if (last != null && last.isOutcome() && attempt < last.event().attempt()) {
@@ -288,7 +292,8 @@ final class ModelOrderCall {
         final int ignored = (isReported ? OrderFrames.BY_CHANNEL | OrderFrames.INCLUDES_FEES : 0)
             | (first.isOutcome() ? 0 : OrderFrames.EXCLUDES_FEES);
         return ModelChecks.first(
-            when(kind() != first.event().kind() || ((command.flags() ^ first.call().flags()) & ~ignored) != 0,
+            when(kind() != first.event().kind() || ((command.flags() ^ first.call().flags()) & ~ignored) != 0
+                || (kind() == Kind.REVERSAL && attempt != first.event().attempt()),
                 ResultCode.EXISTS_WITH_DIFFERENT_FLAGS),
             when(!isSameAmount || terms.fee() != first.call().order().fee()
                 || !shares(terms.payees()).equals(shares(first.call().order().payees())), ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT),
@@ -304,11 +309,8 @@ final class ModelOrderCall {
     /** Finds the amount and the moves; null = nothing is wrong. */
     private ResultCode plan() {
         final ModelOrderMoves planner = new ModelOrderMoves(state, rule, isFact());
-        if (kind() == Kind.REVERSAL && !order.isMade()) {
-            return ResultCode.ORDER_NOT_PAID;
-        }
-        if (kind() == Kind.REVERSAL && !order.first().isOfCall()) {
-            return ResultCode.ORDER_NEEDS_IDS;
+        if (kind() == Kind.REVERSAL && irreversible() != null) {
+            return irreversible();
         }
         if (!isPayment && !hasNamedParties()) {
             return isAfterSecondSale() ? ResultCode.CAPTURE_NEEDS_NEW_ORDER : ResultCode.PARTY_NOT_FOUND;
@@ -357,14 +359,25 @@ final class ModelOrderCall {
         return null;
     }
 
+    /** Why the order has nothing that a reversal can mean; null = it has. */
+    private ResultCode irreversible() {
+        final boolean frees = stamped.has(OrderFrames.AUTHORIZE);
+        final int last = order.opening().event().attempt();
+        return ModelChecks.first(when(attempt < last, ResultCode.ATTEMPT_REPLACED),
+            when(frees && (attempt > last || order.openHolds().isEmpty()), ResultCode.ORDER_NOT_AUTHORIZED),
+            when(!frees && (attempt > last || order.postings().isEmpty() || order.isTakenBack()), ResultCode.ORDER_NOT_PAID),
+            when(!frees && !order.first().isOfCall(), ResultCode.ORDER_NEEDS_IDS));
+    }
+
     private ResultCode planReversal() {
         final ModelReversal reversal = new ModelReversal(order, command);
         if (kind() == Kind.REVERSAL) {
-            amount = command.amount() == CommandFrame.ALL ? reversal.most() : amount;
+            amount = command.amount() == CommandFrame.ALL ? reversal.all() : amount;
             if (amount == 0 || amount > reversal.most()) {
-                return exceeds(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, reversal.most());
+                return exceeds(stamped.has(OrderFrames.AUTHORIZE) ? ResultCode.EXCEEDS_HOLD_AMOUNT : ResultCode.EXCEEDS_ORIGINAL_AMOUNT,
+                    reversal.most());
             }
-            reversal.reverse();
+            reversal.reverse(amount);
         } else {
             final ModelNote capture = subject();
             if (capture == null) {
@@ -412,10 +425,14 @@ final class ModelOrderCall {
 
     private ResultCode planRaise(final ModelOrderMoves planner) {
         final ModelMove raised = order.openHolds().stream().filter(hold -> hold.isNamedBy(command)).findFirst().orElse(null);
+        final boolean isFixed = state.rules() >= 8 && fees().anyMatch(Fee::onTop) && (!order.postings().isEmpty() || order.isPartlyFreed());
+        if (raised != null && isFixed && amount > 0) {
+            return ResultCode.SURCHARGE_IS_FIXED;
+        }
         if (raised == null || order.amount() + amount < 0) {
             return raised == null ? ResultCode.ORDER_NOT_AUTHORIZED : ResultCode.OVERFLOWS_DEBITS;
         }
-        moves = planner.raise(order, raised, amount);
+        moves = isFixed ? new ArrayList<>(List.of(raised.again(Operation.INCREMENT, 0))) : planner.raise(order, raised, amount);
         final long newHolds = newHolds();
         final long expiryNs = state.records().live(raised.target().id()).expiryNs();
         if (timeoutS == 0 && newHolds > 0 && expiryNs != 0) {

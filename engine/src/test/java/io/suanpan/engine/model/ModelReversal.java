@@ -1,7 +1,6 @@
 package io.suanpan.engine.model;
 
 import io.suanpan.engine.command.Command;
-import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.wire.OrderFrames;
@@ -56,21 +55,25 @@ final class ModelReversal {
         return named(order.postings()).stream().mapToLong(this::left).sum();
     }
 
-    /** Most that the amount of a reversal can be. */
-    long most() {
-        return whole(order.holds()) + whole(order.postings());
+    /** Part of the sale that a reversal without an amount takes. */
+    long all() {
+        return named(legs()).stream().mapToLong(this::left).sum();
     }
 
-    /** Divides the amount of a reversal. */
-    void reverse() {
-        long rest = call.amount() == CommandFrame.ALL ? most() : call.amount();
-        for (final List<ModelMove> legs : List.of(order.holds(), order.postings())) {
-            final long part = Math.min(rest, whole(legs));
-            final long onTop = ModelSurcharges.part(onTop(legs), part, whole(legs));
-            spread(includesFees() ? part - onTop : part, named(legs));
-            spread(onTop, legs.stream().filter(isOnTop).toList());
-            rest -= part;
-        }
+    /** Most that the amount of a reversal can be. */
+    long most() {
+        return all() + (includesFees() ? onTop().stream().mapToLong(this::left).sum() : 0);
+    }
+
+    /** Divides the amount of a reversal. The surcharges give their share, and then what the sale lacks. */
+    void reverse(final long amount) {
+        final List<Long> byRule = onTop().stream().map(this::shareOfAll).toList();
+        final long sum = byRule.stream().mapToLong(Long::longValue).sum();
+        final long share = ModelSurcharges.part(sum, amount, all() + (includesFees() ? sum : 0));
+        final long sale = Math.min(all(), includesFees() ? amount - share : amount);
+        add(share, onTop(), byRule);
+        add(includesFees() ? amount - share - sale : 0, onTop(), onTop().stream().map(leg -> left(leg) - due(leg)).toList());
+        add(sale, named(legs()), named(legs()).stream().map(this::left).toList());
     }
 
     /** Sum of the dues of some holds and postings. */
@@ -88,7 +91,7 @@ final class ModelReversal {
         if (isSmaller) {
             moves.addAll(new ModelOrderMoves(order.number().state(), order.rule(), true).followSale(order));
         }
-        if (call.operation() == Operation.REVERSE_ORDER) {
+        if (frees()) {
             final Predicate<ModelMove> isEmptied = hold -> hold.isNamedBy(call) && due(hold) == order.left(hold);
             final boolean endsAll = order.openHolds().stream().filter(ModelMove::isSale).allMatch(isEmptied);
             order.openHolds().stream().filter(hold -> endsAll || isEmptied.test(hold) || due(hold) > 0)
@@ -97,21 +100,31 @@ final class ModelReversal {
         return moves;
     }
 
-    private long whole(final List<ModelMove> legs) {
-        return named(legs).stream().mapToLong(this::left).sum() + (includesFees() ? onTop(legs) : 0);
+    private boolean frees() {
+        return (call.flags() & OrderFrames.AUTHORIZE) != 0;
     }
 
-    /** Surcharge for all that is left of the named parts: by what is reserved, or by what was paid. */
-    private long onTop(final List<ModelMove> legs) {
-        final ToLongFunction<ModelMove> size = leg -> leg.kind() == Operation.HOLD ? order.left(leg) : leg.amount();
-        return Math.min(legs.stream().filter(isOnTop).mapToLong(this::left).sum(),
-            ModelSurcharges.part(legs.stream().filter(isOnTop).mapToLong(size).sum(), surcharges.ofPayer(named(legs), this::left),
-                surcharges.ofPayer(legs, size)));
+    private List<ModelMove> legs() {
+        return frees() ? order.holds() : order.postings();
     }
 
-    private void spread(final long amount, final List<ModelMove> legs) {
-        final Iterator<Long> parts = ModelMove.divide(amount, legs.stream().map(this::left).toList()).iterator();
-        legs.forEach(leg -> dues.put(leg.target().id(), parts.next()));
+    private List<ModelMove> onTop() {
+        final boolean isFirstPayer = call.debitAccountId() == 0 || call.debitAccountId() == order.ordered().get(0).debit();
+        return legs().stream().filter(leg -> isFirstPayer && isOnTop.test(leg)).toList();
+    }
+
+    /** Part of a surcharge for all that is left of the named parts: by what is reserved, or by what was paid. */
+    private long shareOfAll(final ModelMove fee) {
+        final ToLongFunction<ModelMove> size = frees() ? order::left : ModelMove::amount;
+        final boolean takesRest = all() == surcharges.ofPayer(legs(), this::left) && !order.rule().keeps(fee.role() - ModelMove.SALE)
+            && order.refundedWithoutFees() == 0 && order.takenByDisputes() == 0;
+        return takesRest ? left(fee)
+            : Math.min(left(fee), ModelSurcharges.part(size.applyAsLong(fee), all(), surcharges.ofPayer(legs(), size)));
+    }
+
+    private void add(final long amount, final List<ModelMove> legs, final List<Long> weights) {
+        final Iterator<Long> parts = ModelMove.divide(amount, weights).iterator();
+        legs.forEach(leg -> dues.merge(leg.target().id(), parts.next(), Long::sum));
     }
 
     private List<ModelMove> named(final List<ModelMove> legs) {

@@ -227,7 +227,8 @@ final class CallMaker {
             sometimes(20, () -> failure.attempt(1 + random.nextInt(2)));
             return failure;
         }
-        final OrderCall reversal = OrderCall.reverse(number, step);
+        final OrderCall reversal = stream.chance(55) ? OrderCall.reverse(number, step) : OrderCall.reverseAuthorization(number, step);
+        sometimes(25, () -> reversal.attempt(1 + random.nextInt(2)));
         sometimes(85, () -> {
             reversal.amount(1 + stream.amount(1_500));
             sometimes(90, () -> reversal.includesFees(stream.chance(60)));

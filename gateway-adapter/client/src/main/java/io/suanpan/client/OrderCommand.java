@@ -151,9 +151,14 @@ public final class OrderCommand extends Request<Outcome> {
         return new OrderCommand(Operation.FAIL_CANCELLATION, number);
     }
 
-    /** Lowers a sale by all of it, or by the {@link #amount} that the channel has reversed: first what is reserved, then what is paid. */
+    /** Takes back all that is paid and left of an order, or the {@link #amount} that the channel has reversed, as never paid. */
     public static OrderCommand reverse(final String orderNumber, final String number) {
         return step(Operation.REVERSE_ORDER, orderNumber, number);
+    }
+
+    /** Frees all that an order reserves, or the {@link #amount} that the channel has reversed. */
+    public static OrderCommand reverseAuthorization(final String orderNumber, final String number) {
+        return reverse(orderNumber, number).flag(Layout.AUTHORIZE);
     }
 
     /** Sets the owner of the order's number, such as a shop: up to 32 bytes, or a UUID in lowercase; null = none. */

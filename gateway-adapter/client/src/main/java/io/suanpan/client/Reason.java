@@ -115,6 +115,7 @@ public enum Reason {
     CAPTURE_NOT_FOUND(150, false),
     CAPTURE_FAILED(151, true),
     SCOPE_MUST_BE_LOWERCASE(152, true, "write the UUID of the scope in lowercase"),
+    SURCHARGE_IS_FIXED(153, false),
     NOT_FOUND(200, false),
     ACCOUNTS_EXHAUSTED(201, false),
     HOLDS_EXHAUSTED(202, false),

@@ -69,7 +69,9 @@ final class Reversals {
             return idle(List.of(note), Idle.ENDED);
         }
         if (original.hasOrder()) {
-            return books.change(List.of(note), kept == 0 ? OrderCommand.fail(original.order().number()) : reverse(original, amount));
+            final String order = original.order().number();
+            return books.change(List.of(note),
+                kept == 0 ? OrderCommand.fail(order) : OrderCommand.reverseAuthorization(order, number(original)).amount(amount));
         }
         return kept > 0 ? completedFuture(Response.INVALID_TRANSACTION) // a hold with an id is released whole
             : books.change(List.of(note, withId(Command.reverse(original.notes().old().id()), original)), null);

@@ -410,10 +410,11 @@ final class WalletPostings {
 
     private List<Command> refunds(final Movement refund, final UUID id) {
         final Map<Long, Transfer> originals = orders.originals(refund);
-        if (refund.amount() == 0 && originals.values().stream().anyMatch(leg -> leg.step() != null)) { // an order has no step of 0
-            return Collections.singletonList(Attempts.marker(id, id));
-        }
         final List<Command> commands = new ArrayList<>();
+        if (refund.amount() == 0 && originals.values().stream().anyMatch(leg -> leg.step() != null)) { // an order has no step of 0
+            commands.add(Attempts.marker(id, id));
+            return commands;
+        }
         if (refund.withFees && !originals.isEmpty()) {
             final Command command = Command.refund(originals.values().iterator().next().id()).proportionalFees();
             if (refund.amount() != Movement.ALL && originals.size() > 1 && originals.values().iterator().next().legs().rule() == null) {

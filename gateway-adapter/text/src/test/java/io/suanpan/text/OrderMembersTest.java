@@ -42,7 +42,7 @@ class OrderMembersTest {
         'op':'refund_order',STEP,'amount':1,'includes_fees':true | includes_fees: describes the amount of a fact of the channel
         'op':'reverse_order',STEP,'includes_fees':true   | includes_fees: describes the amount of a fact of the channel; add an amount
         'op':'reverse_order',STEP,'amount':0             | amount: must be at least 1
-        'op':'reverse_order',STEP,'attempt':2            | attempt: is not a field of reverse_order
+        'op':'reverse_order',STEP,'final':false          | final: is not a field of reverse_order
         PAY,'payees':[{'account':2,'amount':5}],'by_channel':true,'includes_fees':true | includes_fees: must be false beside payers
         'op':'close_dispute',STEP,'outcome':'open'       | outcome: must be won or lost
         'op':'set_rule','fees':[{'kept':1}]              | fees: fee 1: kept: must be true or false

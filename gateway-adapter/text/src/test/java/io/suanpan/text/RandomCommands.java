@@ -72,7 +72,7 @@ final class RandomCommands {
             case FAIL_REFUND -> OrderCall.failRefund(text(), text());
             case FAIL_CAPTURE -> OrderCall.failCapture(text(), text());
             case FAIL_CANCELLATION -> OrderCall.failCancellation(text());
-            case REVERSE_ORDER -> OrderCall.reverse(text(), text());
+            case REVERSE_ORDER -> random.nextBoolean() ? OrderCall.reverse(text(), text()) : OrderCall.reverseAuthorization(text(), text());
             case RAISE_ORDER -> OrderCall.raise(text(), text(), amount() | 1);
             default -> OrderCall.read(text());
         };

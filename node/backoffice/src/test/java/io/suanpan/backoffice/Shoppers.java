@@ -72,10 +72,10 @@ public final class Shoppers {
             OrderCall.refund(held, "S").amount(200), OrderCall.capture(held, "3").amount(450).payee(4).notFinal(),
             OrderCall.failRefund(held, "S"), OrderCall.refund(held, "U").payees(List.of(new Party(5, 20), new Party(4, 30))),
             OrderCall.capture(held, "4").amount(400).byChannel(), OrderCall.capture(held, "5").amount(90).byChannel().includesFees(),
-            OrderCall.pay(reversed, 1, 4, 2_000).rule("bands").authorize(0), OrderCall.reverse(reversed, "V").amount(300),
+            OrderCall.pay(reversed, 1, 4, 2_000).rule("bands").authorize(0), OrderCall.reverseAuthorization(reversed, "V").amount(300),
             OrderCall.capture(reversed, "1").amount(400).notFinal(), OrderCall.capture(reversed, "2").amount(600).notFinal(),
             OrderCall.failCapture(reversed, "2").attempt(1).metadata(note),
-            OrderCall.reverse(reversed, "W").amount(750).includesFees().payer(1).payee(4).metadata(note), OrderCall.cancel(late),
+            OrderCall.reverse(reversed, "W").amount(50).includesFees().payer(1).payee(4).metadata(note), OrderCall.cancel(late),
             OrderCall.pay(late, 1, 3, 500).rule(RULE).byChannel().includesFees(false), OrderCall.reverse(late, "V"),
             OrderCall.pay(paid, 1, 4, 1_007).rule(RULE).byChannel().includesFees(), OrderCall.cancel(paid).attempt(1),
             OrderCall.failCancellation(paid).attempt(1).metadata(note), OrderCall.refund(paid, "R").amount(100),
@@ -140,7 +140,8 @@ public final class Shoppers {
             case 32 -> OrderCall.capture(number, "L-" + step).byChannel();
             case 33 -> payment(number).byChannel().includesFees(false);
             case 34, 35 -> OrderCall.failCapture(number, oneIn(3) ? "L-" + step : step);
-            case 36, 37, 38 -> fact(OrderCall.reverse(number, step).amount(part()));
+            case 36, 37 -> fact(OrderCall.reverse(number, step).amount(part()));
+            case 38 -> fact(OrderCall.reverseAuthorization(number, step).amount(part()));
             case 39 -> OrderCall.reverse(number, "V").payer(1);
             case 40 -> OrderCall.capture(number, step).amount(part()).notFinal().attempt(2);
             default -> payment(number);

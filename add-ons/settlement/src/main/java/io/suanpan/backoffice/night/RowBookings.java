@@ -245,7 +245,7 @@ final class RowBookings {
                 found);
     }
 
-    /** Null = an operator must decide: the row is not the whole sale, some of it has gone back, or a reversal would free a hold instead. */
+    /** Null = an operator must decide: the row is not the whole sale, or some of it has gone back. */
     private OrderCommand failedSale(final OpenItem item, final BillOrders.Found found) {
         final OrderRecord order = found.order();
         if (-item.owed() != order.net() + order.fee() || order.refunded() + order.disputed() + order.chargedBack() != 0
@@ -256,8 +256,8 @@ final class RowBookings {
         if (sales.size() == 1 && sales.get(0).kind() == OrderEvent.Kind.CAPTURE) {
             return OrderCommand.failCapture(found.number(), sales.get(0).number()).attempt(sales.get(0).attempt());
         }
-        return order.reserved() != 0 ? null
-            : OrderCommand.reverse(found.number(), Movement.FAILED_SALE).amount(-item.owed()).includesFees().payer(channel.account());
+        return OrderCommand.reverse(found.number(), Movement.FAILED_SALE).attempt(order.attempt()).amount(-item.owed()).includesFees()
+            .payer(channel.account());
     }
 
     /** Null = an operator must decide: a dispute with that amount can be the same one under another number, and so can a failure. */

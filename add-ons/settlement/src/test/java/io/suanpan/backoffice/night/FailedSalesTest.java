@@ -42,10 +42,10 @@ class FailedSalesTest {
         pay 1000 ; V300 300,no                   | 900           | 630         | 700          | 0
         pay V300                                 | 0             | 0           | 700          | 2
         pay 1000 ; V300 -300                     | 900           | 330         | 700          | 2
-        hold V300 ; C700 700                     | 630           | 630         | 700          | 0
-        hold V300 700 ; C700                     | 630           | 630         | 700          | 0
-        hold C600 V500 500                       | 450           | 450         | 500          | 0
-        hold C600 V400 600 ; -100                | 540           | 440         | 500          | 0
+        hold U300 ; C700 700                     | 630           | 630         | 700          | 0
+        hold U300 700 ; C700                     | 630           | 630         | 700          | 0
+        hold C600 U400 V100 500                  | 450           | 450         | 500          | 0
+        hold C600 U400 600 ; -100                | 540           | 440         | 500          | 0
         hold C600 F600                           | 0             | 0           | 0            | 0
         hold C600 600,no                         | 0             | 0           | 0            | 0
         hold C600 600 ; F600 600,no              | 540           | 0           | 0            | 0
@@ -85,7 +85,7 @@ class FailedSalesTest {
     void shouldKeepAPartlyReversedAuthorizationPending(@TempDir final Path home) throws IOException {
         try (Shop shop = new Shop(home, "channels.pay { key = user_data_128, carry-days = 2 }")) {
             shop.send(Command.setRule("card", Fee.to(Shop.COSTS, 30).ratePpm(100_000)));
-            live(shop, List.of("hold", "V300", "700"));
+            live(shop, List.of("hold", "U300", "700"));
             assertEquals(List.of("carried 1 status_differs 10.00/7.00"), shop.items());
         }
     }
@@ -110,6 +110,7 @@ class FailedSalesTest {
                 case "undo" -> OrderCommand.failCancellation("7");
                 case "C" -> OrderCommand.capture("7", digits).amount(Long.parseLong(digits)).notFinal();
                 case "F" -> OrderCommand.failCapture("7", digits);
+                case "U" -> OrderCommand.reverseAuthorization("7", word).amount(Long.parseLong(digits));
                 default -> OrderCommand.reverse("7", word).amount(Long.parseLong(digits));
             });
         }

@@ -72,7 +72,7 @@ final class Order {
     long lastPayer;
     /** Whether it, or one of its attempts, has another payer too. */
     boolean hasSeveralPayers;
-    /** Whether its last attempt has a reversal. */
+    /** Whether a reversal has freed a part of what its last attempt has reserved. */
     boolean hasReversal;
     /** Time of the last reversal that has taken back paid money; 0 = none has. */
     long lastReversalNs;
@@ -413,6 +413,11 @@ final class Order {
         return legs.amount(Roles.SALE) - legs.left(Roles.SALE) - disputed - chargedBack;
     }
 
+    /** Returns true if all that has gone back of the sale has taken its fees along. */
+    boolean hasOnlyRefundsWithFees() {
+        return (refundedWithoutFees | disputed | chargedBack) == 0;
+    }
+
     /** Part of what is captured that has gone back with its fees. */
     long refundedWithFees() {
         return Math.max(0, Math.min(captured(), refunded() - refundedWithoutFees));
@@ -435,7 +440,7 @@ final class Order {
         if (hasExpired || !authorization.equals(opening)) {
             return ResultCode.HOLD_EXPIRED;
         }
-        return wasReleased ? ResultCode.HOLD_ALREADY_RELEASED : null;
+        return wasReleased || hasReversal ? ResultCode.HOLD_ALREADY_RELEASED : null;
     }
 
     /** Returns true if a payer is charged, or can be charged without another attempt. */

@@ -490,7 +490,7 @@ final class OrderReader implements NamedRecords.Visitor {
         text = event.number;
         textWords = 0;
         metadataWords = 0;
-        order.hasReversal |= event.kind == OrderEvent.Kind.REVERSAL;
+        order.hasReversal |= event.kind == OrderEvent.Kind.REVERSAL && (event.flags & OrderFrames.AUTHORIZE) != 0;
         if (beginsAttempt()) {
             beginAttempt();
         }

@@ -275,7 +275,7 @@ public final class Orders {
         if (numbers.isPaidByIds()) {
             return ResultCode.ORDER_NEEDS_IDS;
         }
-        if (isFailure() && facts.isAmbiguous()) {
+        if (isFailure() ? facts.isAmbiguous() : call.step.kind == OrderEvent.Kind.REVERSAL && call.namedAttempt == 0 && order.attempt() > 1) {
             return ResultCode.ATTEMPT_MUST_BE_NAMED;
         }
         final Step last = last();
@@ -468,7 +468,7 @@ public final class Orders {
     /** Returns true if the call is a fact about money that a cancelled order has had. */
     private boolean mayReopen() {
         return switch (call.step.kind) {
-            case PAYMENT, AUTHORIZATION -> call.step.isTakenByChannel() && (order.opening == null || hasEnded(order.opening))
+            case PAYMENT -> call.step.isTakenByChannel() && (order.opening == null || hasEnded(order.opening))
                 && books.rules().has(RuleChange.PAYMENT_AFTER_CANCELLATION);
             case CAPTURE -> call.step.isTakenByChannel() && order.wasAuthorized();
             case DISPUTE -> call.has(OrderFrames.DESPITE_REFUNDS) && order.captured() > 0;

@@ -60,42 +60,61 @@ final class ReversalRules {
         if (!isWhole) {
             return ruling.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, left, 0);
         }
+        step.fee = order.legs.dueOnTop();
+        plan.recordFact();
         takeBack();
         return judgeRoom(order.hasNoRoomForNotes());
     }
 
-    /** Frees what is reserved first, and then takes back what is paid. Each has its part of the surcharges. */
+    /** Frees reserved money, or takes back paid money, with its part of the surcharges. */
     ResultCode reverse() {
-        if (!order.isMade()) {
-            return ResultCode.ORDER_NOT_PAID;
+        final boolean frees = call.has(OrderFrames.AUTHORIZE);
+        final ResultCode code = judgeReversible(frees);
+        if (code != ResultCode.OK) {
+            return code;
         }
-        if (order.legs.count() > 0 && OrderMarks.step(records, records.at(order.legs.get(0).record)) == 0) { // older rules have mixed both
+        final Legs legs = frees ? order.holds : order.legs;
+        final long sale = parts.weighLeft(legs);
+        final boolean paysOnTop = step.payer == 0 || step.payer == order.payers.accounts[0];
+        final long most = sale + counted(paysOnTop ? legs.weighOnTop(false) + legs.weighOnTop(true) : 0);
+        step.amount = step.asked == CommandFrame.ALL ? sale : step.asked;
+        if (step.amount > most || step.amount == 0) {
+            return ruling.declined(frees ? ResultCode.EXCEEDS_HOLD_AMOUNT : ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, most, 0);
+        }
+        final long byRule = paysOnTop ? weighOnTop(legs, sale, frees) : 0;
+        final long share = Surcharges.part(byRule, step.amount, sale + counted(byRule));
+        final long missing = Math.max(0, step.amount - counted(share) - sale);
+        legs.divide(share);
+        for (int i = 0; i < legs.count(); i++) {
+            legs.get(i).weight = legs.get(i).isOnTop ? legs.get(i).left - legs.get(i).due : 0;
+        }
+        legs.divide(missing);
+        step.amount -= counted(share + missing);
+        step.fee = share + missing;
+        for (int i = 0; i < legs.count(); i++) {
+            legs.get(i).weight = parts.has(legs.get(i)) ? Math.max(0, legs.get(i).left) : 0;
+        }
+        legs.divide(step.amount);
+        plan.recordFact();
+        if (frees) {
+            free();
+        } else {
+            takeBack();
+        }
+        return judgeRoom(order.isFull());
+    }
+
+    private ResultCode judgeReversible(final boolean frees) {
+        if (call.namedAttempt != 0 && call.namedAttempt < order.attempt()) {
+            return ResultCode.ATTEMPT_REPLACED;
+        }
+        if (call.namedAttempt > order.attempt() || (frees ? !order.hasOpenHold : order.legs.count() == 0 || order.isTakenBack())) {
+            return frees ? ResultCode.ORDER_NOT_AUTHORIZED : ResultCode.ORDER_NOT_PAID;
+        }
+        if (!frees && OrderMarks.step(records, records.at(order.legs.get(0).record)) == 0) { // older rules have mixed ids and calls
             return ResultCode.ORDER_NEEDS_IDS;
         }
-        if (!parts.exist()) {
-            return ResultCode.PARTY_NOT_FOUND;
-        }
-        final long reserved = parts.weighLeft(order.holds);
-        final long paid = parts.weighLeft(order.legs);
-        final boolean paysOnTop = step.payer == 0 || step.payer == order.payers.accounts[0];
-        final long reservedOnTop = paysOnTop ? reservedOnTop(reserved) : 0;
-        final long paidOnTop = paysOnTop ? paidOnTop(paid) : 0;
-        final long most = reserved + counted(reservedOnTop) + paid + counted(paidOnTop);
-        step.amount = step.asked == CommandFrame.ALL ? most : step.asked;
-        if (step.amount > most || step.amount == 0) {
-            return ruling.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, most, 0);
-        }
-        final long ofHolds = Math.min(step.amount, reserved + counted(reservedOnTop));
-        final long ofPostings = step.amount - ofHolds;
-        final long freedOnTop = Surcharges.part(reservedOnTop, ofHolds, reserved + counted(reservedOnTop));
-        final long returnedOnTop = Surcharges.part(paidOnTop, ofPostings, paid + counted(paidOnTop));
-        step.amount -= counted(freedOnTop + returnedOnTop);
-        order.legs.divide(ofPostings - counted(returnedOnTop));
-        weighOnTop(order.legs);
-        order.legs.divide(returnedOnTop);
-        takeBack();
-        free(ofHolds - counted(freedOnTop), freedOnTop);
-        return judgeRoom(order.isFull());
+        return parts.exist() ? ResultCode.OK : ResultCode.PARTY_NOT_FOUND;
     }
 
     /** Part of a surcharge that the amount of the call includes. */
@@ -103,30 +122,25 @@ final class ReversalRules {
         return call.has(OrderFrames.INCLUDES_FEES) ? onTop : 0;
     }
 
-    private long reservedOnTop(final long sale) {
-        long ofPayer = 0;
-        long onTop = 0;
-        for (int i = 0; i < order.holds.count(); i++) {
-            final Leg hold = order.holds.get(i);
-            if (hold.role != Roles.SALE) {
-                onTop += hold.left;
-            } else if (hold.debit == order.firstPayer()) {
-                ofPayer += hold.left;
-            }
-        }
-        return Surcharges.part(onTop, sale, ofPayer);
-    }
-
-    private long paidOnTop(final long sale) {
-        long onTop = 0;
+    /**
+     * Gives each surcharge the weight of its part for an amount of the sale. The end of the sale also gets what the rounding of refunds
+     * has left. Returns the sum.
+     */
+    private long weighOnTop(final Legs legs, final long sale, final boolean areHolds) {
         long left = 0;
-        for (int i = 0; i < order.legs.count(); i++) {
-            if (order.legs.get(i).isOnTop) {
-                onTop += order.legs.get(i).amount;
-                left += order.legs.get(i).left;
-            }
+        for (int i = 0; i < legs.count(); i++) {
+            left += legs.get(i).role == Roles.SALE && legs.get(i).debit == order.firstPayer() ? Math.max(0, legs.get(i).left) : 0;
         }
-        return Math.min(left, Surcharges.part(onTop, sale, order.legs.amountFrom(order.firstPayer())));
+        final long whole = areHolds ? left : legs.amountFrom(order.firstPayer());
+        final boolean isEnd = sale == left && order.hasOnlyRefundsWithFees();
+        long sum = 0;
+        for (int i = 0; i < legs.count(); i++) {
+            final Leg leg = legs.get(i);
+            final long part = isEnd && !leg.isKept ? leg.left : Surcharges.part(areHolds ? leg.left : leg.amount, sale, whole);
+            leg.weight = leg.isOnTop ? Math.min(leg.left, part) : 0;
+            sum += leg.weight;
+        }
+        return sum;
     }
 
     /** Refunds take from all captures. So what a posting lacks comes from the others between its accounts. False = they lack it too. */
@@ -151,8 +165,6 @@ final class ReversalRules {
     private void takeBack() {
         final long sale = order.legs.due(Roles.SALE);
         surcharges.returnShares(true);
-        step.fee = order.legs.dueOnTop();
-        plan.recordFact();
         plan.giveBack(Move.Kind.REFUND, order.legs);
         for (int i = 0; i < order.legs.count(); i++) {
             final Leg leg = order.legs.get(i);
@@ -165,12 +177,9 @@ final class ReversalRules {
         }
     }
 
-    /** A hold ends if nothing stays of it, and those of the surcharges end with the last one of the sale. */
-    private void free(final long sale, final long onTop) {
+    /** Plans to free what is due. A hold ends if nothing stays of it, and those of the surcharges end with the last one of the sale. */
+    private void free() {
         final Legs holds = order.holds;
-        holds.divide(sale);
-        weighOnTop(holds);
-        holds.divide(onTop);
         boolean staysOpen = false;
         for (int i = 0; i < holds.count(); i++) {
             final Leg hold = holds.get(i);
@@ -182,14 +191,6 @@ final class ReversalRules {
             if (hold.slot >= 0 && (ends || hold.due > 0)) {
                 plan.add(Move.Kind.RELEASE, hold, ends ? hold.left : hold.due);
             }
-        }
-        step.fee += onTop;
-    }
-
-    private static void weighOnTop(final Legs legs) {
-        for (int i = 0; i < legs.count(); i++) {
-            final Leg leg = legs.get(i);
-            leg.weight = leg.isOnTop ? leg.left : 0;
         }
     }
 

@@ -51,7 +51,8 @@ final class StepRules {
     ResultCode compare(final Step first) {
         final int ignored = (isReported() ? OrderFrames.BY_CHANNEL | OrderFrames.INCLUDES_FEES : 0)
             | (step.isOutcome() ? 0 : OrderFrames.EXCLUDES_FEES);
-        if (first.kind != step.kind || (first.flags | ignored) != (step.flags | ignored)) {
+        if (first.kind != step.kind || (first.flags | ignored) != (step.flags | ignored)
+            || (step.kind == OrderEvent.Kind.REVERSAL && first.attempt != step.attempt)) {
             return ResultCode.EXISTS_WITH_DIFFERENT_FLAGS;
         }
         if (!hasSameAmount(first) || step.shares != first.shares) {
@@ -198,12 +199,18 @@ final class StepRules {
         if (code != ResultCode.OK) {
             return code;
         }
+        final boolean hasMovedSurcharge = surcharges.areFixed() && (order.legs.count() > 0 || order.hasReversal) && surcharges.exist();
+        if (hasMovedSurcharge && step.amount > 0) {
+            return ResultCode.SURCHARGE_IS_FIXED;
+        }
         if (order.amount() + step.amount < 0) {
             return ResultCode.OVERFLOWS_DEBITS;
         }
         final Leg raised = parts.firstOpenHold();
         plan.add(Move.Kind.INCREMENT, raised, step.amount);
-        fees.raise(order.amount() + step.amount);
+        if (!hasMovedSurcharge) {
+            fees.raise(order.amount() + step.amount);
+        }
         final int newHolds = plan.count(Move.Kind.HOLD);
         call.timeoutS = step.timeoutS == 0 && newHolds > 0 ? secondsLeft(raised) : step.timeoutS;
         step.dueNs = call.timeoutS == 0 ? 0 : Order.dueNs(call.now, call.timeoutS);

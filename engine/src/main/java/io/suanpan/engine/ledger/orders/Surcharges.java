@@ -100,7 +100,8 @@ final class Surcharges {
             }
         }
         final long after = captured - Math.max(0, left - sale);
-        final boolean isLast = sale > 0 && after == captured && (order.refundedWithoutFees | order.disputed | order.chargedBack) == 0;
+        final boolean endsOrder = order.legs.due(Roles.SALE) == order.legs.left(Roles.SALE); // older rules charged it for any payer
+        final boolean isLast = ((sale > 0 && after == captured) || endsOrder) && order.hasOnlyRefundsWithFees();
         for (int fee = calculate(0); fee >= 1; fee--) {
             if (has(fee) && fees.isOnTop(fee) && !fees.isKept(fee)) {
                 final long paid = order.legs.amount(Roles.SALE + fee);

@@ -49,7 +49,7 @@ public enum Operation {
     RAISE_ORDER(41, Layout.OF_ORDER, "order_number scope number attempt amount timeout_s payer payee metadata dry_run"),
     FAIL_CAPTURE(42, Layout.OF_ORDER, "order_number scope number attempt metadata dry_run"),
     FAIL_CANCELLATION(43, Layout.OF_ORDER, "number scope attempt metadata dry_run"),
-    REVERSE_ORDER(44, Layout.OF_ORDER, "order_number scope number amount payer payee metadata includes_fees dry_run"),
+    REVERSE_ORDER(44, Layout.OF_ORDER, "order_number scope number attempt amount capture payer payee metadata includes_fees dry_run"),
     REFERENCE(18, Layout.OF_REFERENCE);
     // End of the generated part
 
