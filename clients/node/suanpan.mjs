@@ -133,8 +133,8 @@ class Call {
             this.end("unknown", reason,
                 "id_expired: the node cannot know whether it has applied this id; look in its journal, and check your clock", answer);
         } else if (isOnOrder && TAKEN.test(result)) {
-            this.end("unknown", reason, `${result}: ${answer.detail ?? "another call with this number may have moved money; read the order"}`,
-                answer);
+            const advice = answer.detail ?? "another call with this number may have moved money; read the order";
+            this.end("unknown", reason, `${result}: ${advice}`, answer);
         } else if (result === "legs_exhausted" || (isOnOrder && REFUSED.includes(result))) {
             this.end(this.wasLost ? "unknown" : "not_applied", reason, answer.detail ? `${reason}: ${answer.detail}` : reason, answer);
         } else if (this.wasLost && !isFinal && !(isOnOrder && answer.replayed)) {

@@ -118,7 +118,8 @@ class ClientTest(unittest.TestCase):
             client = Client(f"http://127.0.0.1:{node.server_port}", deadline_s=PATIENT_S)
             for row in re.findall(r"(?m)^\w.*", (Path(__file__).resolve().parents[1] / "outcomes.table").read_text()):
                 op, result, *statuses = row.split()
-                last = (400, {"applied": "no"}) if result == "bad_input" else (200, [{"op": op, "result": result, "sequence": 1, "detail": "do"}])
+                answer = {"op": op, "result": result, "sequence": 1, "detail": "do"}
+                last = (400, {"applied": "no"}) if result == "bad_input" else (200, [answer])
                 answers = [last, (502, {}), last]
                 for status in statuses:
                     call = client.submit(op, id=1, number="1")
