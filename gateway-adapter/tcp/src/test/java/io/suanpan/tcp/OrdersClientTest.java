@@ -104,9 +104,10 @@ class OrdersClientTest {
         assertEquals("UNKNOWN exists_with_different_amount PAID", told(second.amount(1)));
         assertEquals("SUCCEEDED ok PARTLY_REFUNDED", told(OrderCommand.refund("1", "R-1").amount(1_500)));
         assertEquals("SUCCEEDED ok PARTLY_REFUNDED", told(OrderCommand.refund("1", "R-2").amount(500).keepFees()));
-        assertEquals("SUCCEEDED ok DISPUTED", told(OrderCommand.dispute("1", "D-1").fee(15, FEES)));
+        assertEquals("NOT_APPLIED payer_must_be_named PARTLY_REFUNDED", told(OrderCommand.dispute("1", "D-1").fee(15, FEES)));
+        assertEquals("SUCCEEDED ok DISPUTED", told(OrderCommand.dispute("1", "D-1").payer(CHANNEL).fee(15, FEES)));
         assertEquals("SUCCEEDED ok PARTLY_REFUNDED", told(OrderCommand.winDispute("1", "D-1")));
-        assertEquals("SUCCEEDED ok DISPUTED", told(OrderCommand.dispute("1", "D-2").amount(200)));
+        assertEquals("SUCCEEDED ok DISPUTED", told(OrderCommand.dispute("1", "D-2").payer(CHANNEL).amount(200)));
         assertEquals("SUCCEEDED ok CHARGED_BACK", told(OrderCommand.loseDispute("1", "D-2")));
         assertEquals("DECLINED order_disputed CHARGED_BACK", told(OrderCommand.cancel("1")));
         assertEquals("SUCCEEDED ok CANCELLED", told(OrderCommand.cancel("2")));
