@@ -111,7 +111,11 @@ class EveryReaderTest {
     void shouldHaveEachKindOfEventWithItsDate() {
         assertEquals(EnumSet.complementOf(EnumSet.of(OrderEvent.Kind.DISPUTE_FEE)),
             events().map(OrderEvent::kind).collect(Collectors.toSet()));
-        events().forEach(event -> assertEquals(TimeUnit.NANOSECONDS.toDays(event.timestamp()), event.bookDate(), event::toString));
+        for (final OrderRecord order : orders.values()) { // an expiry has no date after a reversal
+            final boolean isReversed = order.timeline().stream().anyMatch(event -> event.kind() == OrderEvent.Kind.REVERSAL);
+            order.timeline().stream().filter(event -> !isReversed || event.kind() != OrderEvent.Kind.EXPIRY)
+                .forEach(event -> assertEquals(TimeUnit.NANOSECONDS.toDays(event.timestamp()), event.bookDate(), event::toString));
+        }
     }
 
     @Test

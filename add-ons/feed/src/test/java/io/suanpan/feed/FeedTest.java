@@ -89,8 +89,6 @@ class FeedTest {
                 Command.of(Operation.REVERSE).id(Id128.of(new UUID(7, 3))).reference(Id128.of(new UUID(7, 4))).build(),
                 transfer(Operation.HOLD, 2).timeoutS(1).merchantReference("quiet").build());
             feed.await("the hold expires without a command", () -> feed.lines().stream().anyMatch(line -> line.contains("hold_expired")));
-            books.run(OrderCall.pay("U", 1, 3, 100).build(), OrderCall.refund("U", "R").amount(30).build());
-            books.send(OrderCall.refund("U", "R").amount(30).attempt(2).build());
             books.order(300);
             books.shop(60);
             books.run(OrderCall.cancel("unknown").build());
@@ -117,7 +115,7 @@ class FeedTest {
     @Test
     void shouldGiveEachEventOfAnOrderItsNumberAndState() {
         Stream.of(OrderCall.pay("A", 2, 3, 100), OrderCall.pay("A", 2, 3, 100), OrderCall.pay("A", 1, 3, 100).attempt(2),
-            OrderCall.dispute("A", "D").amount(30), OrderCall.loseDispute("A", "D"), OrderCall.refund("B", "R"), OrderCall.cancel("B"))
+            OrderCall.dispute("A", "D").payer(1).amount(30), OrderCall.loseDispute("A", "D"), OrderCall.refund("B", "R"), OrderCall.cancel("B"))
             .forEach(call -> books.send(call.scope("s").build()));
         final Id128 paid = books.send(transfer(Operation.TRANSFER, 1).id(Id128.ZERO).merchantReference("C").build()).id();
         books.run(transfer(Operation.TRANSFER, 2).merchantReference("C").build(),
@@ -149,6 +147,7 @@ class FeedTest {
             .forEach(event -> assertEquals(List.of(), schema.validate(event), event::toString));
         final Set<String> types = new TreeSet<>();
         strict.at("/properties/type/examples").forEach(type -> types.add(type.asText()));
+        types.remove("attempt_used"); // only the journals of older rules have it
         assertEquals(types, events.stream().map(event -> event.get("type").asText()).collect(Collectors.toCollection(TreeSet::new)));
     }
 

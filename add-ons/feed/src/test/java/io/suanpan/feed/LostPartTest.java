@@ -156,8 +156,8 @@ final class LostPartTest {
         ask("{'op':'pay_order','scope':'s','number':'C','payer':2,'payee':3,'amount':100}");
         final String second = route("'op':'pay_order'", "'number':'C','payer':1,'payee':3,'amount':100,'attempt':2");
         final String cancellation = route("'op':'cancel_order','number':'D'", "");
-        ask("{'op':'dispute_order','scope':'s','order_number':'C','number':'X'}");
-        route("'op':'dispute_order','order_number':'C'", "'number':'X'");
+        ask("{'op':'dispute_order','scope':'s','order_number':'C','number':'X','payer':1}");
+        route("'op':'dispute_order','order_number':'C'", "'number':'X','payer':1");
         lose();
 
         operator.run(1, RESTORE + "--requests @requests", "result was 'exceeds_credits', and would be 'ok'");
