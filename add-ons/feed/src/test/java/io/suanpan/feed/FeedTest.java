@@ -115,7 +115,8 @@ class FeedTest {
     @Test
     void shouldGiveEachEventOfAnOrderItsNumberAndState() {
         Stream.of(OrderCall.pay("A", 2, 3, 100), OrderCall.pay("A", 2, 3, 100), OrderCall.pay("A", 1, 3, 100).attempt(2),
-            OrderCall.dispute("A", "D").payer(1).amount(30), OrderCall.loseDispute("A", "D"), OrderCall.refund("B", "R"), OrderCall.cancel("B"))
+            OrderCall.dispute("A", "D").payer(1).amount(30), OrderCall.loseDispute("A", "D"), OrderCall.refund("B", "R"),
+            OrderCall.cancel("B"))
             .forEach(call -> books.send(call.scope("s").build()));
         final Id128 paid = books.send(transfer(Operation.TRANSFER, 1).id(Id128.ZERO).merchantReference("C").build()).id();
         books.run(transfer(Operation.TRANSFER, 2).merchantReference("C").build(),

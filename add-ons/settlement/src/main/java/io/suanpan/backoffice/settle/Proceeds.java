@@ -50,6 +50,8 @@ final class Proceeds {
     private final LocalDate cutoff;
 
     private long cursorNs;
+    /** Payments that are due, before their failures and reversals. Like refunds, those do not lower the reserve. */
+    private long sales;
     private long notDue;
     private long laterDebits;
     private boolean hasPostings;
@@ -297,8 +299,7 @@ final class Proceeds {
         final long free = balance() - held(now);
         // Money that no row explains can be that of forgotten sales, so it keeps a reserve.
         final long forgotten = forgottenNs == 0 ? 0 : Math.max(0, free - notDue - Arrays.stream(lines).sum());
-        final long sales = Math.max(0, lines[Line.PAYMENTS.ordinal()] + forgotten); // earlier sales can have failed
-        return new Calculation.Sums(cutoff, free, sales, notDue, laterDebits, reserve, reserveDue);
+        return new Calculation.Sums(cutoff, free, sales + forgotten, notDue, laterDebits, reserve, reserveDue);
     }
 
     /**
@@ -397,7 +398,9 @@ final class Proceeds {
             isDone = true;
             endsAtStart = true;
         } else {
-            add(schedule.plan.codes().line(row, change(row)), change(row));
+            final Line line = schedule.plan.codes().line(row, change(row));
+            add(line, change(row));
+            sales += line == Line.PAYMENTS ? Math.max(0, change(row)) : 0;
             if (ManualReturns.mayConcern(row, schedule.plan.bankAccount(), account) && fromBank.size() < Books.ROWS - Bounds.MOST_FRAMES) {
                 fromBank.add(row);
             }

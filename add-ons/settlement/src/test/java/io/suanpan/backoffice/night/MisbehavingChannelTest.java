@@ -65,6 +65,8 @@ class MisbehavingChannelTest {
         CHARGEBACK, WON_CHARGEBACK, TAKEN_BACK, REFUND_AND_CHARGEBACK,
         /** Two captures have a half each. If the channel has made only the first, its bill repeats that row. */
         IN_PARTS, PART_IS_REPEATED,
+        /** The gateway books a reversal. The bill fails the paid row, lacks the sale, or shows it less the reversal. */
+        REVERSED, REVERSED_WITHOUT_ROWS, REVERSED_AND_SMALLER,
         /** The first version of the bill is wrong. */
         SHOWN_LARGER, SHOWN_FAILED, SHOWN_TAKEN_BACK,
         /** Two sellers have a half each, and the first refunds its half. */
@@ -187,6 +189,11 @@ class MisbehavingChannelTest {
             case IS_LACKING -> failed(sale, later + 1, "P", sale.amount, 0);
             case IS_LATE -> row(sale, later + 1, "P", sale.amount);
             case IS_SMALLER -> row(sale, today, "P", sale.amount - PART);
+            case REVERSED_WITHOUT_ROWS -> call(later, OrderCommand.reverse(sale.number, "V"));
+            case REVERSED_AND_SMALLER -> {
+                row(sale, today, "P", sale.amount - PART);
+                call(later, OrderCommand.reverse(sale.number, "V").amount(PART));
+            }
             case IS_LARGER -> row(sale, today, "P", sale.amount + PART);
             case SHOWN_LARGER, SHOWN_FAILED -> {
                 final long shown = sale.amount + (trouble == Trouble.SHOWN_LARGER ? PART : 0);
@@ -199,6 +206,10 @@ class MisbehavingChannelTest {
         switch (trouble) {
             case FAILS_TWICE -> failed(sale, later + 1, "P", sale.amount, 0);
             case FAILS_LATER, BOOKED_LATE_AND_FAILS -> failed(sale, later, "P", sale.amount, -sale.amount);
+            case REVERSED -> {
+                failed(sale, later, "P", sale.amount, -sale.amount);
+                call(today + random.nextInt(3), OrderCommand.reverse(sale.number, "V"));
+            }
             case IS_REPEATED -> {
                 repeated.add(sale.number);
                 rows.add(new Row(sale, later, "P", "", sale.amount, false, 0, Version.BOTH));
