@@ -22,7 +22,7 @@ class FailedSalesTest {
 
     /**
      * The days are separated by semicolons. A word that begins with a digit or a minus is a row of the bill. C captures without ending the
-     * hold, F fails that capture, and V reverses. A later good sale shows any debt.
+     * hold, F fails that capture, V reverses paid money, and U reserved money. A later good sale shows any debt.
      */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
