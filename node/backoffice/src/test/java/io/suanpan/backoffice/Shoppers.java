@@ -75,7 +75,7 @@ public final class Shoppers {
             OrderCall.pay(reversed, 1, 4, 2_000).rule("bands").authorize(0), OrderCall.reverseAuthorization(reversed, "V").amount(300),
             OrderCall.capture(reversed, "1").amount(400).notFinal(), OrderCall.capture(reversed, "2").amount(600).notFinal(),
             OrderCall.failCapture(reversed, "2").attempt(1).metadata(note),
-            OrderCall.reverse(reversed, "W").amount(50).includesFees().payer(1).payee(4).metadata(note), OrderCall.cancel(late),
+            OrderCall.reverse(reversed, "W").attempt(1).amount(50).includesFees().payer(1).payee(4).metadata(note), OrderCall.cancel(late),
             OrderCall.pay(late, 1, 3, 500).rule(RULE).byChannel().includesFees(false), OrderCall.reverse(late, "V"),
             OrderCall.pay(paid, 1, 4, 1_007).rule(RULE).byChannel().includesFees(), OrderCall.cancel(paid).attempt(1),
             OrderCall.failCancellation(paid).attempt(1).metadata(note), OrderCall.refund(paid, "R").amount(100),

@@ -7,6 +7,7 @@ import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.ledger.Ledger;
@@ -89,7 +90,8 @@ class ApplierPropertyTest {
             final CommandApplier applier = applier(stream);
             final Hearing hearing = new Hearing(Principal.NODE);
             final AtomicLong clock = new AtomicLong();
-            try (Suanpan suanpan = Suanpan.open(new SuanpanContext().ledger(stream.world().context()).clock(clock::get))) {
+            try (Suanpan suanpan = Suanpan.open(new SuanpanContext().ledger(stream.world().context()).clock(clock::get)
+                .maxDaysAhead(DayCuts.DAYS_AHEAD))) {
                 for (long message = 1; applier.ledger().sequence() < COMMANDS; message++) {
                     final List<Stamped> batch = stream.batch();
                     clock.set(batch.get(0).timestamp());
