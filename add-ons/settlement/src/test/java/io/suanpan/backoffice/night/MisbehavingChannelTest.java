@@ -208,7 +208,8 @@ class MisbehavingChannelTest {
             case FAILS_LATER, BOOKED_LATE_AND_FAILS -> failed(sale, later, "P", sale.amount, -sale.amount);
             case REVERSED -> {
                 failed(sale, later, "P", sale.amount, -sale.amount);
-                call(today + random.nextInt(3), OrderCommand.reverse(sale.number, "V"));
+                // After the row's day, the run could have booked it.
+                call(today + random.nextInt(later - today + 1), OrderCommand.reverse(sale.number, "V"));
             }
             case IS_REPEATED -> {
                 repeated.add(sale.number);
