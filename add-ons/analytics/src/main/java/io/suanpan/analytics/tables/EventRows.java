@@ -169,7 +169,8 @@ final class EventRows {
         }).sum();
         final Leg first = sales.isEmpty() ? legs.get(0) : sales.get(0);
         final long amount = sales.stream().mapToLong(leg -> leg.posting.amount()).sum();
-        begin(Table.PAYMENTS, first.movement, -amount, /* debit= */ first.posting.credit(), /* credit= */ first.posting.debit()).text(failure.operation().text())
+        begin(Table.PAYMENTS, first.movement, -amount, /* debit= */ first.posting.credit(), /* credit= */ first.posting.debit())
+            .text(failure.operation().text())
             .number(fees).number(legs.size()).id(Id128.ZERO).text(null).numberIf(false, 0).order(failure.order()).end();
     }
 

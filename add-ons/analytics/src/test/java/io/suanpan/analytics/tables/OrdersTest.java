@@ -134,8 +134,9 @@ class OrdersTest {
     void shouldCountAFailedCaptureAsNoSale() throws Exception {
         try (NodeEngine node = open("")) {
             node.engine()
-                .execute(Stream.of(OrderCall.pay("A", 1, 2, 1_000).rule("shop").authorize(1), OrderCall.reverseAuthorization("A", "V").amount(100)
-                    .includesFees(false), OrderCall.capture("A", "1").amount(500).notFinal(), OrderCall.failCapture("A", "1"))
+                .execute(Stream
+                    .of(OrderCall.pay("A", 1, 2, 1_000).rule("shop").authorize(1), OrderCall.reverseAuthorization("A", "V").amount(100)
+                        .includesFees(false), OrderCall.capture("A", "1").amount(500).notFinal(), OrderCall.failCapture("A", "1"))
                     .map(OrderCall::build).toList());
             clock.addAndGet(TimeUnit.SECONDS.toNanos(2));
             node.engine().execute(OrderCall.pay("B", 1, 2, 1).build());

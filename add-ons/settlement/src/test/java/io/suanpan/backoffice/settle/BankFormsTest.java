@@ -165,7 +165,8 @@ class BankFormsTest extends OnLedger {
         final Acquirer books = acquirer(Acquirer.DAILY + ", statement-files = html, statement-issuer = Pay").merchants(1);
         Stream.of(OrderCommand.pay("A", books.channel, books.account(1), 20_000), OrderCommand.reverse("A", "V").amount(300),
             OrderCommand.dispute("A", "D").amount(10_000).fee(1_500, books.channel), OrderCommand.loseDispute("A", "D").returnFee(),
-            OrderCommand.pay("B", books.channel, books.account(1), 900).authorize(0), OrderCommand.reverseAuthorization("B", "V").amount(100),
+            OrderCommand.pay("B", books.channel, books.account(1), 900).authorize(0),
+            OrderCommand.reverseAuthorization("B", "V").amount(100),
             OrderCommand.capture("B", "C"), OrderCommand.failCapture("B", "C"), OrderCommand.pay("C", books.channel, books.account(1), 50),
             OrderCommand.cancel("C"), OrderCommand.failCancellation("C"))
             .forEach(call -> assertEquals(Reason.OK, books.client.execute(call).reason()));
