@@ -1,5 +1,4 @@
 import io.suanpan.client.OrderCommand;
-import io.suanpan.client.OrderEvent;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.SuanpanClient;
@@ -28,8 +27,7 @@ public final class Gateway {
                 System.out.println(outcome.status() + " " + outcome.reason() + " " + outcome.id() + " " + outcome.order().state() + " "
                     + outcome.order().kept());
             }
-            client.execute(OrderRecord.read("shop-a", "1001")).timeline().stream()
-                .filter(event -> event.kind() != OrderEvent.Kind.CANCELLATION) // it has the order's number no longer
+            client.execute(OrderRecord.read("shop-a", "1001")).timeline()
                 .forEach(event -> System.out.println(event.kind() + " " + event.number() + " " + event.amount()));
             ledger.assertBalance(CUSTOMER, 20_000);
         }

@@ -69,7 +69,7 @@ class OrderExampleTest {
         final OrderRecord order = engine.execute(OrderCall.read("1001").build()).order();
         assertEquals(List.of("standard", Map.of("item", "茶".repeat(90)), 60L, 9_940L, List.of(new Party(2, 10_000))),
             List.of(order.rule(), order.metadata(), order.fee(), order.net(), order.payees()));
-        assertEquals("[payment  10000, payment  10000, refund R-1 3333, dispute D-1 6667, dispute_won D-1 6667, cancellation  6667]",
+        assertEquals("[payment  10000, payment  10000, refund R-1 3333, dispute D-1 6667, dispute_won D-1 6667, cancellation 1001 6667]",
             order.timeline().stream().map(event -> event.kind().text() + ' ' + event.number() + ' ' + event.amount()).toList().toString());
     }
 

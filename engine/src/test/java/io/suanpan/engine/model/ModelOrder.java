@@ -491,8 +491,13 @@ final class ModelOrder {
             .filter(note -> numberOf(note).equals(step)).toList();
     }
 
-    /** From version 8 on, a cancellation has the order's number only if it has failed by that. */
-    String numberOf(final ModelNote note) {
+    /** Returns true for a cancellation that has given money back. */
+    boolean givesBack(final ModelNote note) {
+        return note.isDone(Kind.CANCELLATION) && givingBack.contains(note.event().timestamp());
+    }
+
+    /** From version 8 on, calls find a cancellation by the order's number only if it has failed by that. */
+    private String numberOf(final ModelNote note) {
         final boolean hasNone = state.rules() >= 8 && note.isDone(Kind.CANCELLATION)
             && (end(note) == null || newNotes.contains(end(note).event().timestamp()));
         return hasNone ? "" : note.event().number();

@@ -111,7 +111,7 @@ final class ModelOrderAnswers {
     private static List<OrderEvent> timeline(final ModelOrder order) {
         final List<OrderEvent> events = new ArrayList<>(
             order.events().stream()
-                .map(note -> note.isDone(Kind.CANCELLATION) ? note.asAttempt(order.numberOf(note), note.event().attempt()) : note)
+                .map(note -> order.givesBack(note) ? note.asAttempt(order.number().text(), note.event().attempt()) : note)
                 .map(note -> note.shown(order.number().state().rules() >= 5)).toList());
         while (events.stream().mapToInt(ModelOrderAnswers::rows).sum() > MOST_EVENTS) {
             events.remove(events.stream().filter(event -> !event.kind().text().startsWith("dispute")).findFirst().orElseThrow());

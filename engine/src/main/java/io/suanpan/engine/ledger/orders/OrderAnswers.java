@@ -1,6 +1,5 @@
 package io.suanpan.engine.ledger.orders;
 
-import io.suanpan.engine.sbe.OrderStepRowEncoder;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.OrderState;
 import io.suanpan.engine.command.ResultCode;
@@ -16,10 +15,12 @@ import io.suanpan.engine.sbe.MessageHeaderEncoder;
 import io.suanpan.engine.sbe.OrderEventRowEncoder;
 import io.suanpan.engine.sbe.OrderPartyRowEncoder;
 import io.suanpan.engine.sbe.OrderResultEncoder;
+import io.suanpan.engine.sbe.OrderStepRowEncoder;
 import io.suanpan.engine.sbe.OrderTermsRowEncoder;
 import io.suanpan.engine.wire.OrderFrames;
 import io.suanpan.engine.wire.ReferenceFrames;
 import io.suanpan.engine.wire.Zeros;
+import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Writes the state of an order as a result, and its timeline as rows. Writes every byte, because the memory is reused. */
@@ -42,6 +43,8 @@ final class OrderAnswers {
 
     private final OrderStepRowEncoder more = new OrderStepRowEncoder();
 
+    /** Channels know the refund of a cancellation by the number of its order. */
+    private final long[] orderNumber = new long[Step.NUMBER_WORDS];
     private int rowCount;
 
     OrderAnswers(final Books books, final Call call, final Order order, final FeeAmounts fees) {
@@ -105,6 +108,8 @@ final class OrderAnswers {
     /** Adds the rows of a lookup to the answer that was written last. */
     void addRows(final RowMemory rows) {
         rowCount = 0;
+        Arrays.fill(orderNumber, 0);
+        call.readOrderNumber(orderNumber);
         for (int at = 0; at == 0 || (at < OrderFrames.METADATA_BYTES && byteAt(order.metadata, at) != 0); at += PART) {
             final int body = terms.wrapAndApplyHeader(rows.buffer(), nextRow(rows), header).kept(kept()).offset();
             if (rule() != FeeRules.NONE) {
@@ -202,7 +207,7 @@ final class OrderAnswers {
         event.wrapAndApplyHeader(rows.buffer(), nextRow(rows), header).kind((short) step.kind.number()).resultCode(step.result.number())
             .attempt(step.isOutcome() ? 1 : step.attempt).timestamp(step.timestamp).amount(step.amount).fee(step.fee).idLo(step.idLo)
             .idHi(step.idHi).bookDate(step.bookDate).byChannel((short) (step.isDone() && step.isTakenByChannel() ? 1 : 0));
-        putText(step.number, 0, rows.buffer(), event.offset() + OrderEventRowEncoder.textEncodingOffset());
+        putText(step.givesBack ? orderNumber : step.number, 0, rows.buffer(), event.offset() + OrderEventRowEncoder.textEncodingOffset());
         if (step.isOutcome() && books.rules().has(RuleChange.CHANNEL_FACTS)) {
             event.round((short) step.attempt).feeReturned((short) ((step.flags & OrderFrames.RETURN_FEE) == 0 ? 0 : 1));
         } else if (!step.isAttemptToPay() || step.keptRule >= 0) {
