@@ -219,7 +219,7 @@ final class Survey implements AutoCloseable {
         if (expected.endsWith(" names")) {
             surface.addNames(subject, output);
         } else if (expected.endsWith(" values")) {
-            surface.addValues(subject, output.replace(home.toString(), "$home"));
+            surface.addValues(subject, output.replace(home.toString(), "$home").replaceAll("(127\\.0\\.0\\.1):\\d+", "$1"));
         } else if (expected.endsWith(" lines")) {
             output.lines().forEach(line -> surface.add(subject, line));
         } else if (!expected.endsWith(" only")) {
