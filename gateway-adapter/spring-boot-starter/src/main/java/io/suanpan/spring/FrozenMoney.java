@@ -42,7 +42,7 @@ final class FrozenMoney {
         return amount(Kind.UNFREEZE).orElse(0) > 0 && made(Kind.UNFREEZE).sequence() > made(Kind.FREEZE).sequence();
     }
 
-    /** Amount that an operation has moved with this number in this wallet. */
+    /** Amount that an operation has moved with this number in this wallet. A withdrawal that has come back is frozen again. */
     private OptionalLong amount(final Kind kind) {
         for (final Movement other : pending) {
             if (other.kind == kind && other.number.equals(movement.number) && other.wallet.equals(movement.wallet)) {
@@ -51,8 +51,9 @@ final class FrozenMoney {
         }
         final Transfer made = made(kind);
         final long account = kind == Kind.FREEZE ? made.creditAccountId() : made.debitAccountId();
-        return made.result() == Reason.OK && account == movement.wallet.frozenAccountId() ? OptionalLong.of(made.amount())
-            : OptionalLong.empty();
+        final long returned = kind == Kind.TAKE_FROZEN ? made.refunded() : 0;
+        return made.result() == Reason.OK && account == movement.wallet.frozenAccountId()
+            ? OptionalLong.of(Math.max(0, made.amount() - returned)) : OptionalLong.empty();
     }
 
     private Transfer made(final Kind kind) {

@@ -96,6 +96,18 @@ class WalletCallsTest extends WalletFixture {
         assertMoney(100, 0);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldUnfreezeAWithdrawalThatHasComeBack(final boolean isCancelled) {
+        use(null);
+        wallets.freeze("W", user, Amount.minor(40));
+        wallets.takeFrozen("W", user, Amount.minor(40));
+        commit(() -> wallets.execute(isCancelled ? OrderCommand.cancel("W") : OrderCommand.reverse("W", "back")));
+        wallets.unfreeze("W", user, Amount.minor(40));
+        assertDeclined(Reason.ALREADY_REVERSED, () -> wallets.freeze("W", user, Amount.minor(40)));
+        assertMoney(100, 0);
+    }
+
     @Test
     void shouldRefuseACallWithTwoMeanings() {
         use("a");
