@@ -212,7 +212,7 @@ public enum ResultCode {
     ATTEMPT_REPLACED(147, false),
     /** The order has had several payers. Name the {@code payer} whose money the channel has moved. */
     PAYER_MUST_BE_NAMED(148, false),
-    /** The order has a surcharge. Give the channel's {@code amount}, with {@code includes_fees} true for a payer's or false for a payee's. */
+    /** The order has a surcharge. Give the channel's {@code amount}, with {@code includes_fees}: true for a payer, false for a payee. */
     AMOUNT_IS_AMBIGUOUS(149, false),
     /** The order has made no capture with that number and attempt. */
     CAPTURE_NOT_FOUND(150, false),

@@ -18,7 +18,8 @@ final class ModelStateTable {
 
     /** Returns true for a payment by the channel that no attempt stands against. */
     static boolean paysAfterCancellation(final Command call, final ModelOrder order) {
-        return order.number().state().rules() >= 8 && (call.flags() & (OrderFrames.BY_CHANNEL | OrderFrames.AUTHORIZE)) == OrderFrames.BY_CHANNEL
+        return order.number().state().rules() >= 8
+            && (call.flags() & (OrderFrames.BY_CHANNEL | OrderFrames.AUTHORIZE)) == OrderFrames.BY_CHANNEL
             && (order.opening() == null || order.hasEnded(order.opening()));
     }
 

@@ -66,7 +66,8 @@ record ModelSurcharges(ModelOrder order) {
         final long now = ofPayer(order.postings(), dueOfSale);
         final long after = captured - Math.max(0, ofPayer(order.postings(), leg -> Math.max(0, leg.left())) - now);
         final boolean endsOrder = order.postings().stream().filter(ModelMove::isSale).mapToLong(dueOfSale).sum() == order.left();
-        final boolean isLast = ((now > 0 && after == captured) || endsOrder) && order.refundedWithoutFees() == 0 && order.takenByDisputes() == 0;
+        final boolean isLast = ((now > 0 && after == captured) || endsOrder) && order.refundedWithoutFees() == 0
+            && order.takenByDisputes() == 0;
         numbers().stream().filter(number -> fee(number).onTop() && !order.rule().keeps(number))
             .forEach(number -> ModelOrderMoves.spread(isLast ? Long.MAX_VALUE
                 : part(paid(number), after, captured) - part(paid(number), Math.max(0, after - now), captured), postings(number), set));

@@ -91,7 +91,8 @@ class CompletenessTest {
             OrderCommand.failRefund("1", "2").attempt(2).metadata(Map.of("k", "v")),
             OrderCommand.failCapture("1", "2").attempt(2).metadata(Map.of("k", "v")),
             OrderCommand.failCancellation("1").attempt(2).metadata(Map.of("k", "v")),
-            OrderCommand.reverseAuthorization("1", "2").attempt(2).amount(3).includesFees(false).payer(4).payee(5).metadata(Map.of("k", "v")),
+            OrderCommand.reverseAuthorization("1", "2").attempt(2).amount(3).includesFees(false).payer(4).payee(5)
+                .metadata(Map.of("k", "v")),
             OrderCommand.refund("1", "2").amount(3).includesFees(false), OrderCommand.reverse("1", "2").includesFees(false),
             OrderCommand.winDispute("1", "2").amount(3).returnFee().round(2).metadata(Map.of("k", "v")))
             .forEach(call -> requests.add(call.scope("s").dryRun()));

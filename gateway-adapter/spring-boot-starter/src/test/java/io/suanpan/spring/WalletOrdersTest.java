@@ -1,6 +1,7 @@
 package io.suanpan.spring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -120,7 +121,7 @@ class WalletOrdersTest extends WalletFixture {
             wallets.cancelPayment(number);
             assertEquals(version, wallets.balance(user).version());
             assertEquals("CANCELLED, paid 10, refunded 10", state(number));
-            assertDeclined(Reason.ALREADY_REVERSED, () -> way.accept(payment::get));
+            assertDeclined(Reason.ALREADY_REVERSED, () -> way.accept(() -> assertNotNull(payment.get())));
         });
         assertMoney(100, 0);
     }

@@ -275,7 +275,8 @@ public final class Orders {
         if (numbers.isPaidByIds()) {
             return ResultCode.ORDER_NEEDS_IDS;
         }
-        if (isFailure() ? facts.isAmbiguous() : call.step.kind == OrderEvent.Kind.REVERSAL && call.namedAttempt == 0 && order.attempt() > 1) {
+        if (isFailure() ? facts.isAmbiguous()
+            : call.step.kind == OrderEvent.Kind.REVERSAL && call.namedAttempt == 0 && order.attempt() > 1) {
             return ResultCode.ATTEMPT_MUST_BE_NAMED;
         }
         final Step last = last();

@@ -48,8 +48,8 @@ final class PayeeFees {
     }
 
     /**
-     * Returns true if they need it now. Until money goes back, mere rates are in proportion without it. It must know from whom each refund without
-     * fees has taken. The notes of older rules do not lead to those postings, so only the first of them are recalled.
+     * Returns true if they need it now. Until money goes back, mere rates are in proportion without it. It must know from whom each
+     * refund without fees has taken. The notes of older rules do not lead to those postings, so only the first of them are recalled.
      */
     boolean areNeeded() {
         if (!mayApply() || (order.refundedWithFees() == 0 && order.undone == 0 && FeeAmounts.hasOnlyRates(books.feeRules, order.rule))) {
