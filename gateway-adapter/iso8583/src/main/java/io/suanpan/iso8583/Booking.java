@@ -1,19 +1,24 @@
 package io.suanpan.iso8583;
 
+import io.suanpan.client.Command;
+import io.suanpan.client.OrderEvent;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.client.OrderState;
 import io.suanpan.client.Reason;
 import io.suanpan.iso8583.Note.Kind;
+import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Message that is booked, as it was read: an order of its own, a step of the order of its original, or a record with an id.
  *
- * @param notes notes of its first key, which has all later events
- * @param note  note of the booking
- * @param order null = an adapter up to 0.7.0 has booked it, as {@link Notes#old()}
+ * @param notes   notes of its first key, which has all later events
+ * @param note    note of the booking
+ * @param order   null = an adapter up to 0.7.0 has booked it, as {@link Notes#old()}
+ * @param ofOrder notes of the key that is the number of its order
  */
-record Booking(Notes notes, Note note, OrderRecord order) {
+record Booking(Notes notes, Note note, OrderRecord order, Notes ofOrder) {
     MessageKey key() {
         return notes.key();
     }
@@ -84,13 +89,53 @@ record Booking(Notes notes, Note note, OrderRecord order) {
         if (isRefund() && isStep()) {
             return refunded(key().reference()::equals);
         }
+        if (hasFailed()) {
+            return 0;
+        }
         return hasOrder() ? Math.max(0, order.captured() - order.refunded() - order.disputed() - order.chargedBack())
             : amount() - notes.old().refunded();
     }
 
-    /** Amount that the switch has refunded of the order of a sale. */
-    long refundedBySwitch() {
-        return hasOrder() && !isRefund() ? refunded(number -> number.endsWith("/" + key().sender())) : 0;
+    /** Amount of its order that no refund has taken. A refund of the switch can take it, also from disputes. */
+    long unrefunded() {
+        return Math.max(0, order.captured() - order.refunded());
+    }
+
+    /** Amount that reversals of a sale can return: not what has gone back through another port, unless a dispute may yet be won. */
+    long reversible() {
+        if (!hasOrder() || hasFailed()) {
+            return left();
+        }
+        final long bySwitch = refunded(number -> number.startsWith("0") && number.endsWith("/" + key().sender()));
+        return Math.max(0, unrefunded() - order.chargedBack())
+            + Math.max(0, bySwitch - ofOrder.ofKind(Kind.EXCESS).mapToLong(Note::value).sum());
+    }
+
+    /** Amount that the card has got beside the order, because that had nothing left. */
+    long excess() {
+        return ofOrder.ofKind(Kind.EXCESS).mapToLong(Note::amount).sum();
+    }
+
+    /** Commands that add a note to this message, and one of an excess to its order. */
+    List<Command> addWithExcess(final Note own, final long amount, final long ofReversal) {
+        final Note excess = new Note(Kind.EXCESS, amount, ofReversal);
+        return List.of(notes.add(own), isStep() ? ofOrder.add(excess) : notes.addSecond(excess));
+    }
+
+    /** Whether this is a step whose last attempt has failed. */
+    boolean hasFailed() {
+        return isStep() && events().reduce((earlier, later) -> later)
+            .filter(last -> last.kind() == OrderEvent.Kind.CAPTURE_FAILED || last.kind() == OrderEvent.Kind.REFUND_FAILED).isPresent();
+    }
+
+    /** Last attempt of a step. */
+    int attempt() {
+        return events().mapToInt(OrderEvent::attempt).max().orElse(1);
+    }
+
+    /** Whether messages of a type have lost their say, because an advice has taken the place of the request. */
+    boolean isReplaced(final int type) {
+        return type == CardMessage.FINANCIAL && notes.has(Kind.ADVICE);
     }
 
     /** Whether the repeat of a request can be approved. After its end, an approval would give goods away. */
@@ -99,6 +144,10 @@ record Booking(Notes notes, Note note, OrderRecord order) {
             return false;
         }
         return isAuthorisation() ? isOpen() && left() >= kept() : amount() == 0 || left() > 0;
+    }
+
+    private Stream<OrderEvent> events() {
+        return order.timeline().stream().filter(event -> event.result() == Reason.OK && key().reference().equals(event.number()));
     }
 
     /** Sum of some refunds of the order, without those that have failed. */

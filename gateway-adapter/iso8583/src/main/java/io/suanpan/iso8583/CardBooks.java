@@ -91,17 +91,19 @@ final class CardBooks {
     private CompletableFuture<Booking> booking(final Note note, final List<Notes> known) {
         final MessageKey first = known.get(0).key().unpack(note.value());
         return known.stream().filter(notes -> notes.key().equals(first)).findFirst().map(CompletableFuture::completedFuture)
-            .orElseGet(() -> notes(first, FIRST_READ)).thenCompose(notes -> withOrder(notes, note));
+            .orElseGet(() -> notes(first, FIRST_READ))
+            .thenCompose(notes -> note.order() == 0 || note.order() == note.value() ? withOrder(notes, note, notes)
+                : notes(first.unpack(note.order()), FIRST_READ).thenCompose(ofOrder -> withOrder(notes, note, ofOrder)));
     }
 
-    private CompletableFuture<Booking> withOrder(final Notes notes, final Note note) {
+    private CompletableFuture<Booking> withOrder(final Notes notes, final Note note, final Notes ofOrder) {
         final CompletableFuture<OrderRecord> read = note.order() == 0 ? completedFuture(null)
             : ledger.submit(OrderRecord.read(notes.key().unpack(note.order()).reference()));
         return read.thenApply(order -> {
             if (order == null && notes.old().result() != Reason.OK) {
                 throw new NoResponseException(notes.key().reference() + " was booked, but the node has forgotten it");
             }
-            return new Booking(notes, note, order);
+            return new Booking(notes, note, order, ofOrder);
         });
     }
 

@@ -27,6 +27,8 @@ final class CardPayment {
     private final long amount;
     private final OptionalLong card;
     private final OptionalLong merchant;
+    /** Notes that decline the request of an advice, in the chain that books the advice. */
+    private List<Command> declines = List.of();
 
     CardPayment(final IsoSettings settings, final CardBooks books, final Reversals reversals, final CardMessage message,
         final List<MessageKey> keys) {
@@ -67,7 +69,7 @@ final class CardPayment {
         if (!first.hasAccountsOf(message, settings)) { // the settings may have changed, so this message may be paid
             throw new NoResponseException(first.key().reference() + " was booked with other accounts");
         }
-        final OptionalLong kept = own.keptEarly(amount);
+        final OptionalLong kept = first.isReplaced(key.type()) ? OptionalLong.empty() : own.keptEarly(amount);
         final boolean isApproved = message.isAdvice() || (first.stands() && kept.orElse(1) > 0);
         return books.change(own.add(first.note()), null)
             .thenCompose(noted -> kept.isPresent() ? reversals.lower(first, kept.getAsLong()) : completedFuture(noted))
@@ -91,17 +93,31 @@ final class CardPayment {
         if (message.reportsDecline()) {
             return completedFuture(Response.INVALID_TRANSACTION);
         }
-        return isBookedAsRequest().thenCompose(isBooked -> isBooked ? completedFuture(Response.DUPLICATE) : book(own))
-            .thenCompose(response -> response.isDone() ? approve(own) : completedFuture(response));
+        if (key.type() != CardMessage.FINANCIAL_ADVICE) {
+            return bookAndApprove(own);
+        }
+        // A switch that has missed our answer can approve in our place, and then report the same payment.
+        return books.find(keys.stream().map(one -> one.withType(CardMessage.FINANCIAL)).toList()).thenCompose(requests -> {
+            if (requests.bookings().isEmpty()) {
+                declines = requests.add(requests.decline().orElse(Note.decline(amount, Response.DUPLICATE.code())));
+            }
+            return requests.booking(request -> request.kept() > 0 && request.isRefund() == message.isRefund() && hasPartiesOf(request))
+                .map(request -> replace(own, request)).orElseGet(() -> bookAndApprove(own));
+        });
     }
 
-    /** A switch that has missed our approval can approve in our place, and then report the same payment. */
-    private CompletableFuture<Boolean> isBookedAsRequest() {
-        if (key.type() != CardMessage.FINANCIAL_ADVICE) {
-            return completedFuture(false);
+    private CompletableFuture<Response> bookAndApprove(final Found own) {
+        return book(own).thenCompose(response -> response.isDone() ? approve(own) : completedFuture(response));
+    }
+
+    /** Makes the booking of a request that of its advice. */
+    private CompletableFuture<Response> replace(final Found own, final Booking request) {
+        if (request.amount() != amount || request.kept() != amount || request.notes().has(Kind.REFUND_AGAIN)) {
+            return completedFuture(Response.DUPLICATE);
         }
-        return books.find(keys.stream().map(own -> own.withType(CardMessage.FINANCIAL)).toList()).thenApply(found -> found
-            .booking(request -> request.stands() && request.isRefund() == message.isRefund() && hasPartiesOf(request)).isPresent());
+        final Command note = request.notes().add(new Note(Kind.ADVICE, amount, 0));
+        return books.change(Stream.concat(own.add(request.note()).stream(), Stream.of(note)).toList(), null)
+            .thenCompose(noted -> books.find(keys)).thenCompose(this::repeat);
     }
 
     private CompletableFuture<Response> approve(final Found own) {
@@ -149,16 +165,50 @@ final class CardPayment {
     }
 
     private CompletableFuture<Response> refund(final Found own, final Found originals) {
-        final Booking sale = originals
-            .booking(found -> found.hasOrder() && !found.isAuthorisation() && !found.isRefund() && hasPartiesOf(found))
-            .orElse(null);
-        if (sale != null && amount > 0 && amount <= Math.min(sale.left(), sale.kept() - sale.order().refunded())) {
-            return change(own, List.of(), sale.note().order(), OrderCommand.refund(sale.order().number(), key.reference()).amount(amount));
+        final List<Note> parts = own.notes().stream().flatMap(notes -> notes.ofKind(Kind.PART)).distinct().toList();
+        final Booking sale = originals.booking(found -> !found.isAuthorisation() && !found.isRefund() && hasPartiesOf(found)
+            && parts.stream().allMatch(paid -> paid.order() == found.note().order())).orElse(null);
+        if (sale == null || !sale.hasOrder()) {
+            if (!message.isAdvice() || !parts.isEmpty()) {
+                return completedFuture(Response.NO_ORIGINAL);
+            }
+            final long taken = sale == null ? 0 : Math.min(amount, sale.left());
+            return taken > 0 ? Reversals.asRefundOf(sale, taken, more -> pay(own, more)) : pay(own, List.of());
         }
         if (message.isAdvice()) {
+            return refundAsFact(own, sale, parts);
+        }
+        return amount > 0 && amount <= Math.min(sale.left(), sale.kept() - sale.order().refunded()) ? refundStep(own, sale, amount)
+            : completedFuture(Response.INVALID_AMOUNT);
+    }
+
+    /** Pays first what the order cannot take. The step with the rest books the message, so a repeat completes an interrupted one. */
+    private CompletableFuture<Response> refundAsFact(final Found own, final Booking sale, final List<Note> parts) {
+        final long due = amount - parts.stream().mapToLong(Note::amount).sum();
+        final long excess = due - sale.unrefunded();
+        if (parts.isEmpty() && (amount == 0 || excess == amount)) {
             return pay(own, List.of());
         }
-        return completedFuture(sale == null ? Response.NO_ORIGINAL : Response.INVALID_AMOUNT);
+        if (excess <= 0) {
+            return due > 0 ? refundStep(own, sale, due) : completedFuture(Response.DUPLICATE);
+        }
+        final Command note = sale.ofOrder().add(new Note(Kind.EXCESS, excess, 0));
+        final OrderCommand call = reversals.pay("E" + (parts.size() + 1) + "/" + key.reference(), sale.merchant(), sale.card(), excess);
+        if (excess == due) {
+            return change(own, List.of(note), sale.note().order(), call);
+        }
+        final Note part = new Note(Kind.PART, excess, parts.size(), sale.note().order());
+        return books.change(Stream.concat(own.add(part).stream(), Stream.of(note)).toList(), call)
+            .thenApply(paid -> {
+                if (paid.isDone()) {
+                    throw new CardBooks.OutdatedException("its own excess"); // the next try reads it
+                }
+                return paid;
+            });
+    }
+
+    private CompletableFuture<Response> refundStep(final Found own, final Booking sale, final long part) {
+        return change(own, List.of(), sale.note().order(), OrderCommand.refund(sale.order().number(), key.reference()).amount(part));
     }
 
     /** Books the message as an order of its own. A call has no currency, so the card's account is compared with it first. */
@@ -186,7 +236,8 @@ final class CardPayment {
 
     private CompletableFuture<Response> change(final Found own, final List<Command> more, final long order, final OrderCommand call) {
         final Note note = new Note(message.isRefund() ? Kind.REFUND : Kind.PAYMENT, amount, key.packed(), order);
-        return books.change(Stream.concat(own.add(note).stream(), more.stream()).toList(), message.isAdvice() ? call.byChannel() : call);
+        return books.change(Stream.of(own.add(note), declines, more).flatMap(List::stream).toList(),
+            message.isAdvice() ? call.byChannel() : call);
     }
 
     private boolean hasPartiesOf(final Booking other) {

@@ -12,7 +12,7 @@ import java.util.UUID;
  *
  * @param amount field 4 of the message
  * @param value  see {@link Kind}
- * @param order  of a booking, the packed key that is the number of its order; 0 = it has none
+ * @param order  of a booking or a part, the packed key that is the number of its order; 0 = it has none
  */
 record Note(Kind kind, long amount, long value, long order) {
     /** Amount of an early reversal that concerns its original whatever that has. */
@@ -31,7 +31,15 @@ record Note(Kind kind, long amount, long value, long order) {
         /** A reversal is booked. The value is the amount that stays. */
         REVERSAL,
         /** The authorisation is completed. */
-        COMPLETION
+        COMPLETION,
+        /** An advice has reported the payment of this request. From now on, only its reversals count. */
+        ADVICE,
+        /** The amount has gone to the card beside this order; below 0, it has come back. The value is its part that is for a reversal. */
+        EXCESS,
+        /** The amount of this refund advice is paid as an excess. The value counts these parts. */
+        PART,
+        /** The refund was failed for a partial reversal, and the amount must be refunded again. The value is that of the reversal. */
+        REFUND_AGAIN
     }
 
     Note(final Kind kind, final long amount, final long value) {

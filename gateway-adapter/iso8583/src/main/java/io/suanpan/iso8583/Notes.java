@@ -31,6 +31,11 @@ record Notes(MessageKey key, int stored, List<Note> all, Transfer old) {
         return note.toCommand(key, stored + 1);
     }
 
+    /** Adds a note behind another one of the same chain. */
+    Command addSecond(final Note note) {
+        return note.toCommand(key, stored + 2);
+    }
+
     Stream<Note> ofKind(final Kind kind) {
         return all.stream().filter(note -> note.kind() == kind);
     }

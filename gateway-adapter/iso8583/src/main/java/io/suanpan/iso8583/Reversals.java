@@ -10,6 +10,8 @@ import io.suanpan.iso8583.Response.Idle;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Books reversals, as facts: compares each with its original, and returns all or a part of the money. Thread-safe; never blocks. */
 final class Reversals {
@@ -31,7 +33,9 @@ final class Reversals {
         }
         return books.find(originals).thenCompose(found -> {
             if (found.booking(original -> original.amount() == amount).isPresent()) {
-                return found.booking(original -> matches(message, original)).map(original -> lower(original, kept))
+                return found.booking(original -> matches(message, original))
+                    .map(original -> original.isReplaced(originals.get(0).type()) ? completedFuture(Response.idle(Idle.DECLINED))
+                        : lower(original, kept))
                     .orElseGet(() -> completedFuture(Response.NO_ORIGINAL));
             }
             // A booking with another amount can be another payment, whose other time is that of field 90.
@@ -43,18 +47,45 @@ final class Reversals {
 
     /** Lowers a booking to the amount that stays. Reversals state that amount, so their order and their repeats do not matter. */
     CompletableFuture<Response> lower(final Booking original, final long kept) {
+        final Note last = original.notes().all().stream().filter(one -> one.kind() == Kind.REVERSAL || one.kind() == Kind.REFUND_AGAIN)
+            .reduce(original.note(), (earlier, later) -> later);
+        if (last.kind() == Kind.REFUND_AGAIN) {
+            return thenLower(refundAgain(original, last), original, kept);
+        }
         if (original.wasReversedTo(kept)) {
             return completedFuture(Response.DONE);
         }
         if (original.notes().has(Kind.COMPLETION)) {
             return completedFuture(Response.NO_ACTION);
         }
-        final Command note = original.notes().add(new Note(Kind.REVERSAL, original.amount(), kept));
+        final Command note = original.notes().add(reversal(original, kept));
         final long amount = original.kept() - kept;
         if (original.isAuthorisation()) {
             return release(original, note, kept, Math.min(amount, original.left()));
         }
-        return original.amount() == 0 ? books.change(List.of(note), null) : giveBack(original, note, amount); // 0 is a card check
+        if (original.amount() == 0) { // a card check
+            return books.change(List.of(note), null);
+        }
+        return original.isRefund() && original.isStep() ? takeBack(original, kept) : giveBack(original, kept);
+    }
+
+    /**
+     * Makes a change that pays the card beside a payment with an id, and counts the amount as refunded of that payment. A refund by id is
+     * a decision, so a transfer in its chain cancels its money. One of the two accounts must be able to lend it.
+     */
+    static CompletableFuture<Response> asRefundOf(final Booking sale, final long amount,
+        final Function<List<Command>, CompletableFuture<Response>> change) {
+        return change.apply(List.of(refundById(sale, amount), cover(sale, amount))).thenCompose(
+            first -> first.isDone() ? completedFuture(first) : change.apply(List.of(cover(sale, amount), refundById(sale, amount))));
+    }
+
+    private static Command refundById(final Booking sale, final long amount) {
+        return withId(Command.refund(sale.notes().old().id()).amount(amount), sale);
+    }
+
+    private static Command cover(final Booking sale, final long amount) {
+        return withId(Command.transfer().debitAccountId(sale.card()).creditAccountId(sale.merchant()).amount(amount)
+            .ledger(sale.notes().old().ledger()).code(sale.notes().old().code()), sale);
     }
 
     private boolean matches(final CardMessage message, final Booking original) {
@@ -77,35 +108,79 @@ final class Reversals {
             : books.change(List.of(note, withId(Command.reverse(original.notes().old().id()), original)), null);
     }
 
-    /** Money that has gone back through another port does not go back again. But the switch has moved each of its refunds in addition. */
-    private CompletableFuture<Response> giveBack(final Booking original, final Command note, final long reversed) {
-        final long amount = Math.min(reversed, original.left() + original.refundedBySwitch());
-        if (amount <= 0) {
+    /** Takes what is left of the original, then what open disputes have, and only then pays an excess. Each is a partial reversal. */
+    private CompletableFuture<Response> giveBack(final Booking original, final long kept) {
+        final long due = Math.min(original.kept() - kept, original.reversible());
+        final Command note = original.notes().add(reversal(original, kept));
+        if (due <= 0) {
             return idle(List.of(note), Idle.ENDED);
         }
-        if (original.hasOrder()) {
-            return books.change(List.of(note), fact(original, amount));
+        if (!original.hasOrder()) {
+            return books.change(List.of(note, refundById(original, due)), null)
+                .thenCompose(refund -> refund.isDone() ? completedFuture(refund) : asRefundOf(original, due,
+                    more -> books.change(Stream.concat(Stream.of(note), more.stream()).toList(), toCard(original, due))));
         }
-        // A refund by id is a decision, so the merchant's account can decline it.
-        return books.change(List.of(note, withId(Command.refund(original.notes().old().id()).amount(amount), original)), null)
-            .thenCompose(refund -> refund.isDone() ? completedFuture(refund) : books.change(List.of(note), payBack(original, amount)));
+        final long amount = Math.min(due, original.left() > 0 ? original.left() : original.unrefunded() - original.order().chargedBack());
+        if (amount <= 0) {
+            return books.change(original.addWithExcess(reversal(original, kept), due, due), toCard(original, due));
+        }
+        final OrderCommand call = original.left() > 0 ? fact(original, amount)
+            : OrderCommand.refund(original.order().number(), number(original)).amount(amount).byChannel();
+        return amount == due ? books.change(List.of(note), call)
+            : thenLower(books.change(List.of(original.notes().add(reversal(original, original.kept() - amount))), call), original, kept);
     }
 
-    private OrderCommand fact(final Booking original, final long amount) {
-        if (amount > original.left()) {
-            return payBack(original, amount);
+    /** Reverses a refund step. Takes the excess of its order first, so that no money is both returned and refundable. */
+    private CompletableFuture<Response> takeBack(final Booking refund, final long kept) {
+        final long due = refund.kept() - kept;
+        final boolean hasFailedElsewhere = refund.hasFailed() && !refund.notes().has(Kind.REFUND_AGAIN);
+        if (due <= 0 || (refund.hasFailed() && refund.excess() == 0)) {
+            return idle(List.of(refund.notes().add(reversal(refund, kept))), Idle.ENDED);
         }
-        if (!original.isStep()) {
-            return reverse(original, amount);
+        if (hasFailedElsewhere || due > refund.excess() + refund.left()) { // no note guards these reads, so read again
+            return read(refund).thenCompose(
+                again -> again.notes().stored() == refund.notes().stored() ? completedFuture(Response.INVALID_AMOUNT) : lower(again, kept));
         }
-        final String order = original.order().number();
-        final boolean isWhole = amount == original.amount();
-        if (original.isRefund()) {
-            return isWhole ? OrderCommand.failRefund(order, original.key().reference()) : payBack(original, amount);
+        final long amount = Math.min(due, refund.excess());
+        if (amount > 0) {
+            return thenLower(books.change(refund.addWithExcess(reversal(refund, refund.kept() - amount), -amount, 0),
+                pay(number(refund), refund.card(), refund.merchant(), amount)), refund, kept);
         }
+        final Note note = due == refund.left() ? reversal(refund, kept) : new Note(Kind.REFUND_AGAIN, refund.left() - due, kept);
+        return thenLower(books.change(refund.addWithExcess(note, 0, 0),
+            OrderCommand.failRefund(refund.order().number(), refund.key().reference()).attempt(refund.attempt())), refund, kept);
+    }
+
+    /** Second half of the partial reversal of a refund. Other messages can have taken the money of the order since the first. */
+    private CompletableFuture<Response> refundAgain(final Booking refund, final Note owed) {
+        final Note done = reversal(refund, owed.value());
+        final long excess = owed.amount() - refund.unrefunded();
+        if (excess > 0) {
+            final Note note = excess == owed.amount() ? done : new Note(Kind.REFUND_AGAIN, refund.unrefunded(), owed.value());
+            return books.change(refund.addWithExcess(note, excess, 0), toCard(refund, excess));
+        }
+        return books.change(List.of(refund.notes().add(done)), OrderCommand.refund(refund.order().number(), refund.key().reference())
+            .attempt(refund.attempt() + 1).amount(owed.amount()).byChannel());
+    }
+
+    /** Goes on from what the ledger has, as the repeat of an interrupted reversal does. */
+    private CompletableFuture<Response> thenLower(final CompletableFuture<Response> change, final Booking original, final long kept) {
+        return change.thenCompose(part -> part.isDone() ? read(original).thenCompose(again -> lower(again, kept)) : completedFuture(part));
+    }
+
+    private CompletableFuture<Booking> read(final Booking original) {
+        return books.find(List.of(original.key())).thenApply(found -> found.bookings().get(0));
+    }
+
+    private static OrderCommand fact(final Booking original, final long amount) {
         // After a reversal of the order, the ledger cannot tell what is left of one capture.
-        return isWhole && original.order().timeline().stream().noneMatch(event -> event.kind() == OrderEvent.Kind.REVERSAL)
-            ? OrderCommand.failCapture(order, original.key().reference()) : reverse(original, amount);
+        return original.isStep() && amount == original.amount()
+            && original.order().timeline().stream().noneMatch(event -> event.kind() == OrderEvent.Kind.REVERSAL)
+                ? OrderCommand.failCapture(original.order().number(), original.key().reference()) : reverse(original, amount);
+    }
+
+    private static Note reversal(final Booking original, final long kept) {
+        return new Note(Kind.REVERSAL, original.amount(), kept);
     }
 
     private CompletableFuture<Response> idle(final List<Command> notes, final Idle why) {
@@ -116,11 +191,13 @@ final class Reversals {
         return OrderCommand.reverse(original.order().number(), number(original)).amount(amount);
     }
 
-    /** Reversal as an order of its own, for an original that cannot take it. */
-    private OrderCommand payBack(final Booking original, final long amount) {
-        final OrderCommand back = original.isRefund() ? OrderCommand.pay(number(original), original.card(), original.merchant(), amount)
-            : OrderCommand.pay(number(original), original.merchant(), original.card(), amount);
-        return back.code(settings.purchaseCode).byChannel();
+    private OrderCommand toCard(final Booking original, final long amount) {
+        return pay(number(original), original.merchant(), original.card(), amount);
+    }
+
+    /** Order of its own, for money that the order of an original cannot take. */
+    OrderCommand pay(final String number, final long payer, final long payee, final long amount) {
+        return OrderCommand.pay(number, payer, payee, amount).code(settings.purchaseCode).byChannel();
     }
 
     private static String number(final Booking original) {

@@ -111,6 +111,9 @@ class IssuerTableTest {
                 .amount(Long.parseLong(words[1])));
             case "fail" ->
                 execute(OrderCommand.failRefund(reference("0200", TIME), reference("0200", TIME).replace("/000001/", "/000002/")));
+            case "uncapture" -> execute(OrderCommand.failCapture(reference("0100", TIME), reference("0220", TIME)));
+            case "dispute" -> execute(OrderCommand.dispute(reference("0200", TIME), "D"));
+            case "win" -> execute(OrderCommand.winDispute(reference("0200", TIME), "D"));
             case "freeze" -> execute(Command.freeze(card, Command.Side.DEBIT));
             case "spend" -> spend(AMOUNT);
             case "earn" -> spend(-AMOUNT);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.client.Account;
 import io.suanpan.client.OrderCommand;
+import io.suanpan.client.OrderRecord;
 import io.suanpan.client.Reason;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
@@ -20,12 +21,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Random payments with their repeats and reversals, in any order and at the same time. The model is the switch's own account: an advice
- * has happened, a request has happened if it was ever approved, and the lowest reversal says what stays.
+ * has happened, a request has happened if it was ever approved, and the lowest reversal says what stays. A request that an advice
+ * has replaced does not count. Neither do disputes that are won, nor what an operator returns of a payment that is reversed anyway.
  */
 @Tag(Campaign.SCALED)
 class RandomMessagesTest {
@@ -55,6 +58,7 @@ class RandomMessagesTest {
         boolean isApproved;
         boolean isDeclined;
         boolean isCompleted;
+        boolean isReplaced;
 
         boolean isAdvice() {
             return type.charAt(2) == '2';
@@ -96,13 +100,17 @@ class RandomMessagesTest {
                 onResponse(next.get(i), responses.get(i).join().code());
             }
             next.clear();
+            if (!isAmbiguous && random.nextInt(3) == 0) {
+                operate(ledger, payments.get(random.nextInt(payments.size())));
+            }
             if (random.nextInt(100) == 0) {
                 ledger.advance(Duration.ofDays(8));
                 isHoldKnown = false;
             }
         }
+        payments.stream().flatMap(this::numbers).forEach(number -> ledger.client().execute(OrderCommand.winDispute(number, "D")));
         final String story = String.join("\n", trace);
-        final long paid = payments.stream().filter(one -> one.isApproved && !one.isAuthorisation())
+        final long paid = payments.stream().filter(one -> one.isApproved && !one.isAuthorisation() && !one.isReplaced)
             .mapToLong(one -> one.isRefund ? -one.kept : one.kept).sum();
         assertEquals(card - paid, ledger.balance(CARD), story);
         assertEquals(merchant + paid, ledger.balance(MERCHANT), story);
@@ -118,6 +126,44 @@ class RandomMessagesTest {
         assertTrue(isAmbiguous || (isHoldKnown ? pending == held : pending <= held),
             () -> pending + " are reserved, not " + held + "\n" + story);
         ledger.advance(Duration.ofDays(8));
+        assertOrdersHaveWhatIsPaid(ledger, card, story);
+    }
+
+    private void operate(final TestLedger ledger, final Payment payment) {
+        final boolean isGone = payment.kept == 0 && !payment.isReplaced && !payment.isAuthorisation() && !payment.isRefund
+            && payments.stream().noneMatch(other -> other.original == payment);
+        for (final String number : numbers(payment).toList()) {
+            if (isGone && payment.original != null) {
+                numbers(payment.original).forEach(order -> call(ledger, OrderCommand.failCapture(order, number)));
+            } else if (isGone && random.nextBoolean()) {
+                call(ledger, OrderCommand.refund(number, "H").amount(1 + random.nextInt(200)));
+            } else if (!payment.isRefund) {
+                call(ledger, OrderCommand.dispute(number, "D").amount(1 + random.nextInt(400)));
+            }
+        }
+    }
+
+    private void call(final TestLedger ledger, final OrderCommand call) {
+        if (ledger.client().execute(call).reason() == Reason.OK) {
+            trace.add(call.toString());
+        }
+    }
+
+    /** Returning what is left of each sale brings the card to 0, unless a refund has had no sale, or more than stays of it. */
+    private void assertOrdersHaveWhatIsPaid(final TestLedger ledger, final long card, final String story) {
+        final boolean isExact = payments.stream().filter(one -> one.isRefund).allMatch(refund -> numbers(refund)
+            .allMatch(number -> ledger.client().execute(OrderRecord.read(number)) == null)
+            && (!refund.isApproved || refund.kept <= refund.original.kept));
+        payments.stream().filter(one -> !one.isRefund).flatMap(this::numbers)
+            .forEach(number -> ledger.client().execute(OrderCommand.refund(number, "ALL").byChannel()));
+        final long paid = card - ledger.balance(CARD);
+        assertTrue(isExact && !isAmbiguous ? paid == 0 : paid <= 0, () -> paid + " stay paid\n" + story);
+    }
+
+    /** Numbers that the order or step of a payment can have, by the copy that has come first. */
+    private Stream<String> numbers(final Payment payment) {
+        return Stream.of(payment.sent, payment.sent + 1).map(sent -> (payment.isAuthorisation() ? "0100" : payment.type) + "/2026" + sent
+            + "/" + payment.fields.get(11) + "/4801/" + terminal);
     }
 
     private void onResponse(final Copy copy, final String code) {
@@ -126,6 +172,9 @@ class RandomMessagesTest {
         final String story = String.join("\n", trace);
         if (copy.isReversal) {
             assertTrue(code.equals("00") || (code.equals("21") && payment.isAuthorisation()) || (code.equals("25") && isAmbiguous), story);
+            return;
+        }
+        if (payment.isReplaced) {
             return;
         }
         assertTrue(code.equals("00") || (!payment.isAdvice() && List.of("12", "13", "25", "51").contains(code)), story);
@@ -179,7 +228,25 @@ class RandomMessagesTest {
         for (int i = 0; i < 3 && random.nextInt(5) < 2; i++) {
             reverse(payment, random.nextBoolean() ? 0 : random.nextInt((int) payment.amount), resent);
         }
+        if (type.equals("0220") && !isAmbiguous && random.nextInt(3) == 0) {
+            inventRequestOf(payment);
+        }
         return payment;
+    }
+
+    /** The request whose answer the switch has missed, and perhaps its reversal after the timeout. */
+    private void inventRequestOf(final Payment advice) {
+        final Payment request = new Payment();
+        request.type = "0200";
+        request.isReplaced = true;
+        request.isRefund = advice.isRefund;
+        request.sent = advice.sent;
+        request.fields = advice.fields;
+        payments.add(request);
+        copies.add(random.nextInt(copies.size()), new Copy(request, false, request.type, request.fields));
+        if (random.nextBoolean()) {
+            reverse(request, 0, request.sent);
+        }
     }
 
     private void reverse(final Payment payment, final long kept, final int resent) {
