@@ -198,7 +198,7 @@ final class CardPayment {
             return change(own, List.of(note), sale.note().order(), call);
         }
         final Note part = new Note(Kind.PART, excess, parts.size(), sale.note().order());
-        return books.change(Stream.concat(own.add(part).stream(), Stream.of(note)).toList(), call)
+        return books.change(Stream.of(own.add(part), declines, List.of(note)).flatMap(List::stream).toList(), call)
             .thenApply(paid -> {
                 if (paid.isDone()) {
                     throw new CardBooks.OutdatedException("its own excess"); // the next try reads it
