@@ -157,7 +157,7 @@ class RandomMessagesTest {
         payments.stream().filter(one -> !one.isRefund).flatMap(this::numbers)
             .forEach(number -> ledger.client().execute(OrderCommand.refund(number, "ALL").byChannel()));
         final long paid = card - ledger.balance(CARD);
-        assertTrue(isExact && !isAmbiguous ? paid == 0 : paid <= 0, () -> paid + " stay paid\n" + story);
+        assertTrue((isExact && !isAmbiguous) ? paid == 0 : paid <= 0, () -> paid + " stay paid\n" + story);
     }
 
     /** Numbers that the order or step of a payment can have, by the copy that has come first. */
