@@ -291,6 +291,9 @@ final class ModelOrder {
 
     /** Highest attempt that an event has used up. A cancellation follows the earlier attempts of its refund. */
     int lastAttempt(final ModelNote note) {
+        if (note.isDone(Kind.CAPTURE) && !newNotes.contains(note.event().timestamp())) { // each attempt may have answered exists
+            return ModelNumber.MOST_ATTEMPTS;
+        }
         final ModelNote before = !note.isDone(Kind.CANCELLATION) || note.event().number().isEmpty() ? null
             : events.stream().limit(events.indexOf(note)).filter(other -> other.event().number().equals(number.text()))
                 .filter(other -> other.event().kind() == Kind.REFUND || other.event().kind() == Kind.CANCELLATION)

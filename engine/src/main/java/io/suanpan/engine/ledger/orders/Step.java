@@ -117,9 +117,14 @@ final class Step {
         return kind == OrderEvent.Kind.REFUND && isDone() && end == null;
     }
 
+    /** Returns true for a capture whose rules have answered each attempt with {@code exists}, and kept no note. So none is new. */
+    boolean hasUsedAllAttempts() {
+        return kind == OrderEvent.Kind.CAPTURE && isDone() && !hasOwnAttempts;
+    }
+
     /** Highest attempt that it has used up. */
     int lastAttempt() {
-        return Math.max(lastOwnAttempt(), usedBefore);
+        return hasUsedAllAttempts() ? OrderFrames.MOST_ATTEMPTS : Math.max(lastOwnAttempt(), usedBefore);
     }
 
     /** Highest attempt with which it has answered itself. */
