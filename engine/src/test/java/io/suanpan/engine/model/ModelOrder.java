@@ -783,7 +783,8 @@ final class ModelOrder {
     }
 
     boolean hasOldCancellation() {
-        return events.stream().anyMatch(note -> note.isDone(Kind.CANCELLATION) && isOld(note));
+        return events.stream().filter(note -> note.isDone(Kind.CANCELLATION)).anyMatch(note -> isOld(note)
+            || (!newNotes.contains(note.event().timestamp()) && isMade() && events.indexOf(opening) > events.indexOf(note)));
     }
 
     private Runnable resumption() {

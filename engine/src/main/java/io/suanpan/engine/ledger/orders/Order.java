@@ -354,10 +354,13 @@ final class Order {
         return null;
     }
 
-    /** Returns true if it has an {@linkplain Step#isOld old} cancellation. */
+    /**
+     * Returns true if it has an {@linkplain Step#isOld old} cancellation. So is one that a payment has followed, if its rules knew no such
+     * payment, and so noted no higher attempt.
+     */
     boolean hasOldCancellation() {
         final int first = firstDone(OrderEvent.Kind.CANCELLATION);
-        return first >= 0 && steps[first].isOld;
+        return first >= 0 && (steps[first].isOld || (!steps[first].hasOwnAttempts && firstDone(OrderEvent.Kind.PAYMENT) > first));
     }
 
     /** Attempt that no cancellation has had. The notes of older rules, and those of {@code reverse}, do not tell theirs. */
