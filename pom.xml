@@ -40,7 +40,7 @@
     </modules>
 
     <properties>
-        <java.release>17</java.release>
+        <java.release>25</java.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <!-- Time of all files in jars, package and image, so that two builds of one commit are equal. -->
         <project.build.outputTimestamp>2026-12-01T00:00:00Z</project.build.outputTimestamp>
@@ -64,43 +64,42 @@
         <test.reports>surefire-reports</test.reports>
 
         <aeron.version>1.51.0</aeron.version>
-        <agrona.version>2.6.0</agrona.version>
-        <archunit.version>1.5.0</archunit.version>
-        <checkstyle.version>12.3.1</checkstyle.version>
-        <chronicle-core.version>2026.5</chronicle-core.version>
+        <agrona.version>2.7.2</agrona.version>
+        <archunit.version>1.5.1</archunit.version>
+        <checkstyle.version>14.6.0</checkstyle.version>
+        <chronicle-core.version>2026.7</chronicle-core.version>
         <chronicle-queue.version>2026.4</chronicle-queue.version>
         <commons-io.version>2.22.0</commons-io.version>
         <config.version>1.4.10</config.version>
         <disruptor.version>4.0.0</disruptor.version>
-        <duckdb.version>2.0.0.1</duckdb.version>
-        <!-- The last that runs on JDK 17. -->
-        <errorprone.version>2.42.0</errorprone.version>
-        <externalsort.version>0.6.2</externalsort.version>
-        <fastcsv.version>4.1.0</fastcsv.version>
-        <fastexcel.version>0.20.2</fastexcel.version>
+        <duckdb.version>2.0.1.0</duckdb.version>
+        <errorprone.version>2.54.0</errorprone.version>
+        <externalsort.version>0.6.6</externalsort.version>
+        <fastcsv.version>4.4.1</fastcsv.version>
+        <fastexcel.version>0.20.4</fastexcel.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
-        <j8583.version>2.0.0</j8583.version>
-        <jackson.version>2.22.4</jackson.version>
+        <j8583.version>3.0.1</j8583.version>
+        <jackson.version>2.23.1</jackson.version>
         <jazzer.version>0.30.0</jazzer.version>
         <jcstress.version>0.16</jcstress.version>
-        <jline.version>3.29.0</jline.version>
+        <jline.version>4.7.1</jline.version>
         <jmh.version>1.37</jmh.version>
-        <jnr-ffi.version>2.2.15</jnr-ffi.version>
+        <jnr-ffi.version>2.3.7</jnr-ffi.version>
         <junit.version>5.14.4</junit.version>
         <kafka.version>4.4.0</kafka.version>
         <lincheck.version>3.7</lincheck.version>
         <lz4.version>1.17.1</lz4.version>
-        <logback.version>1.6.6</logback.version>
-        <netty.version>4.2.21.Final</netty.version>
-        <postgresql.version>42.7.13</postgresql.version>
+        <logback.version>1.6.10</logback.version>
+        <netty.version>4.2.22.Final</netty.version>
+        <postgresql.version>42.7.15</postgresql.version>
         <picocli.version>4.7.7</picocli.version>
         <progressbar.version>0.10.2</progressbar.version>
         <prometheus.version>1.10.0</prometheus.version>
-        <rocksdb.version>11.8.1</rocksdb.version>
+        <rocksdb.version>11.14.0</rocksdb.version>
         <sbe.version>1.38.1</sbe.version>
         <slf4j.version>2.0.20</slf4j.version>
-        <zero-allocation-hashing.version>2026.0</zero-allocation-hashing.version>
-        <zstd.version>1.5.7-29</zstd.version>
+        <zero-allocation-hashing.version>2026.1</zero-allocation-hashing.version>
+        <zstd.version>1.6.0-3</zstd.version>
     </properties>
 
     <dependencyManagement>
@@ -281,7 +280,7 @@
             <dependency>
                 <groupId>org.xerial.snappy</groupId>
                 <artifactId>snappy-java</artifactId>
-                <version>1.1.10.12</version>
+                <version>1.1.10.13</version>
             </dependency>
 
             <dependency>
@@ -463,19 +462,19 @@
             <dependency>
                 <groupId>com.prowidesoftware</groupId>
                 <artifactId>pw-iso20022</artifactId>
-                <version>SRU2025-10.3.4</version>
+                <version>SRU2025-10.4.1</version>
                 <scope>test</scope>
             </dependency>
             <dependency>
                 <groupId>com.prowidesoftware</groupId>
                 <artifactId>pw-swift-core</artifactId>
-                <version>SRU2025-10.3.14</version>
+                <version>SRU2025-10.3.21</version>
                 <scope>test</scope>
             </dependency>
             <dependency>
                 <groupId>com.sun.xml.bind</groupId>
                 <artifactId>jaxb-impl</artifactId>
-                <version>4.0.5</version>
+                <version>4.0.10</version>
                 <scope>test</scope>
             </dependency>
             <dependency>
@@ -549,7 +548,7 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-compiler-plugin</artifactId>
-                    <version>3.14.1</version>
+                    <version>3.16.0</version>
                     <configuration>
                         <release>${java.release}</release>
                         <showWarnings>true</showWarnings>
@@ -558,7 +557,7 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-surefire-plugin</artifactId>
-                    <version>3.6.1</version>
+                    <version>3.7.0</version>
                     <configuration>
                         <argLine>${jvm.flags} "@${house}/config/jvm-tests.flags" ${test.heap} ${test.jit}</argLine>
                         <trimStackTrace>false</trimStackTrace>
@@ -606,17 +605,17 @@
                 <plugin>
                     <groupId>org.codehaus.mojo</groupId>
                     <artifactId>exec-maven-plugin</artifactId>
-                    <version>3.6.4</version>
+                    <version>3.8.1</version>
                 </plugin>
                 <plugin>
                     <groupId>org.codehaus.mojo</groupId>
                     <artifactId>build-helper-maven-plugin</artifactId>
-                    <version>3.6.2</version>
+                    <version>3.9.1</version>
                 </plugin>
                 <plugin>
                     <groupId>io.github.git-commit-id</groupId>
                     <artifactId>git-commit-id-maven-plugin</artifactId>
-                    <version>9.0.2</version>
+                    <version>10.1.1</version>
                     <configuration>
                         <offline>true</offline>
                         <failOnNoGitDirectory>false</failOnNoGitDirectory>
@@ -668,21 +667,21 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-enforcer-plugin</artifactId>
-                    <version>3.7.0</version>
+                    <version>3.8.0</version>
                     <dependencies>
                         <dependency>
                             <groupId>org.codehaus.mojo</groupId>
                             <artifactId>extra-enforcer-rules</artifactId>
-                            <version>1.10.0</version>
+                            <version>1.14.0</version>
                         </dependency>
                     </dependencies>
                     <configuration>
                         <rules>
                             <requireMavenVersion>
-                                <version>[3.8,)</version>
+                                <version>[3.10,)</version>
                             </requireMavenVersion>
                             <requireJavaVersion>
-                                <version>[17,)</version>
+                                <version>[25,)</version>
                             </requireJavaVersion>
                             <requirePluginVersions>
                                 <!-- Bound by the super POM and by our own reactor only; never run in a build. -->
@@ -718,7 +717,7 @@
                 <plugin>
                     <groupId>org.codehaus.mojo</groupId>
                     <artifactId>license-maven-plugin</artifactId>
-                    <version>2.7.0</version>
+                    <version>2.11.1</version>
                     <configuration>
                         <!-- What runs, not what builds or tests. -->
                         <excludedScopes>test,provided,system</excludedScopes>
@@ -805,7 +804,7 @@
                             <dependency>
                                 <groupId>org.codehaus.plexus</groupId>
                                 <artifactId>plexus-compiler-javac-errorprone</artifactId>
-                                <version>2.15.0</version>
+                                <version>2.16.2</version>
                             </dependency>
                             <dependency>
                                 <groupId>com.google.errorprone</groupId>
@@ -951,7 +950,7 @@
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-source-plugin</artifactId>
-                        <version>3.4.0</version>
+                        <version>3.5.0</version>
                         <configuration>
                             <!-- The note of config/generate depends on the directory of the build. -->
                             <excludes>version</excludes>
