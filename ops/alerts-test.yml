@@ -191,11 +191,27 @@ tests:
               runbook: docs/operate/monitor.md#suanpannightstopped
       - {eval_time: 35m, alertname: SuanpanNightStopped}
 
-  - name: a difference rings after three days
+  - name: an undecided break wakes nobody, because its money waits
+    interval: 5m
+    input_series:
+      - series: 'suanpan_night_stopped{cluster="main", instance="a", step="differences"}'
+        values: 0 0 1x3 0 0
+    alert_rule_test:
+      - {eval_time: 20m, alertname: SuanpanNightStopped}
+      - eval_time: 20m
+        alertname: SuanpanBreakUndecided
+        exp_alerts:
+          - exp_labels: {cluster: main, severity: warning}
+            exp_annotations:
+              summary: Money of main waits for the decision on a reconciliation break
+              runbook: docs/operate/monitor.md#suanpanbreakundecided
+      - {eval_time: 35m, alertname: SuanpanBreakUndecided}
+
+  - name: a break that waits rings after thirty days
     interval: 5m
     input_series:
       - series: 'suanpan_oldest_difference_seconds{cluster="main", instance="a"}'
-        values: 259200x3 345600x3
+        values: 2592000x3 2678400x3
     alert_rule_test:
       - {eval_time: 15m, alertname: SuanpanDifferenceOld}
       - eval_time: 30m
@@ -203,7 +219,7 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, severity: warning}
             exp_annotations:
-              summary: main has a reconciliation break that is 4 days old
+              summary: main has a reconciliation break that is 31 days old
               runbook: docs/operate/monitor.md#suanpandifferenceold
 
   - name: a scheduled cut that is late rings, but a member that catches up does not

@@ -276,15 +276,23 @@ groups:
           runbook: docs/operate/monitor.md#suanpannightmissed
 
       - alert: SuanpanNightStopped
-        expr: max by (cluster, step) (suanpan_night_stopped) > 0
+        expr: max by (cluster, step) (suanpan_night_stopped{step!="differences"}) > 0
         for: 5m
         labels: {severity: critical}
         annotations:
           summary: "The end-of-day run of {{ $labels.cluster }} needs an operator at the step {{ $labels.step }}"
           runbook: docs/operate/monitor.md#suanpannightstopped
 
+      - alert: SuanpanBreakUndecided
+        expr: max by (cluster) (suanpan_night_stopped{step="differences"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Money of {{ $labels.cluster }} waits for the decision on a reconciliation break"
+          runbook: docs/operate/monitor.md#suanpanbreakundecided
+
       - alert: SuanpanDifferenceOld
-        expr: max by (cluster) (suanpan_oldest_difference_seconds) / 86400 > 3
+        expr: max by (cluster) (suanpan_oldest_difference_seconds) / 86400 > 30
         for: 5m
         labels: {severity: warning}
         annotations:

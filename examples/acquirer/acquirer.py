@@ -43,6 +43,8 @@ def must(outcome: Any, *harmless: str) -> Any:
 def open_books(ledger: Any) -> None:
     guards = {BANK: ["credits_must_not_exceed_debits"]}
     guards |= {account: ["debits_must_not_exceed_credits"] for account in [*week.USUAL_PRICES, RESERVE]}
+    for merchant in week.USUAL_PRICES:
+        guards[merchant].append("needs_confirmation")
     for account in [*CHANNELS.values(), CONTROL, EQUITY, FEES, *guards]:
         must(ledger.open_account(id=account, ledger=CNY, code=account // 10_000, flags=guards.get(account, [])))
     for subject, names in (("account_id", NAMES), ("account_code", ACCOUNT_CODES), ("transfer_code", TRANSFER_CODES)):
@@ -130,12 +132,13 @@ def run_week(home: Path, url: str, address: str) -> None:
     partners.close_bank_day(home, monday)
     files = sorted({payout.file for payout in partners.read_payouts(home) if payout.day == monday})
     suanpan(home, "settle", "--node", address, "--answers", *(f"bank/answers/{file}.xml" for file in files))
-    print("\nmerchant      paid out    balance")
+    print("\nmerchant      paid out    balance  unconfirmed")
     for merchant in week.USUAL_PRICES:
         paid = sum(row["amount"] for row in ledger.statement(merchant) if row["kind"] == "capture")
         account = ledger.account(merchant)
         balance = account["credits_posted"] - account["debits_posted"] - account["debits_pending"]
-        print(f"{merchant} {partners.yuan(paid):>13} {partners.yuan(balance):>10}")
+        print(f"{merchant} {partners.yuan(paid):>13} {partners.yuan(balance):>10}",
+              f"{partners.yuan(account['unconfirmed']):>12}")
 
 
 def main() -> None:

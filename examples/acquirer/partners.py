@@ -105,7 +105,7 @@ def answer(payouts: list[Payout]) -> str:
     """Status report in pain.002."""
     rows = "\n".join(
         f"<TxInfAndSts><OrgnlEndToEndId>{payout.number}</OrgnlEndToEndId>"
-        + ("<TxSts>RJCT</TxSts><StsRsnInf><Rsn><Cd>AC06</Cd></Rsn></StsRsnInf>" if payout.is_rejected
+        + ("<TxSts>RJCT</TxSts><StsRsnInf><Rsn><Cd>AB08</Cd></Rsn></StsRsnInf>" if payout.is_rejected
            else "<TxSts>ACSC</TxSts>") + "</TxInfAndSts>" for payout in payouts)
     file = payouts[0].file
     return f"""<Document xmlns="{ISO}pain.002.001.10"><CstmrPmtStsRpt>

@@ -18,7 +18,7 @@ from pathlib import Path
 import partners
 import week
 from acquirer import PROGRAM
-from week import BAKERY, BOOKS, FRIDAY, KIOSK, MONDAY, SUNDAY, TAXI, TEA_HOUSE, THURSDAY, TRAVEL, TUESDAY, WEDNESDAY
+from week import BAKERY, BOOKS, KIOSK, MONDAY, SUNDAY, TAXI, TEA_HOUSE, THURSDAY, TRAVEL, TUESDAY, WEDNESDAY
 
 # For each night that pays a merchant, the last day whose takings it pays. Thursday is a holiday.
 NEXT_DAY = {MONDAY: MONDAY, TUESDAY: TUESDAY, THURSDAY: THURSDAY, SUNDAY: SUNDAY}
@@ -35,15 +35,17 @@ def calculate(merchant):
     """Returns the payouts of a merchant by book date, and its balance at the end."""
     orders = [order for order in week.ORDERS if order.merchant == merchant]
     changes = [(order.day, order.amount - fee(order)) for order in orders]
+    late = [order for order in orders if (order.channel, order.day) == week.LATE_BILL]
     changes += [(back.day, fee(back.order) * back.amount // back.order.amount - back.amount)
                 for back in week.REFUNDS if back.order.merchant == merchant]
     changes += [(back.day, -back.amount) for back in week.CHARGEBACKS if back.order.merchant == merchant]
     payouts, kept, paid, before = {}, {}, 0, MONDAY - week.DAY
     for night, last in PAYDAYS[merchant].items():
+        unconfirmed = sum(order.amount - fee(order) for order in late if order.day == night == last)
         if merchant == TRAVEL:
             kept = {day: amount for day, amount in kept.items() if (night - day).days < 3}
             kept[night] = sum(order.amount for order in orders if before < order.day <= last) // 10
-        owed = sum(amount for day, amount in changes if day <= last) - paid - sum(kept.values())
+        owed = sum(amount for day, amount in changes if day <= last) - unconfirmed - paid - sum(kept.values())
         if owed >= MINIMUM.get(merchant, 1):
             payouts[night] = owed
             paid += 0 if (night, merchant) == week.FAILED_PAYOUT else owed
@@ -94,12 +96,12 @@ class WeekTest(unittest.TestCase):
                 [(f"{night:%Y%m%d}-{merchant}", amount)
                  for merchant, (payouts, _, _) in expected.items() for night, amount in payouts.items()],
                 [(payout.number, payout.amount) for payout in partners.read_payouts(home)])
-            ledger = {int(cells[0]): tuple(int(Decimal(cell) * 100) for cell in cells[1:])
+            ledger = {int(cells[0]): tuple(int(Decimal(cell) * 100) for cell in cells[1:3])
                       for cells in map(str.split, output.splitlines()) if cells and cells[0].startswith("2001")}
             self.assertEqual({merchant: figures[1:] for merchant, figures in expected.items()}, ledger)
             self.assertEqual(len(week.DAYS), len(list(home.glob("payouts/statements-*.csv"))))
-            late = next(payout for payout in partners.read_payouts(home) if payout.number.startswith("20250429"))
-            self.assertEqual(FRIDAY, late.day, f"Tuesday waits for its bill until the night of {WEDNESDAY}")
+            tuesday = next(payout for payout in partners.read_payouts(home) if payout.number.startswith("20250429"))
+            self.assertEqual(WEDNESDAY, tuesday.day, "a late bill delays only its own money")
             self.check_report(home, sum(payouts.get(THURSDAY, 0) for payouts, _, _ in expected.values()))
 
     def check_report(self, home: Path, paid: int) -> None:

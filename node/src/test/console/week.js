@@ -23,7 +23,7 @@ async function askWhatWasPaidAndRefunded() {
   await see(/99.00 CNYPartly refunded.*Fees1.49Refunded33.33The merchant keeps64.68.*Cards.*Bakery/);
   await search('CAKE');
   await see(/Payment 99.00 CNY.*Refund 33.33 CNY.*CAKE-R/, panel('Timeline'));
-  await see('2025-05-02Paid out20250429-20010002', payday());
+  await see('2025-05-02Paid out20250501-20010002', payday());
   await photograph('order-refunded', BOTH);
   await click('Postings', 'link');
   await see('Payment 1.49 CNY', panel('What happened'));
@@ -32,7 +32,8 @@ async function askWhatWasPaidAndRefunded() {
 async function askForPaydays() {
   for (const [number, way] of Object.entries({
     '0428-20010002-0': /Rejected, back on the account20250428.*Paid out20250429/,
-    '0428-20010003-0': /Carried forward.*20250428.*Paid out20250429/,
+    '0428-20010003-0': /Carried forward It is less than the minimum payout.*20250428.*Paid out20250429/,
+    'CAKE': /Withheld The channel’s bill has not confirmed it yet.20250429.*2025-05-02Paid out20250501/,
     '0502-20010005-0': 'Each Friday2025-05-09Expected',
     '0430-20010006-0': '2025-05-05Paid out20250504',
     '0503-20010006-0': /T\+22025-05-06Expected.*keeps 10% of payments, for 3 days/,
@@ -48,6 +49,7 @@ async function findAMerchant(page) {
   await see('4,530.59', fact('Balance · CNY'));
   await see(/^[1-9]/, fact('Reserve'));
   await see('2025-05-07', fact('Payday for today’s orders'));
+  await see(/Due by 2025-05-074,530.59 CNYWaiting, without a payday0.00/, payday());
   await see('20250501-200100062025-05-02Paid out189.78', panel('Payouts'));
   await see('FLIGHTshop-6610.00 CNYDisputed', panel('Disputes'));
   await photograph('merchant', BOTH);
@@ -172,15 +174,21 @@ async function followChangedTerms() {
   await see('Monthly, on day 312025-06-03Expected', payday());
 }
 
-async function askWhyMoneyIsWithheld() {
+async function askWhyMoneyIsWithheld(page) {
   for (const channel of ['wechat', 'card']) fs.writeFileSync(`${home}/week/bills/${channel}-2025-05-05.csv.none`, '');
   await suanpan('night', '--plan', `${home}/week/night.conf`, '--node', node.url);
   await search('..');
-  await see(/Withheld20250505.*2025-05-07Expected/, payday());
+  await see(/Withheld The sale waits.*20250505.*–Waiting The sale waits for the channel’s next bill/, payday());
+  await photograph('order-waiting', BOTH);
   await click(`20250505-${MERCHANT}`, 'link');
   await see(/Withheld.9.00 CNY/, panel('How it adds up')); // with the 4.00 that STUCK has left
-  await see('..The sale waits for the channel’s next bill.5.00 CNY', panel('Why money is withheld'));
+  await see(/The sale waits for the channel’s next bill...[^T]*WeChat Pay2025-05-055.00 CNY/, panel('Why money is withheld'));
   await photograph('payout-withheld');
+  await page.goto(`${node.url}/console#merchant?id=${MERCHANT}`);
+  await see(/Waiting, without a payday9.00 CNY/, payday());
+  await see('STUCK', panel('What the money waits for'));
+  await see('The merchant has a debt.', panel('Payouts').locator('tr', { hasText: '20250501' }));
+  await photograph('merchant-waiting', BOTH);
 }
 
 async function readInChinese(page) {

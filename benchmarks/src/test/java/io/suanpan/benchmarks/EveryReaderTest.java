@@ -239,6 +239,7 @@ class EveryReaderTest {
         Files.writeString(home.resolve("plan"), """
             ledger = 156, bank-account = 8, control-account = 9, merchants = merchants.csv, output = payouts
             account-codes.merchants = [1], codes { payments = [1], fees = [2, 3, 4, 5] }, terms.default.cycle = "T+1"
+            missing-bill = pay
             """);
         final LocalDate last = FIRST_DAY.plusDays(DAYS - 1);
         run("settle --plan @plan --after-restore none --node " + address);

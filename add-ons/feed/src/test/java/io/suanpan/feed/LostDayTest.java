@@ -56,7 +56,7 @@ final class LostDayTest {
     void plan() throws IOException {
         operator = new Operator(home);
         Files.writeString(home.resolve("plan"), """
-            ledger = 156, bank-account = 4, control-account = 5, merchants = merchants.csv, output = payouts
+            ledger = 156, bank-account = 4, control-account = 5, merchants = merchants.csv, output = payouts, missing-bill = pay
             terms { default.cycle = "T+0", risky { cycle = "T+0", reserve { percent = 10, days = 90 } } }
             """);
         Files.writeString(home.resolve("merchants.csv"),

@@ -80,8 +80,9 @@ public final class DayRun extends PartRun {
     }
 
     private void pay(final long accounts, final long retained) throws IOException {
-        send("opening", accounts - 1, i -> i + 1 < SaleDay.FIRST_MERCHANT ? Command.openAccount(i + 1).ledger(LEDGER).code(1)
-            : Command.openAccount(i + 1).ledger(LEDGER).code(2002).debitsMustNotExceedCredits());
+        send("opening", SaleDay.FIRST_MERCHANT - 1, i -> Command.openAccount(i + 1).ledger(LEDGER).code(1));
+        final boolean confirms = knowsConfirmations();
+        send("opening", accounts - SaleDay.FIRST_MERCHANT, i -> merchant(SaleDay.FIRST_MERCHANT + i, confirms));
         send("opening", 2, i -> i == 0 ? Command.dayCut(day.date()) : SaleDay.rule());
         final Effort paying = new Effort();
         send("paying", day.orders() + day.refunds(), day::step);
@@ -89,6 +90,20 @@ public final class DayRun extends PartRun {
             .put("paying_cpu_ns_per_order", paying.nodeCpuNs() / day.orders());
         send("day-cut", 1, i -> Command.dayCut(day.date().plusDays(1)));
         send("the next day", retained / Order.LEGS + 1, i -> day.sale(nextOrder++));
+    }
+
+    /** Each build gets its merchants as its manual opens them. Builds up to 0.7.0 refuse the flag, and withhold by a list. */
+    private boolean knowsConfirmations() {
+        try {
+            return client.execute(merchant(SaleDay.FIRST_MERCHANT + day.merchants(), true)).status() == Outcome.Status.SUCCEEDED;
+        } catch (final IllegalArgumentException _) {
+            return false;
+        }
+    }
+
+    private static Command merchant(final long id, final boolean confirms) {
+        final Command opening = Command.openAccount(id).ledger(LEDGER).code(2002).debitsMustNotExceedCredits();
+        return confirms ? opening.needsConfirmation() : opening;
     }
 
     private void measure(final NodeProcess node, final Path plan, final double seconds) throws IOException, InterruptedException {

@@ -54,7 +54,7 @@ public final class SettleRun extends PartRun {
         SaleDay.writeMerchants(directory, merchants);
         return Plan.read(Files.writeString(directory.resolve("plan.conf"), String.format(Locale.ROOT, """
             ledger = %d, bank-account = %d, control-account = %d, merchants = merchants.csv, output = payouts
-            terms.default { cycle = "T+0", minimum = 100 }
+            missing-bill = pay, terms.default { cycle = "T+0", minimum = 100 }
             """, LEDGER, BANK, CONTROL)));
     }
 
@@ -62,7 +62,8 @@ public final class SettleRun extends PartRun {
     private void open() throws IOException {
         send("opening", 2L * merchants + FIRST_MERCHANT - 1, i -> {
             final Command opening = Command.openAccount(i + 1).ledger(LEDGER).code(1);
-            return i + 1 >= FIRST_MERCHANT && i + 1 < FIRST_MERCHANT + merchants ? opening.debitsMustNotExceedCredits() : opening;
+            return i + 1 >= FIRST_MERCHANT && i + 1 < FIRST_MERCHANT + merchants ? opening.debitsMustNotExceedCredits().needsConfirmation()
+                : opening;
         });
         send("opening", 2, i -> i == 0 ? Command.dayCut(FIRST_DAY) : Command.setRule("fee", Fee.to(FEES, 2).fixed(FEE)));
     }

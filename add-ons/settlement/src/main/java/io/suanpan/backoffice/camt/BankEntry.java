@@ -19,9 +19,10 @@ import java.time.LocalDate;
  * @param batchId       the payer's number of the batch ({@code PmtInfId})
  * @param line          line in which it begins
  * @param mark          what the bank calls it
+ * @param reason        codes and texts that can say why a payment has come back
  */
 public record BankEntry(String account, String currency, long amount, boolean hasAmount, boolean booked, boolean reversal, LocalDate date,
-    String endToEndId, String reference, String bankReference, String batchId, long line, Mark mark) {
+    String endToEndId, String reference, String bankReference, String batchId, long line, Mark mark, String reason) {
 
     /** Kind of a movement, by the bank's code. */
     public enum Mark {
@@ -42,6 +43,6 @@ public record BankEntry(String account, String currency, long amount, boolean ha
 
     public BankEntry withoutMark() {
         return new BankEntry(account, currency, amount, hasAmount, booked, reversal, date, endToEndId, reference, bankReference, batchId,
-            line, Mark.NONE);
+            line, Mark.NONE, reason);
     }
 }

@@ -137,7 +137,8 @@ final class CamtEntry {
             either(text(transaction, "Refs/AcctSvcrRef"), either(text("AcctSvcrRef"), text("NtryRef"))),
             batch(batch(text(transaction, "Refs/PmtInfId"), text(transaction, "Refs/MsgId")), batch),
             transaction == null ? line : transaction.line(),
-            mark(transaction)));
+            mark(transaction), String.join("\n", text(transaction, "RtrInf/Rsn/Cd"), text(transaction, "RtrInf/Rsn/Prtry"),
+                text(transaction, "RtrInf/AddtlInf"), text(transaction, "AddtlTxInf"))));
     }
 
     /** A bank can give a batch an id of its own, beside the one of our file. */

@@ -197,7 +197,7 @@ final class Mt940File {
                     case "CHG", "COM" -> BankEntry.Mark.CHARGE;
                     case "INT" -> BankEntry.Mark.INTEREST;
                     default -> BankEntry.Mark.NONE;
-                }));
+                }, all));
         entry = null;
         line = next;
     }

@@ -9,25 +9,20 @@ import io.suanpan.client.Command;
 import io.suanpan.client.Reason;
 import io.suanpan.client.StatementRow;
 import io.suanpan.client.Transfer;
-import io.suanpan.engine.acts.NightNote;
 import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
-import java.util.stream.Collectors;
 
 /**
  * Books charges, interest and remittances from a bank's statements. Each kind and day is one transfer. If a statement or a bill is
@@ -79,7 +74,7 @@ final class BankBookings {
         if (day.isBefore(rules.from()) || days.missing(day) != null) {
             return;
         }
-        final List<Credit> earlier = credits(day.minusDays(BankReconciliation.MOST_DAYS), day.minusDays(1));
+        final List<Credit> earlier = credits(bank, directory, day.minusDays(BankReconciliation.MOST_DAYS), day.minusDays(1));
         final List<Credit> expected = expected(day, earlier);
         final List<Credit> found = new ArrayList<>();
         final long[] charged = new long[1];
@@ -91,73 +86,9 @@ final class BankBookings {
             }
         });
         book("charges", "", day, rules.charges(), charged[0], rules.code());
-        if ((rules.interest() != 0 || !channels.isEmpty())
-            && channels.stream().allMatch(reconciliation -> day.isBefore(reconciliation.next()))) {
+        if (rules.interest() != 0 || !channels.isEmpty()) {
             bookCredits(day, found, earlier);
         }
-    }
-
-    /**
-     * Reports the first bill of each channel whose money is overdue. Returns the oldest one's date, or the last of all dates.
-     *
-     * @param proved newest date that has passed bank reconciliation. It vouches for the bills that were overdue long before
-     */
-    LocalDate overdue(final LocalDate last, final LocalDate proved, final NightReport report) throws IOException {
-        final LocalDate first = Collections.max(List.of(rules.from(), proved.minusDays(2L * BankReconciliation.MOST_DAYS)));
-        final List<Credit> credits = channels.isEmpty() ? List.of() : credits(first, last);
-        LocalDate oldest = LocalDate.MAX;
-        for (final ChannelReconciliation reconciliation : channels) {
-            final NavigableMap<LocalDate, Long> bills = unpaid(reconciliation, first, last.minusDays(BankReconciliation.patienceDays(bank)),
-                credits);
-            bills.values().removeIf(amount -> amount <= 0);
-            takeAccepted(reconciliation.channel(), bills, credits);
-            final Map.Entry<LocalDate, Long> late = bills.firstEntry();
-            if (late != null) {
-                oldest = Collections.min(List.of(oldest, late.getKey()));
-                report.stop(NightNote.Step.PROVED, late.getKey());
-                report.add(NightReport.Outcome.DONE,
-                    late.getKey() + " " + reconciliation.channel().name() + ": NEEDS A PERSON: no statement has "
-                        + "the remittance of " + bank.money().text(BigInteger.valueOf(late.getValue()))
-                        + ". Ask the channel. If it has arrived "
-                        + "with another amount, book that, and add --accept " + late.getKey());
-                report.accept(reconciliation.channel().name() + ": book the remittance that has actually arrived, and accept it",
-                    late.getKey());
-            }
-        }
-        return oldest;
-    }
-
-    /**
-     * Removes the accepted bills for which an operator has booked a remittance of another amount. One transfer pays the oldest such bill,
-     * and the next ones while its rest is half of theirs. A file keeps that, so that the mirror is read only once.
-     */
-    private void takeAccepted(final Channel channel, final NavigableMap<LocalDate, Long> bills, final List<Credit> credits)
-        throws IOException {
-        final Set<String> used = credits.stream().map(Credit::byHand).collect(Collectors.toCollection(HashSet::new));
-        final NavigableMap<LocalDate, Long> accepted = bills.headMap(directory.accepted(), true);
-        for (final LocalDate date : List.copyOf(accepted.keySet())) {
-            final String id = FileLookup.exists(remitted(channel, date)) ? Files.readString(remitted(channel, date)).strip() : "";
-            if (id.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}") && isStanding(books.record(UUID.fromString(id)))) {
-                used.add(id);
-                accepted.remove(date);
-            }
-        }
-        for (final StatementRow row : accepted.isEmpty() ? List.<StatementRow>of() : readByHand(accepted.firstKey(), LocalDate.MAX)) {
-            long rest = row.creditAccountId() == channel.account() && !used.contains(row.id().toString()) ? row.amount() : 0;
-            for (boolean isFirst = true; rest > 0 && !accepted.isEmpty() && !accepted.firstKey().isAfter(row.bookDate())
-                && (isFirst || rest >= accepted.firstEntry().getValue() / 2); isFirst = false) {
-                NightDirectory.write(remitted(channel, accepted.firstKey()), row.id() + "\n");
-                rest -= accepted.pollFirstEntry().getValue();
-            }
-        }
-    }
-
-    private Path remitted(final Channel channel, final LocalDate date) {
-        return directory.file(date, "remitted-" + channel.name() + ".txt");
-    }
-
-    private static boolean isStanding(final Transfer transfer) {
-        return transfer.result() == Reason.OK && transfer.refunded() == 0;
     }
 
     /** Transfers to the mirror that an operator has booked on some dates. */
@@ -202,8 +133,8 @@ final class BankBookings {
         return expected;
     }
 
-    private static NavigableMap<LocalDate, Long> unpaid(final ChannelReconciliation reconciliation, final LocalDate first,
-        final LocalDate last,
+    /** Dues of the bills of some dates that none of some credits has paid. */
+    static NavigableMap<LocalDate, Long> unpaid(final ChannelReconciliation reconciliation, final LocalDate first, final LocalDate last,
         final List<Credit> credits) throws IOException {
         final NavigableMap<LocalDate, Long> bills = reconciliation.dues(first, last);
         for (final Credit credit : credits) {
@@ -240,11 +171,41 @@ final class BankBookings {
             lines.append(credit.amount + " " + credit.source + ' ' + credit.first + ' ' + credit.last + ' ' + id + '\n');
         }
         book("interest", "", day, rules.interest(), sums.getOrDefault(INTEREST, 0L), rules.code());
-        for (final Channel channel : rules.channels()) {
-            book("remittance", " " + channel.account(), day, channel.account(), sums.getOrDefault(channel.name(), 0L),
-                channel.rules().code(Kind.REMITTANCE));
+        for (final ChannelReconciliation each : channels) {
+            final Channel channel = each.channel();
+            final long sum = sums.getOrDefault(channel.name(), 0L);
+            final String source = " " + channel.account();
+            // Without all bills, as after a lost directory, the run cannot know that a remittance was wrong.
+            if (hasBills(each, day) || sum < booked(series("remittance", source, day))) {
+                book("remittance", source, day, channel.account(), sum, channel.rules().code(Kind.REMITTANCE));
+            }
         }
         NightDirectory.write(file(bank, directory, day), lines.toString());
+    }
+
+    /** Returns true if the dues of all bills are known that a channel can pay in time on a day. */
+    private boolean hasBills(final ChannelReconciliation channel, final LocalDate day) throws IOException {
+        final LocalDate first = Collections
+            .max(List.of(channel.channel().firstDate(), day.minusDays(BankReconciliation.patienceDays(bank))));
+        return channel.dues(first, day).size() > ChronoUnit.DAYS.between(first, day);
+    }
+
+    /** Amount that the transfers of a series have taken from the mirror. */
+    private long booked(final String series) {
+        long sum = 0;
+        for (int attempt = 0;; attempt++) {
+            final Transfer transfer = books.record(BillRules.id(series + ' ' + attempt));
+            if (transfer.result() == Reason.NOT_FOUND) {
+                return sum;
+            }
+            if (transfer.result() == Reason.OK) {
+                sum += transfer.creditAccountId() == rules.mirror() ? transfer.amount() : -transfer.amount();
+            }
+        }
+    }
+
+    private String series(final String kind, final String source, final LocalDate day) {
+        return "suanpan bank " + kind + ' ' + day + ' ' + rules.mirror() + source;
     }
 
     /** Returns the id of an operator's transfer for a credit; empty = there is none. It can be ahead of the bank, but not of the bill. */
@@ -266,15 +227,15 @@ final class BankBookings {
     private void book(final String kind, final String source, final LocalDate day, final long account, final long amount, final int code) {
         final long mirror = rules.mirror();
         if (account != 0) {
-            BillRules.bookRest(books, "suanpan bank " + kind + ' ' + day + ' ' + mirror + source, "the bank's " + kind + " of " + day,
-                mirror, amount,
+            BillRules.bookRest(books, series(kind, source, day), "the bank's " + kind + " of " + day, mirror, amount,
                 rest -> Command.transfer().debitAccountId(rest > 0 ? account : mirror).creditAccountId(rest > 0 ? mirror : account)
                     .amount(Math.abs(rest)).ledger(bank.money().ledger()).code(code).userData128(BankRules.MARK)
                     .userData32((int) day.toEpochDay()));
         }
     }
 
-    private List<Credit> credits(final LocalDate first, final LocalDate last) throws IOException {
+    static List<Credit> credits(final Bank bank, final NightDirectory directory, final LocalDate first, final LocalDate last)
+        throws IOException {
         final List<Credit> credits = new ArrayList<>();
         for (LocalDate day = first; !day.isAfter(last); day = day.plusDays(1)) {
             credits.addAll(credits(bank, directory, day));

@@ -21,12 +21,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Bank reconciliation of one currency: checks that the bank holds what the customers own. First, the bank's closing balances must equal
- * their mirror accounts in the books. Second, those accounts and the channels' receivables must cover the customers' balances. Balances are
- * cumulative, so a date that passes also covers all earlier ones.
+ * their mirror accounts in the books. Second, those accounts and what the channels' bills leave due must cover the customers' balances.
+ * Open items are listed, and cover nothing. Balances are cumulative, so a date that passes also covers all earlier ones.
  */
 final class BankReconciliation {
     /** Older dates that have not passed are not tried again. */
@@ -39,6 +40,7 @@ final class BankReconciliation {
     private final AccountLists accounts;
     private final List<Plan> plans;
     private final List<Long> mirrors;
+    private final BankReceivables receivables;
     private final NightDirectory directory;
     private final NightReport report;
     private NegativeBalances debts;
@@ -55,14 +57,14 @@ final class BankReconciliation {
      * @param plans settlements of the currency
      */
     BankReconciliation(final Bank bank, final Books books, final AccountLists accounts, final List<Plan> plans,
-        final NightDirectory directory,
-        final NightReport report) {
+        final BankReceivables receivables, final NightDirectory directory, final NightReport report) {
         this.bank = bank;
         this.books = books;
         this.accounts = accounts;
         this.plans = plans;
         this.mirrors = Stream.concat(plans.stream().map(Plan::bankAccount), Stream.ofNullable(bank.rules()).map(BankRules::mirror))
             .distinct().toList();
+        this.receivables = receivables;
         this.directory = directory;
         this.report = report;
     }
@@ -70,7 +72,7 @@ final class BankReconciliation {
     /**
      * Tries each date behind the newest one that has passed, and notes the state of all. A failure counts only if no later date passes.
      *
-     * @param open first date for which the bills do not confirm what the channels owe
+     * @param open first date that lacks a bill, or whose control totals have failed
      * @param hasUnusualPayouts whether a rejection can be waiting for the bank's balance
      */
     void run(final LocalDate last, final LocalDate open, final boolean hasUnusualPayouts) throws IOException {
@@ -84,6 +86,7 @@ final class BankReconciliation {
             }
         }
         final LocalDate proved = newest();
+        boolean needsPerson = false;
         for (final Finding finding : findings) {
             final boolean counts = finding.date().isAfter(proved) && !finding.date().isBefore(passed);
             if (counts || !finding.isMissing()) {
@@ -97,6 +100,7 @@ final class BankReconciliation {
             }
             if (counts && finding.outcome() != Outcome.DONE) {
                 report.stop(Step.PROVED, finding.date());
+                needsPerson = true;
             }
         }
         for (final LocalDate date : report.dates()) {
@@ -106,8 +110,13 @@ final class BankReconciliation {
         final LocalDate oldest = report.dates().stream().filter(proved::isBefore).findFirst().orElse(last);
         if (oldest.plusDays(patienceDays(bank)).isBefore(last)) {
             report.stop(Step.PROVED, oldest);
-            report.add(Outcome.DONE, oldest + " bank of ledger " + bank.money().ledger()
-                + ": NEEDS A PERSON: no date has passed bank reconciliation since this one. Fix the cause shown for the newest date");
+            report.add(Outcome.STOPPED,
+                oldest + " bank of ledger " + bank.money().ledger() + ": no date has passed bank reconciliation since this one");
+            needsPerson = true;
+        }
+        if (needsPerson) {
+            report.task("bank of ledger " + bank.money().ledger() + ": fix the cause that is shown for the newest date",
+                report.command("night"));
         }
     }
 
@@ -177,43 +186,58 @@ final class BankReconciliation {
         final BigInteger payouts = closing.equals(mirror) ? BigInteger.ZERO : transit.payouts();
         final BigInteger rest = closing.add(payouts).subtract(mirror);
         final BigInteger later = rest.signum() != 0 && transit.isBookedLater(rest) ? rest : BigInteger.ZERO;
-        final BigInteger unexplained = rest.subtract(later);
-        final BigInteger own = mirror.add(receivable).subtract(customers);
-        final String figures = line("closing balance at the bank", closing) + line("payouts in transit", payouts)
-            + line("booked on a later date", later.negate()) + line("unexplained", unexplained.negate())
-            + line("= bank in the books", mirror)
-            + line("channels owe", receivable) + line("customers own", customers.negate()) + line("= left over", own)
-            + (overdrawn.signum() == 0 ? "" : line("customers owe, not counted", overdrawn));
         final String suspect = transit == null ? null : transit.suspect();
-        agreed = unexplained.signum() == 0 && suspect == null ? date : agreed;
-        if (own.signum() < 0) {
-            return new Finding(date, Outcome.STOPPED,
-                "the customers own " + bank.money().text(own.negate()) + " more than the bank and the channels have" + figures, false);
+        agreed = rest.equals(later) && suspect == null ? date : agreed;
+        final Figures figures = new Figures(closing, payouts, later, mirror, receivable, customers, overdrawn,
+            date.isBefore(firstOpen) ? receivables.open(date, receivable, later) : List.of());
+        return judge(date, figures, transit, suspect, String.join(", ", balances.keySet()));
+    }
+
+    private Finding judge(final LocalDate date, final Figures figures, final ItemsInTransit transit, final String suspect,
+        final String bankAccounts) throws IOException {
+        final String lines = lines(figures);
+        final BigInteger unexplained = figures.unexplained();
+        if (figures.leftByBooks().signum() < 0) {
+            return new Finding(date, Outcome.STOPPED, "the customers own " + bank.money().text(figures.leftByBooks().negate())
+                + " more than the bank and the channels have" + lines, false);
         }
-        if (unexplained.signum() == 0 && suspect != null) {
-            return new Finding(date, Outcome.STOPPED, "NOT reconciled: " + suspect + figures, false);
+        if (unexplained.signum() != 0) {
+            final String text = "NOT reconciled: the bank has " + bank.money().text(unexplained.abs())
+                + (unexplained.signum() < 0 ? " less" : " more") + " than the books say, " + (transit.gap() != null ? "and " + transit.gap()
+                    : "so compare the lines in " + transit.openLines() + " with the mirror's statement");
+            return new Finding(date, unexplained.signum() < 0 && transit.gap() == null ? Outcome.STOPPED : Outcome.DONE, text + lines, false);
         }
-        if (unexplained.signum() == 0) {
-            passed = date;
-            if (!date.isBefore(firstOpen)) {
-                return new Finding(date, Outcome.DONE,
-                    "NOT reconciled: the bank agrees, but a bill of " + firstOpen + " is missing, has open rows or is not paid" + figures,
-                    true);
-            }
-            final long awaited = transit == null ? 0 : transit.awaited();
-            if (awaited != 0) {
-                return new Finding(date, Outcome.DONE,
-                    "NOT reconciled: waits for remittances of " + bank.money().text(BigInteger.valueOf(awaited)) + figures, true);
-            }
-            NightDirectory.write(file(date), "book date " + date + ", accounts " + String.join(", ", balances.keySet()) + figures + '\n');
-            return new Finding(date, Outcome.DONE, "reconciled" + figures, false);
+        if (suspect != null) {
+            return new Finding(date, Outcome.STOPPED, "NOT reconciled: " + suspect + lines, false);
         }
-        final String text = "NOT reconciled: the bank has " + bank.money().text(unexplained.abs())
-            + (unexplained.signum() < 0 ? " less" : " more")
-            + " than the books say, "
-            + (transit.gap() != null ? "and " + transit.gap()
-                : "so compare the lines in " + transit.openLines() + " with the mirror's statement");
-        return new Finding(date, unexplained.signum() < 0 && transit.gap() == null ? Outcome.STOPPED : Outcome.DONE, text + figures, false);
+        passed = date;
+        if (!date.isBefore(firstOpen)) {
+            return waiting(date, "the bank agrees, but a bill of " + firstOpen + " is missing, or a control total has failed" + lines);
+        }
+        final long awaited = transit == null ? 0 : transit.awaited();
+        if (awaited != 0) {
+            return waiting(date, "waits for remittances of " + bank.money().text(BigInteger.valueOf(awaited)) + lines);
+        }
+        if (figures.left().signum() < 0) {
+            return waiting(date, "your own money lacks " + bank.money().text(figures.left().negate())
+                + " to cover the open items. End them, or pay that into the bank account" + lines);
+        }
+        NightDirectory.write(file(date), "book date " + date + ", accounts " + bankAccounts + lines + '\n');
+        return new Finding(date, Outcome.DONE, "reconciled" + lines, false);
+    }
+
+    private static Finding waiting(final LocalDate date, final String text) {
+        return new Finding(date, Outcome.DONE, "NOT reconciled: " + text, true);
+    }
+
+    private String lines(final Figures figures) {
+        return line("closing balance at the bank", figures.closing) + line("payouts in transit", figures.payouts)
+            + line("booked on a later date", figures.later.negate()) + line("unexplained", figures.unexplained().negate())
+            + line("= bank in the books", figures.mirror) + line("channels owe", figures.receivable)
+            + figures.open.stream().map(item -> line("open, not counted", item.undue().negate()) + "  " + item.text())
+                .collect(Collectors.joining())
+            + line("customers own", figures.customers.negate()) + line("= left over", figures.left())
+            + (figures.overdrawn.signum() == 0 ? "" : line("customers owe, not counted", figures.overdrawn));
     }
 
     private Stream<TrialBalance> rows(final List<TrialBalance> trial, final Set<Integer> codes) {
@@ -234,6 +258,23 @@ final class BankReconciliation {
 
     private Path file(final LocalDate date) {
         return directory.proof(bank.money().ledger(), date);
+    }
+
+    /** Amounts at the end of one date, as {@link #lines} names them. */
+    private record Figures(BigInteger closing, BigInteger payouts, BigInteger later, BigInteger mirror, BigInteger receivable,
+        BigInteger customers, BigInteger overdrawn, List<BankReceivables.Item> open) {
+
+        BigInteger unexplained() {
+            return closing.add(payouts).subtract(mirror).subtract(later);
+        }
+
+        BigInteger leftByBooks() {
+            return mirror.add(receivable).subtract(customers);
+        }
+
+        BigInteger left() {
+            return open.stream().map(BankReceivables.Item::undue).reduce(leftByBooks(), BigInteger::subtract);
+        }
     }
 
     /**

@@ -301,7 +301,7 @@ final class ItemsInTransit {
     }
 
     /** Amount by which a row raises the money in the bank. */
-    private static long posted(final StatementRow row, final long mirror) {
+    static long posted(final StatementRow row, final long mirror) {
         final boolean posts = List.of("transfer", "capture", "refund").contains(row.kind()) || row.reversed().equals("posting");
         return !posts ? 0 : row.debitAccountId() == mirror ? row.amount() : -row.amount();
     }

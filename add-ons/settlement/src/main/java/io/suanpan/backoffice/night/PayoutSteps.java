@@ -5,7 +5,6 @@ import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.FileStamp;
 import io.suanpan.backoffice.night.NightReport.Outcome;
 import io.suanpan.backoffice.reconcile.OrderNumber;
-import io.suanpan.backoffice.settle.Reconciler;
 import io.suanpan.backoffice.settle.SettleReport;
 import io.suanpan.backoffice.settle.Settlement;
 import io.suanpan.backoffice.settle.bank.AnswerReport;
@@ -27,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Steps of an end-of-day run for one settlement plan. Their state is in the ledger. */
@@ -116,15 +114,9 @@ final class PayoutSteps {
         }
     }
 
-    /**
-     * Settles a date. For a settled one, this only delivers files that a killed run has left behind. Returns false if the date waits.
-     *
-     * @param unexplained accounts of the channels whose control total has failed
-     */
-    boolean settle(final LocalDate date, final Set<Long> unexplained) throws IOException {
-        final SettleReport settled = new Settlement(client, plan, progress).reading(days)
-            .reconcilingWith((known, day, isAsOfThen, publishes) -> new Reconciler.Result(known, true, Set.of(), unexplained, null))
-            .run(date);
+    /** Settles a date. For a settled one, this only delivers files that a killed run has left behind. Returns false if the date waits. */
+    boolean settle(final LocalDate date) throws IOException {
+        final SettleReport settled = new Settlement(client, plan, progress).reading(days).run(date);
         final boolean waits = settled.outcome() == SettleReport.Outcome.WAITS_FOR_NIGHT;
         if (waits || settled.outcome() == SettleReport.Outcome.SETTLED || !settled.files().isEmpty()) {
             report.add(waits ? Outcome.WAITING : Outcome.DONE, settled::print);
@@ -166,9 +158,9 @@ final class PayoutSteps {
             report.note(date, Step.PAID_OUT, run.state() == Run.State.PAID_OUT ? done : State.WAITING, isOwn ? run.payouts() : 0);
             if (isOwn && runs.isUnheard(plan, run, report.today())) {
                 report.stop(Step.PAID_OUT, date);
-                report.add(Outcome.DONE,
-                    date + ": NEEDS A PERSON: the bank has not answered its file. If it is still in " + plan.output()
-                        + ", send it. Otherwise ask the bank whether it has arrived, and do not send it again before that");
+                report.add(Outcome.STOPPED, date + ": the bank has not answered its file");
+                report.task(date + ": if the bank file is still in " + plan.output() + ", send it. Otherwise ask the bank whether it has "
+                    + "arrived, and do not send it again before that", report.settleCommand(plan.file()) + " --answers FILE");
             }
             if (isOwn && run.problems() > 0 && runs.covering(date.plusDays(1)) == null) {
                 report.stop(Step.SETTLED, date);

@@ -1,4 +1,4 @@
-// Page of a merchant: balance, terms, reserve, payouts and disputes.
+// Page of a merchant: its money and what that waits for, terms, reserve, payouts and disputes.
 import { blocks, isAccountId } from './account.js';
 import { read, useOnce } from './api.js';
 import { h } from './dom.js';
@@ -20,22 +20,36 @@ const STATES = {
   rejected: ['bad', t('Rejected, not yet confirmed')], given_back: ['bad', t('Rejected, back on the account')],
   returning: ['bad', t('On its way back')], returned: ['bad', t('Returned, back on the account')],
   unclear: ['bad', t('Needs an operator')], mismatched: ['bad', t('Needs an operator')],
-  carried: ['unknown', t('Carried forward: too little to pay')], expected: ['warn', t('Expected')],
+  carried: ['unknown', t('Carried forward')], expected: ['warn', t('Expected')],
   late: ['bad', t('Overdue: not settled yet')], held_back: ['bad', t('Held back')], paused: ['warn', t('Paused')],
-  withheld: ['warn', t('Withheld')],
+  withheld: ['warn', t('Withheld')], waiting: ['warn', t('Waiting')], debt: ['warn', t('Covers a debt')],
   unknown: ['unknown', t('No settlement is known')], hidden: ['unknown', t('Not visible with this key')],
 };
 /** @type {Record<string, string>} */
 const ARREARS = { bad_row: t('Its row in the list of merchants is not valid.'), bad_account: t('An account of its row does not fit.'),
   bank_short: t('The bank account has too little money.'), declined: t('An account is frozen, closed or at its limit.'),
   unclear_payout: t('An earlier payout waits for an operator, or for money.'), lost_reserve: t('Its row no longer names its reserve account.'),
-  unlisted: t('No list of merchants has this account.') };
+  unlisted: t('No list of merchants has this account.'), new_bank_account: t('An operator must confirm its new bank account.'),
+  closed_bank_account: t('The bank has refused its bank account.') };
+/** @type {Record<string, string>} */
+const CARRIED = { withheld: t('The money waits for a confirmation.'), debt: t('The merchant has a debt.'),
+  below_minimum: t('It is less than the minimum payout.'), nothing_due: t('Nothing was due.') };
+/** @type {Record<string, string>} */
+const CAUSES = { bill_awaited: t('The channel’s bill has not confirmed it yet.'),
+  not_reconciled: t('No bill covers its source. An operator must confirm it.'),
+  sale_not_yet_confirmed: t('The sale waits for the channel’s next bill.'),
+  sale_not_confirmed: t('The channel has not confirmed this amount of the sale. An operator must decide.'),
+  refund: t('The channel has made a refund. An operator must decide.'),
+  chargeback: t('The channel has reported a chargeback. An operator must decide.') };
 
 /** @typedef {Record<string, any>} Row */
 
 /** @type {(payout: Row) => any} */
-export const payoutState = ({ state, terms }) =>
-  [badge(STATES[state][0], STATES[state][1]), state === 'held_back' && h('small', ' ', ARREARS[terms.held_back])];
+export function payoutState({ state, terms, cause, carried_because: because }) {
+  const why = { held_back: ARREARS[terms?.held_back], carried: CARRIED[because], withheld: CAUSES[cause], waiting: CAUSES[cause] };
+  const text = /** @type {Record<string, string>} */ (why)[state];
+  return [badge(STATES[state][0], STATES[state][1]), text && h('small', ' ', text)];
+}
 /** @type {(payout: Row) => string} */
 export const paydayOf = ({ state, payday: day }) => day && state !== 'withheld' ? dateOf(day) : NONE;
 /** @type {(terms: Row) => string} */
@@ -71,7 +85,9 @@ export function merchant(node, { id, before, next }) {
       h('a', { href: href({ page: 'orders', account: id }) }, t('Orders')),
       h('a', { href: href({ page: 'account', id }) }, t('Statement and limits')), refreshButton()),
     when(source, found => !found ? empty(t('There is no such account.')) : [
-      figures(node, found), conditions(found), payouts(node, found),
+      figures(node, found), found.money && prospects(found),
+      found.money?.waiting_for.length > 0 && causes(t('What the money waits for'), found.money.waiting_for, found.account.ledger),
+      conditions(found), payouts(node, found),
       panel(t('Disputes'), null, orderList(node, id, 'disputes'))]),
   ];
 }
@@ -82,6 +98,29 @@ const figures = (node, { account, terms, reserve, payday: day }) => tiles([
   [t('Of it on hold or on its way'), amount(account.debits_pending, account.ledger)],
   [t('Reserve'), reserve ? amount(own(reserve), reserve.ledger) : orHidden(node, terms && !terms.reserve_account_id)],
   [t('Payday for today’s orders'), day ? dateOf(day) : orHidden(node, terms)]]);
+
+/**
+ * Parts of the balance that no hold has. Only the first two have a payday.
+ * @type {(found: Row) => any}
+ */
+function prospects({ account: { ledger }, money: { available, not_due: notDue, waiting }, terms, payday: day }) {
+  const isPaid = day && !terms.held_back;
+  return panel(t('When does the merchant get it?'), null, facts([
+    BigInt(available) < 0 ? [t('Deducted from later payouts'), money(available, ledger), 'warn']
+      : [isPaid ? t('Available for the next payout') : t('Available, without a payday'), money(available, ledger)],
+    [isPaid ? t('Due by {0}', dateOf(day)) : t('Not due yet'), money(notDue, ledger)],
+    [t('Waiting, without a payday'), money(waiting, ledger), BigInt(waiting) > 0 && 'warn']]),
+  BigInt(notDue) > 0 && note(t('A sale is paid only if the channel’s bill confirms it.')));
+}
+
+/** @type {(title: string, claims: Row[], ledger: number, remark?: any) => any} */
+export const causes = (title, claims, ledger, remark) => panel(title, null, table(title, claims, [
+  [t('Reason'), claim => CAUSES[claim.cause] ?? claim.cause],
+  [t('Order'), ({ order_number: number, scope }) =>
+    number ? h('a', { href: href({ page: 'order', number, scope }) }, h('bdi', number)) : NONE],
+  [t('Source'), claim => Number(claim.source_account_id) ? accountLink(claim.source_account_id) : NONE],
+  [t('Book date'), claim => claim.since ?? NONE],
+  [t('Amount'), claim => money(claim.amount, ledger), 'number']]), remark);
 
 /** @type {(found: Row) => any} */
 const conditions = ({ account, terms, reserve }) => panel(t('Terms'), null,

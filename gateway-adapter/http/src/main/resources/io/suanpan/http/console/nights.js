@@ -95,7 +95,7 @@ function amounts(runs) {
     table(t('Settled amounts'), runs.filter(run => run.day > newest - RECENT_DAYS).sort((a, b) => b.day - a.day), [
       [t('Book date'), run => [dateOf(run.day), h('small', ' ', currency(run.ledger))]],
       column(t('Payments'), 'payments'), column(t('Refunds and disputes'), 'refunds'), column(t('Fees'), 'fees'),
-      column(t('Reserves, carried, other'), 'rest'), column(t('Payouts'), 'total'), column(t('Of them failed'), 'failed')]),
+      column(t('Reserves, waiting, other'), 'rest'), column(t('Payouts'), 'total'), column(t('Of them failed'), 'failed')]),
     note(t('Each row has what was due on that date. A later payday pays a failed payout again, once it is back.')));
 }
 

@@ -80,11 +80,11 @@ function details(node, found) {
  * The captures of one book date are settled together.
  * @type {(found: Order, today: number) => Promise<Row[]>}
  */
-async function loadWays({ payees, timeline, number, scope }, today) {
+async function loadWays({ payers, payees, timeline, number, scope }, today) {
   const paid = new Map(timeline.filter(one => one.result === 'ok' && ['payment', 'capture'].includes(one.kind))
     .map(one => [one.book_date, one]));
   const events = paid.size ? [...paid.values()] : [{}];
-  const ways = await Promise.all(payees.flatMap(({ account }) => events.map(one => loadWay(account, one, today, { number, scope }))));
+  const ways = await Promise.all(payees.flatMap(({ account }) => events.map(one => loadWay(account, one, today, { number, scope, payers }))));
   return [...new Map(ways.flat().map(row => [`${row.account} ${row.book_date} ${row.payday}`, row])).values()];
 }
 
@@ -98,6 +98,10 @@ const payout = (node, found) => panel(t('When does the merchant get it?'), null,
     (/** @type {Row[]} */ rows) => ways(rows.filter(row => found.state !== 'cancelled' || row.ns < BigInt(found.timeline.at(-1)?.timestamp ?? 0))
       .map(row => row.state === 'unknown' && node.key.bounds ? { ...row, state: 'hidden' } : row))));
 
+/** @type {(payout: Row) => boolean} */
+const isPartlyExplained = ({ state, lines, withheld_for: claims }) => state !== 'withheld' && lines?.withheld
+  && claims.reduce((/** @type {bigint} */ rest, /** @type {Row} */ claim) => rest + BigInt(claim.amount), BigInt(lines.withheld)) < 0;
+
 /** @type {(rows: Row[]) => any[]} */
 const ways = rows => !rows.length ? [note(t('Never: the order is cancelled.'))] : [
   table(t('Payouts'), rows, [
@@ -108,6 +112,8 @@ const ways = rows => !rows.length ? [note(t('Never: the order is cancelled.'))] 
     [t('Whole payout'), row => row.amount ? money(row.amount, row.ledger) : NONE, 'number']]),
   rows.some(row => !['unknown', 'hidden'].includes(row.state))
     && note(t('A payout has all that is due. Refunds and disputes count in the payout of their own book date.')),
+  rows.some(row => row.state === 'expected') && note(t('A sale is paid only if the channel’s bill confirms it.')),
+  rows.some(isPartlyExplained) && note(t('A payout has withheld more than it lists. That can include this order.')),
   [...new Map(rows.map(row => [row.account, row.terms]))].map(([account, terms]) => terms?.reservePercent > 0
     && note(t('The reserve of {0} keeps {1}.', account, reserveOf(terms))))];
 

@@ -1,7 +1,7 @@
 // List of all payouts, and the page of one: its state, the lines that add up to it, and its postings.
 import { read, useOnce } from './api.js';
 import { h } from './dom.js';
-import { PAYOUTS_A_PAGE, paydayOf, payoutState, withheldColumn } from './merchant.js';
+import { PAYOUTS_A_PAGE, causes, paydayOf, payoutState, withheldColumn } from './merchant.js';
 import { attemptOf } from './orders.js';
 import {
   accountLink, facts, heading, href, none, note, pager, panel, payoutLink, refreshButton, route, table, when,
@@ -18,10 +18,6 @@ const LINES = { due: t('Due by the books'), brought_forward: t('Brought forward'
   fees: t('Fees'), chargebacks: t('Disputes'), other: t('Other postings'), payouts_returned: t('Payouts that have come back'),
   holds: t('Change of holds'), reserve_released: t('From the reserve'), reserve_kept: t('Kept in the reserve'),
   withheld: t('Withheld'), carried_forward: t('Carried forward') };
-/** @type {Record<string, string>} */
-const CAUSES = { sale_not_yet_confirmed: t('The sale waits for the channel’s next bill.'),
-  sale_not_confirmed: t('The channel has not confirmed this amount of the sale.'), refund: t('The channel has made a refund.'),
-  chargeback: t('The channel has reported a chargeback.') };
 
 /** @typedef {Record<string, any>} Row */
 
@@ -59,12 +55,8 @@ const sum = ({ lines, amount: whole, ledger }) => panel(t('How it adds up'), nul
   [t('Whole payout'), h('b', money(whole, ledger))]]));
 
 /** @type {(found: Row) => any} */
-const reasons = ({ withheld_for: claims, ledger }) => panel(t('Why money is withheld'), null,
-  table(t('Why money is withheld'), claims, [
-    [t('Order'), ({ order_number: number, scope }) => number && h('a', { href: href({ page: 'order', number, scope }) }, h('bdi', number))],
-    [t('Reason'), claim => [CAUSES[claim.cause] ?? claim.cause, claim.booked && h('small', ' ', t('A later payout lists its posting.'))]],
-    [t('Amount'), claim => money(claim.amount, ledger), 'number']]),
-  note(t('These are the largest breaks at that time. No more is withheld than was due.')));
+const reasons = ({ withheld_for: claims, ledger }) => causes(t('Why money is withheld'), claims, ledger,
+  note(t('These are the largest amounts at that time. No more is withheld than was due.')));
 
 /** @type {(calls: Row[], ledger: number) => any} */
 const postings = (calls, ledger) => table(t('Postings'), calls, [

@@ -84,7 +84,7 @@ public record StatementFormat(BankFiles files, ColumnMap table, String essence) 
         }
         final String reference = IntStream.of(columns.all(ColumnMap.REFERENCE)).mapToObj(cells::label).collect(Collectors.joining(" "));
         return new BankEntry(account, currency, columns.amount(cells, columns.amountColumn(cells)), true, true, false, day, "", reference,
-            "", "", cells.line(), mark(columns.text(cells, ColumnMap.CODE), reference));
+            "", "", cells.line(), mark(columns.text(cells, ColumnMap.CODE), reference), reference);
     }
 
     /** A payer writes the reference, and only the bank writes the code. */

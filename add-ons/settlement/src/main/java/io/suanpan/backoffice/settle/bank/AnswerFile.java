@@ -25,6 +25,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -114,14 +115,12 @@ public final class AnswerFile implements Closeable {
             }
             final boolean isForeign = currency >= 0 && !cells.text(currency).isBlank()
                 && !Currencies.code(cells.text(currency)).equals(plan.currency());
-            Evidence fate = Evidence.valueOf(map.status(cells, status).name());
-            for (final int reason : reasons) {
-                fate = fate.because(cells.text(reason));
-            }
+            final String reason = IntStream.of(reasons).mapToObj(cells::text).collect(Collectors.joining("\n"));
+            final Evidence fate = Evidence.valueOf(map.status(cells, status).name()).because(reason);
             add(map.columns().isEmpty() ? cells.requiredNumber(id) : PayoutNumber.within(cells.text(id)), fate,
                 isForeign ? ReportedStatus.FOREIGN : amount < 0 || cells.text(amount).isBlank() || Cells.isDash(cells.text(amount)) ? -1
                     : amount(cells, amount),
-                -1, cells.line());
+                -1, cells.line(), reason);
         }
     }
 
@@ -187,7 +186,7 @@ public final class AnswerFile implements Closeable {
                 case "NbOfTxsPerSts" -> scope.exceptions += status(element.required("DtldSts")) == scope.status ? 0
                     : Math.min(Integer.MAX_VALUE, element.required("DtldNbOfTxs").count());
                 case "GrpSts", "PmtInfSts" -> scope.status = status(element);
-                case "StsRsnInf" -> scope.isDuplicate |= isDuplicate(element);
+                case "StsRsnInf" -> scope.isDuplicate |= isDuplicate(reason(element));
                 case "TxInfAndSts" -> readPayout(element, scope);
                 default -> {}
             }
@@ -197,14 +196,14 @@ public final class AnswerFile implements Closeable {
     private void readPayout(final XmlElement payout, final Scope scope) throws IOException {
         final XmlElement amount = payout.child("OrgnlTxRef/Amt/InstdAmt");
         final Evidence status = payout.child("TxSts") == null ? scope.status : status(payout.child("TxSts"));
-        final boolean isDuplicate = scope.isDuplicate || payout.children("StsRsnInf").stream().anyMatch(AnswerFile::isDuplicate);
+        final String reason = payout.children("StsRsnInf").stream().map(AnswerFile::reason).collect(Collectors.joining("\n"));
+        final boolean isDuplicate = scope.isDuplicate || isDuplicate(reason);
         scope.listsPending |= !status.isFinal();
         scope.listedExceptions += status == scope.status ? 0 : 1;
         add(payout.required("OrgnlEndToEndId").text(),
             status == Evidence.REJECTED && (isDuplicate || scope.isInOtherMessage()) ? Evidence.DOUBTFUL : status,
             amount == null ? -1 : plan.currency().equals(amount.attribute("Ccy")) ? amount.amount(plan.decimals()) : ReportedStatus.FOREIGN,
-            -1,
-            payout.line());
+            -1, payout.line(), reason);
     }
 
     /** A final status of a whole file counts for the payouts that the report does not list. */
@@ -218,12 +217,11 @@ public final class AnswerFile implements Closeable {
             problems.add("line " + scope.line, "the status of the whole file is not booked: NbOfTxsPerSts counts " + exceptions
                 + " payouts with another status, and the report lists " + scope.listedExceptions + ". Ask the bank for all of them");
             if (number != null && number.isFile()) { // a part of it may be paid
-                add(scope.id, Evidence.ACCEPTED, -1, -1, scope.line);
+                add(scope.id, Evidence.ACCEPTED, -1, -1, scope.line, "");
             }
         } else if (number != null && number.isFile()) {
             add(scope.id, status == Evidence.REJECTED && (scope.isDuplicate || scope.isInOtherMessage()) ? Evidence.DOUBTFUL : status,
-                scope.amount, scope.count,
-                scope.line);
+                scope.amount, scope.count, scope.line, "");
         } else if (status.isFinal()) {
             problems.add("line " + scope.line, BadInputException.quote(scope.id) + " is not the number of a bank file of a settlement");
         }
@@ -248,18 +246,24 @@ public final class AnswerFile implements Closeable {
         return code.text().startsWith("AC") || code.text().equals("PART") ? Evidence.ACCEPTED : Evidence.PENDING;
     }
 
-    private static boolean isDuplicate(final XmlElement reason) {
+    private static String reason(final XmlElement reason) {
         return Stream
             .concat(Stream.of(reason.text("Rsn/Cd"), reason.text("Rsn/Prtry")), reason.children("AddtlInf").stream().map(XmlElement::text))
-            .anyMatch(text -> Evidence.REJECTED.because(text) == Evidence.DOUBTFUL);
+            .collect(Collectors.joining("\n"));
     }
 
-    private void add(final String id, final Evidence status, final long amount, final long payouts, final long line) throws IOException {
+    private static boolean isDuplicate(final String reason) {
+        return Evidence.REJECTED.because(reason) == Evidence.DOUBTFUL;
+    }
+
+    private void add(final String id, final Evidence status, final long amount, final long payouts, final long line,
+        final String reason) throws IOException {
         final PayoutNumber number = PayoutNumber.parse(id);
         if (number == null) {
             problems.add("line " + line, BadInputException.quote(id) + " is not the number of a payout, such as 20261124-20010001");
         } else {
-            new ReportedStatus(number, status, amount, payouts, line).write(statuses);
+            final boolean isFailure = status.isFinal() && status != Evidence.PAID;
+            new ReportedStatus(number, status, amount, payouts, line, isFailure && ReportedStatus.blamesAccount(reason)).write(statuses);
             count++;
             if (!number.isFile() || number.account() == plan.controlAccount()) {
                 tally(number, status);

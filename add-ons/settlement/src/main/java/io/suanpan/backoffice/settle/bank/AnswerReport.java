@@ -56,7 +56,6 @@ public final class AnswerReport {
             out.printf(Locale.ROOT, "problems: %,d, all in %s%n", problems(), list);
             problems.first().forEach(problem -> out.println("  " + problem));
         }
-        problems.questions().forEach(question -> out.println("NEEDS A PERSON: " + question));
         out.flush();
     }
 
@@ -68,8 +67,6 @@ public final class AnswerReport {
         }
         json.name("problems").plain(problems()).name("first_problems").startArray();
         problems.first().forEach(json::escaped);
-        json.endArray().name("questions").startArray();
-        problems.questions().forEach(json::escaped);
         json.endArray().name("paid_out").startArray();
         paidOut.forEach(date -> json.text(date.toString()));
         return json.endArray().endObject().toString();

@@ -40,7 +40,7 @@ public final class PayoutReview {
     }
 
     /**
-     * Finds the payouts that hold back their merchants or have a question, by merchant.
+     * Finds the payouts that hold back their merchants, by merchant.
      *
      * @param mayBook whether money first follows the notes that it has not followed yet
      */
@@ -54,7 +54,7 @@ public final class PayoutReview {
                 if (mayBook) {
                     book.write(runs, payouts);
                 }
-                payouts.stream().filter(payout -> payout.holdsBackMerchant() || payout.question() != null).forEach(own::add);
+                payouts.stream().filter(Payout::holdsBackMerchant).forEach(own::add);
             });
             if (mayBook && own.isEmpty()) {
                 runs.endWatch(plan, run, RunAttribute.HARMLESS);
@@ -77,8 +77,6 @@ public final class PayoutReview {
             for (final Payout payout : payouts) {
                 if (payout.isChanged() && payout.problem() != null) {
                     problems.add(payout.number.toString(), payout.problem());
-                } else if (payout.isChanged()) {
-                    problems.ask(payout);
                 }
             }
         });

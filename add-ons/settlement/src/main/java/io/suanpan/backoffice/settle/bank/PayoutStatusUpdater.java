@@ -169,9 +169,6 @@ final class PayoutStatusUpdater implements Closeable {
 
     /** A decision on a file leaves out the payouts that have ended, and those whose own evidence says otherwise. */
     private static boolean followsFile(final Payout payout, final Decision decision) {
-        if (decision.isOfTransfers()) {
-            return payout.choices().contains(decision);
-        }
         final boolean waits = payout.state() == PayoutState.UNCLEAR
             || (payout.money == Payout.Money.HELD && !payout.has(Evidence.ODD_LINE));
         return waits && (decision == Decision.PAID ? payout.reach() != Payout.Reach.EXCEPTION
@@ -179,7 +176,7 @@ final class PayoutStatusUpdater implements Closeable {
     }
 
     private void decide(final List<Payout> payouts, final Decision decision) throws IOException {
-        payouts.forEach(decision.isOfTransfers() ? payout -> book.decideTransfers(payout, decision) : payout -> payout.decide(decision));
+        payouts.forEach(payout -> book.decide(payout, decision));
         write(payouts, payout -> null);
     }
 
@@ -418,6 +415,9 @@ final class PayoutStatusUpdater implements Closeable {
         } else {
             payout.apply(reported.status());
         }
+        if (reported.isBadAccount() && !reported.number().isFile()) {
+            payout.applyBadAccount();
+        }
     }
 
     /** Null as status = an operator has decided. */
@@ -435,8 +435,6 @@ final class PayoutStatusUpdater implements Closeable {
             }
             if (problem != null) {
                 problems.add((reported == null ? "" : "line " + reported.line() + ", ") + payout.number, problem);
-            } else {
-                problems.ask(payout);
             }
         }
     }

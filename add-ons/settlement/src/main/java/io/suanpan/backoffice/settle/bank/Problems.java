@@ -1,7 +1,6 @@
 package io.suanpan.backoffice.settle.bank;
 
 import io.suanpan.backoffice.export.WholeFile;
-import io.suanpan.backoffice.settle.stored.Payout;
 import io.suanpan.backoffice.sheet.Sheet;
 import io.suanpan.backoffice.sheet.SheetFormat;
 import io.suanpan.engine.file.DurableFiles;
@@ -9,9 +8,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 
 /** Problems of a run or of a bank's answer: their number, the first ones for the report, and all of them in a file if one is named. */
 public final class Problems implements Closeable {
@@ -19,7 +16,6 @@ public final class Problems implements Closeable {
 
     private final Path path;
     private final List<String> first = new ArrayList<>();
-    private final Set<String> questions = new LinkedHashSet<>();
     private long count;
     private WholeFile file;
     private Sheet sheet;
@@ -41,18 +37,6 @@ public final class Problems implements Closeable {
         if (sheet != null) {
             sheet.text(subject).text(problem).endRow();
         }
-    }
-
-    /** Takes the question of a payout, if it has one. It is no problem: released scripts must go on. */
-    public void ask(final Payout payout) {
-        if (payout.question() != null && questions.size() < SHOWN) {
-            questions.add("payout " + payout.number + ": " + payout.question());
-        }
-    }
-
-    /** The first questions. */
-    public List<String> questions() {
-        return List.copyOf(questions);
     }
 
     public long count() {

@@ -40,7 +40,7 @@ public final class StatementLines implements Closeable {
         if (number.isFile() && number.account() == control) {
             files.merge(number, entry.amount(), Long::sum);
         } else if (!number.isFile() || number.isStartOf(new PayoutNumber(number.bookDate(), control, true))) {
-            add(number, entry.amount(), entry.line());
+            add(number, entry.amount(), entry.line(), entry.amount() > 0 && ReportedStatus.blamesAccount(entry.reason()));
         }
     }
 
@@ -55,7 +55,7 @@ public final class StatementLines implements Closeable {
 
     /** Ends the adding. Read the lines with {@link ReportedStatus#read}. */
     Spool statuses() throws IOException {
-        files.forEach((number, sum) -> add(number, sum, 1));
+        files.forEach((number, sum) -> add(number, sum, 1, false));
         files.clear();
         return lines.rewind();
     }
@@ -69,9 +69,10 @@ public final class StatementLines implements Closeable {
         return StatementLineId.first(day, hash);
     }
 
-    private void add(final PayoutNumber number, final long amount, final long line) {
+    private void add(final PayoutNumber number, final long amount, final long line, final boolean isBadAccount) {
         try {
-            new ReportedStatus(number, amount < 0 ? Evidence.DEBIT : Evidence.CREDIT, Math.abs(amount), count++, line).write(lines);
+            new ReportedStatus(number, amount < 0 ? Evidence.DEBIT : Evidence.CREDIT, Math.abs(amount), count++, line, isBadAccount)
+                .write(lines);
             hash = (hash + (number + " " + amount).hashCode()) * 0x9E37_79B9;
         } catch (final IOException e) {
             throw new UncheckedIOException(e);

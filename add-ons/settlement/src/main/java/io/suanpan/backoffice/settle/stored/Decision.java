@@ -9,11 +9,7 @@ public enum Decision {
     /** The bank has not paid it, and never will. */
     REJECTED(Evidence.REJECTED, PayoutState.GIVEN_BACK),
     /** The bank has paid it, and the money has come back. */
-    RETURNED(Evidence.RETURNED, PayoutState.RETURNED),
-    /** The transfers in question have given the returned payout back. */
-    BOOKED(Evidence.RETURNED, PayoutState.RETURNED),
-    /** The transfers in question are other money, so the merchant gets them and the returned payout. */
-    DEPOSIT(Evidence.RETURNED, PayoutState.RETURNED);
+    RETURNED(Evidence.RETURNED, PayoutState.RETURNED);
 
     final Evidence evidence;
     final PayoutState state;
@@ -21,11 +17,6 @@ public enum Decision {
     Decision(final Evidence evidence, final PayoutState state) {
         this.evidence = evidence;
         this.state = state;
-    }
-
-    /** Returns true if it is about the transfers that can be a payout's return, and not about the bank. */
-    public boolean isOfTransfers() {
-        return this == BOOKED || this == DEPOSIT;
     }
 
     /** The word of the command line. */

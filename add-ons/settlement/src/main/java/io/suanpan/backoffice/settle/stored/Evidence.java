@@ -2,7 +2,7 @@ package io.suanpan.backoffice.settle.stored;
 
 import java.util.regex.Pattern;
 
-/** Kind of information that the bank gives about a payout. Ledgers store the ordinals of the constants. */
+/** Kind of information about a payout. Ledgers store the ordinals of the constants. */
 public enum Evidence {
     /** An answer says that the bank will pay. */
     ACCEPTED,
@@ -21,7 +21,11 @@ public enum Evidence {
     /** An answer says nothing yet. */
     PENDING,
     /** An answer says that the money has come back, but has another amount. */
-    ODD_RETURN;
+    ODD_RETURN,
+    /** The merchant's bank account is closed or wrong. This comes with a rejection or a return. */
+    BAD_ACCOUNT,
+    /** An operator says that no transfer by hand was its return. */
+    OTHER_MONEY;
 
     private static final Pattern DUPLICATE = Pattern.compile("\\b(AM05|DU0[1-5])\\b|dupl|doppel|重复", Pattern.CASE_INSENSITIVE);
 

@@ -15,6 +15,6 @@ public final class Notes {
         }
         final UUID id = new UUID(posting.id().hi(), posting.id().lo());
         return Step.of(id) != null || posting.credit().accountId() == NoteAccount.account(posting.ledger())
-            || PossibleReturns.isNote(id, posting);
+            || HandTransfers.isNote(id, posting);
     }
 }

@@ -1,12 +1,10 @@
 package io.suanpan.backoffice.settle.stored;
 
-import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.client.Command;
 import io.suanpan.client.Transfer;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,8 +42,10 @@ public final class Payout {
     /** Reason why the books cannot follow the state; null = none is known. */
     String obstacle;
 
-    /** Read only for a returned payout. */
-    PossibleReturns possibleReturns = PossibleReturns.NONE;
+    /** Transfers by hand that can be its return. */
+    List<UUID> byHand = List.of();
+    /** Whether the ledger does not know yet that the bank has refused the merchant's bank account. */
+    boolean closesAccount;
     private PayoutState state = PayoutState.WRITTEN;
     private Reach reach = Reach.ALONE;
     private int evidence;
@@ -137,8 +137,20 @@ public final class Payout {
         }
     }
 
+    /** Takes the news that the merchant's bank account is closed or wrong. It counts once, so an operator's confirmation stands. */
+    public void applyBadAccount() {
+        if (!has(Evidence.BAD_ACCOUNT)) {
+            evidence |= Evidence.BAD_ACCOUNT.bit();
+            closesAccount = true;
+            isChanged = true;
+        }
+    }
+
+    /** A return overrules transfers by hand only if the payout already waits because of them. */
     public void decide(final Decision decision) {
-        if (state != decision.state && !(state == PayoutState.DEBITED && decision == Decision.PAID)) {
+        if (decision == Decision.RETURNED && isReturnedByHand()) {
+            apply(Evidence.OTHER_MONEY);
+        } else if (state != decision.state && !(state == PayoutState.DEBITED && decision == Decision.PAID)) {
             evidence |= decision.evidence.bit();
             become(decision.state);
         }
@@ -197,8 +209,7 @@ public final class Payout {
 
     /** Returns true if the merchant's account may have money that the bank has paid or kept. */
     public boolean holdsBackMerchant() {
-        return state == PayoutState.MISMATCHED || possibleReturns().suspend(this)
-            || (state == PayoutState.RETURNED && !isBooked() && !possibleReturns.delayReturn())
+        return state == PayoutState.MISMATCHED || isReturnedByHand() || (state == PayoutState.RETURNED && !isBooked())
             || (money == Money.WITH_MERCHANT && (state.needsPerson() || !isBooked()));
     }
 
@@ -209,10 +220,11 @@ public final class Payout {
 
     /** Matter for an operator; null = there is none. */
     public String problem() {
-        if (possibleReturns().suspend(this)) {
-            return question();
+        if (isReturnedByHand()) {
+            return "has come back, and transfer " + byHand.getFirst() + " from the bank account may have given it back already. If so, run "
+                + "settle --decide " + number + " --as paid. If that is other money, use --as returned";
         }
-        if (!isBooked() && !possibleReturns().delayReturn()) {
+        if (!isBooked()) {
             return "is " + state.text() + ", but that cannot be booked" + (obstacle == null ? "" : ": " + obstacle);
         }
         if (isReturnInDoubt()) {
@@ -224,26 +236,12 @@ public final class Payout {
             + "). Ask the bank, and run settle --decide " + number + " --as paid, rejected or returned";
     }
 
-    /** Matter of a transfer that can be its return; null = there is none. Unless it is a {@link #problem}, all other money is paid. */
-    public String question() {
-        return possibleReturns().question(this);
-    }
-
-    /** Decisions that can end its {@link #problem} or {@link #question}. */
+    /** Decisions that can end its {@link #problem}. */
     public List<Decision> choices() {
-        if (question() != null) {
-            return possibleReturns.repeats().isEmpty() ? List.of(Decision.BOOKED, Decision.DEPOSIT) : List.of(Decision.DEPOSIT);
-        }
-        if (isReturnInDoubt()) {
+        if (isReturnInDoubt() || isReturnedByHand()) {
             return List.of(Decision.PAID, Decision.RETURNED);
         }
         return state.needsPerson() ? List.of(Decision.PAID, Decision.REJECTED, Decision.RETURNED) : List.of();
-    }
-
-    /** Claims for the transfers that may repeat its return. */
-    public List<Claim> claims() {
-        return possibleReturns().repeats().stream().map(row -> new Claim(number.account(), ManualReturns.net(row), Claim.Cause.REFUND,
-            Objects.requireNonNullElse(row.bookDate(), LocalDate.EPOCH), null, row.id())).toList();
     }
 
     /** The next note. Only one of two processes can make it. */
@@ -251,21 +249,18 @@ public final class Payout {
         if (nextNote == Step.ATTEMPTS) {
             throw new SettleException("payout " + number + " has used all " + Step.ATTEMPTS + " notes. Book it by hand");
         }
-        return blankNote(id(Step.NOTE, nextNote)).userData64(fee).userData128(new UUID(debitLine, creditLine))
+        return Command.transfer().id(id(Step.NOTE, nextNote)).debitAccountId(controlAccount()).creditAccountId(hold.creditAccountId())
+            .amount(0).ledger(hold.ledger()).code(hold.code()).userData64(fee).userData128(new UUID(debitLine, creditLine))
             .userData32((evidence << REACH_BITS | reach.ordinal()) << STATE_BITS | state.ordinal());
-    }
-
-    Command blankNote(final UUID id) {
-        return Command.transfer().id(id).debitAccountId(controlAccount()).creditAccountId(hold.creditAccountId()).amount(0)
-            .ledger(hold.ledger()).code(hold.code());
     }
 
     public UUID id(final Step step, final int attempt) {
         return step.id(number.bookDate(), number.account(), attempt);
     }
 
-    private PossibleReturns possibleReturns() {
-        return state.freesMoney() ? possibleReturns : PossibleReturns.NONE;
+    /** Returns true if it has come back, and an operator must say whether a transfer by hand has booked that. */
+    boolean isReturnedByHand() {
+        return state == PayoutState.RETURNED && !byHand.isEmpty() && !has(Evidence.OTHER_MONEY);
     }
 
     /** The line of a daily statement takes the place of a notification's. */

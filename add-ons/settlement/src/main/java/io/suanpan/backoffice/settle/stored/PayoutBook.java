@@ -2,9 +2,11 @@ package io.suanpan.backoffice.settle.stored;
 
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.client.Account;
+import io.suanpan.client.Chain;
 import io.suanpan.client.Command;
 import io.suanpan.client.Flag;
 import io.suanpan.client.Outcome;
+import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,12 +14,17 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Reads payouts from the ledger, and writes their changes. A change is noted first, and then the money follows the note. Any later
  * process finishes that, so it can be killed in between. One thread.
  */
 public final class PayoutBook {
+    /** Runs in which a merchant's payout before a failed one is searched. */
+    private static final int EARLIER_RUNS = 45;
 
     private final Books books;
     private final Plan plan;
@@ -65,6 +72,8 @@ public final class PayoutBook {
     /** Notes the changes, and moves the money. Returns the effect on each payout. */
     public List<Effect> write(final Runs runs, final List<Payout> payouts) {
         final List<Payout> changed = payouts.stream().filter(Payout::isChanged).toList();
+        changed.stream().filter(payout -> failsAgain(runs, payout)).forEach(Payout::applyBadAccount);
+        changed.stream().filter(payout -> payout.closesAccount).forEach(payout -> Payees.close(books, payout.hold));
         final List<Run> watched = changed.stream().filter(payout -> !payout.state().isPlain() || payout.money == Payout.Money.WITH_MERCHANT)
             .map(payout -> payout.number.bookDate()).distinct().map(runs::of).toList();
         final List<Command> commands = new ArrayList<>();
@@ -84,30 +93,31 @@ public final class PayoutBook {
         return effects;
     }
 
-    /** Takes an operator's word on the transfers that can be a payout's return. {@link #write} must follow. */
-    public void decideTransfers(final Payout payout, final Decision decision) {
-        final PossibleReturns possibleReturns = PossibleReturns.read(books, payout);
-        if (possibleReturns.areUnknown()) {
-            throw new SettleException("no transfer needs a decision for " + payout.number + ". Nothing was done");
+    /** Takes an operator's decision. {@link #write} must follow. */
+    public void decide(final Payout payout, final Decision decision) {
+        if (payout.state() == PayoutState.RETURNED && payout.money == Payout.Money.AT_BANK) {
+            payout.byHand = HandTransfers.since(books, payout);
         }
-        if (payout.question() == null) {
-            return;
+        payout.decide(decision);
+    }
+
+    /** A bank need not say why it fails a payout. So the second failure in a row counts as a wrong bank account, whatever its reason. */
+    private boolean failsAgain(final Runs runs, final Payout payout) {
+        if (!hasFailed(payout) || payout.isBooked() || payout.has(Evidence.BAD_ACCOUNT)) {
+            return false;
         }
-        final Transfer posting = possibleReturns.guess() == null ? null : books.record(possibleReturns.booking.otherId());
-        final boolean isRefunded = posting != null && posting.refunded() == posting.amount();
-        if (decision == Decision.BOOKED && (isRefunded || !possibleReturns.repeats().isEmpty())) {
-            throw new SettleException("settlement has given back " + payout.number + " too. Reverse your transfers, or use --as deposit");
-        }
-        if (decision == Decision.BOOKED && possibleReturns.delayReturn()) {
-            payout.decide(Decision.PAID);
-            return;
-        }
-        if (decision == Decision.DEPOSIT && posting != null && !isRefunded) {
-            // The ledger refunds a posting only up to its amount, so the id can be new each time.
-            books.require("the return of " + payout.number, List.of(Command.refund(posting.id()).id(UUID.randomUUID())));
-        }
-        books.require("a note on a payout", possibleReturns.answer(payout, decision == Decision.DEPOSIT));
-        payout.possibleReturns = PossibleReturns.read(books, payout);
+        final List<PayoutNumber> earlier = runs.all().reversed().stream().map(Run::bookDate).filter(payout.number.bookDate()::isAfter)
+            .limit(EARLIER_RUNS).map(date -> new PayoutNumber(date, payout.number.account(), false)).toList();
+        final List<Transfer> holds = books.records(earlier.stream().map(PayoutNumber::holdId).toList());
+        return IntStream.range(0, holds.size()).filter(i -> holds.get(i).result() == Reason.OK && holds.get(i).amount() > 0).limit(1)
+            .filter(i -> PayoutRecord.of(holds.get(i)).payee() == PayoutRecord.of(payout.hold).payee())
+            .anyMatch(i -> hasFailed(stored.complete(List.of(new Payout(earlier.get(i), holds.get(i)))).getFirst()));
+    }
+
+    /** The rejection of a whole file says nothing about a merchant's bank account. */
+    private static boolean hasFailed(final Payout payout) {
+        return payout.state() == PayoutState.RETURNED
+            || (payout.state() == PayoutState.GIVEN_BACK && payout.reach() != Payout.Reach.WHOLE_FILE);
     }
 
     private void pass(final List<Payout> batch, final Reader reader) {
@@ -153,11 +163,11 @@ public final class PayoutBook {
             return;
         }
         if (hold.isOpen()) {
-            send(payout, endStep(payout), List.of(), ending(payout));
+            send(payout, endStep(payout), List.of(), id -> List.of(ending(payout).id(id)));
         } else if (payout.state().takesMoney()) {
-            send(payout, Step.LATE, late, toBank(hold, hold.amount()));
+            send(payout, Step.LATE, late, id -> toBank(id, hold, hold.amount()));
         } else if (!isAtBank) {
-            send(payout, Step.RETURN_FEE, List.of(), toBank(hold, payout.fee()));
+            send(payout, Step.RETURN_FEE, List.of(), id -> toBank(id, hold, payout.fee()));
         } else {
             final List<Transfer> postings = late.isEmpty() ? stored.done(payout, Step.CAPTURE) : late;
             if (postings.isEmpty()) {
@@ -169,30 +179,29 @@ public final class PayoutBook {
     }
 
     private void giveBack(final Payout payout, final Transfer posting, final List<Transfer> returns) {
-        final PossibleReturns known = PossibleReturns.read(books, payout);
-        final ManualReturns.Found byHand = ManualReturns.before(books, payout, posting, known.deposits);
-        books.require("a note on a payout", known.ask(payout, byHand.possibleReturns()));
-        if (byHand.used() != null) {
-            final long amount = ManualReturns.net(byHand.used());
-            send(payout, Step.RETURN, returns,
-                Command.refund(posting.id()).amount(posting.amount() - amount).userData64(amount).userData128(byHand.used().id()));
-        } else if (byHand.possibleReturns().isEmpty()) {
-            send(payout, Step.RETURN, returns, Command.refund(posting.id()));
-        } else {
+        payout.byHand = HandTransfers.since(books, payout);
+        if (payout.isReturnedByHand()) {
             payout.obstacle = "a transfer may have given it back already";
+        } else {
+            send(payout, Step.RETURN, returns, id -> Stream.concat(Stream.of(Command.refund(posting.id()).id(id)),
+                OwnCredits.confirm(books, id, payout.hold.creditAccountId(), payout.number.account(), posting.amount() - posting.refunded(),
+                    payout.hold.code()).stream()).toList());
         }
-        payout.possibleReturns = PossibleReturns.read(books, payout);
     }
 
-    private static Command toBank(final Transfer hold, final long amount) {
-        return Command.transfer().debitAccountId(hold.debitAccountId()).creditAccountId(hold.creditAccountId()).amount(amount)
-            .ledger(hold.ledger()).code(hold.code());
+    /** The bank has this money, so it is taken from unconfirmed money too. Later confirmations make up for it. */
+    private List<Command> toBank(final UUID id, final Transfer hold, final long amount) {
+        final Command transfer = Command.transfer().id(id).debitAccountId(hold.debitAccountId()).creditAccountId(hold.creditAccountId())
+            .amount(amount).ledger(hold.ledger()).code(hold.code());
+        return OwnCredits.charge(books, id, transfer, hold.debitAccountId(), hold.creditAccountId(), amount, hold.code());
     }
 
-    private void send(final Payout payout, final Step step, final List<Transfer> earlier, final Command command) {
+    /** Sends the commands of a step as one chain, given its id. */
+    private void send(final Payout payout, final Step step, final List<Transfer> earlier, final Function<UUID, List<Command>> chain) {
         payout.obstacle = step == Step.GIVE_BACK ? null : obstacle(payout, step);
         if (payout.obstacle == null) {
-            final Outcome outcome = books.send(command.id(stored.next(payout, step, earlier).id()));
+            final List<Command> commands = chain.apply(stored.next(payout, step, earlier).id());
+            final Outcome outcome = books.send(commands.size() == 1 ? commands.getFirst() : Chain.of(commands));
             payout.obstacle = Books.isDone(outcome) ? null : "the ledger declines it as " + outcome.text();
         }
     }
@@ -205,7 +214,7 @@ public final class PayoutBook {
             if (account.has(Flag.CLOSED) || (step != Step.CAPTURE && account.has(isDebited ? Flag.DEBIT_FROZEN : Flag.CREDIT_FROZEN))) {
                 return "account " + account.id() + " is closed or frozen";
             }
-            if ((step == Step.LATE || step == Step.RETURN_FEE) && account.available().orElse(Long.MAX_VALUE) < amount) {
+            if ((step == Step.LATE || step == Step.RETURN_FEE) && account.available().orElse(Long.MAX_VALUE) < amount - account.unconfirmed()) {
                 return "account " + account.id() + " has less than " + plan.money(amount) + ". Wait for money, or raise its credit limit";
             }
         }

@@ -77,8 +77,8 @@ public final class PayoutReader {
             payout.catchUp(proceeds > 0, isOfFile ? Payout.Reach.WHOLE_FILE : Payout.Reach.EXCEPTION);
         }
         payout.isFeeBooked = payout.fee() > 0 && !done(payout, Step.RETURN_FEE).isEmpty();
-        if (payout.state().freesMoney() && proceeds > 0) {
-            payout.possibleReturns = PossibleReturns.read(books, payout);
+        if (payout.state() == PayoutState.RETURNED && payout.money == Payout.Money.WITH_MERCHANT && proceeds > 0) {
+            payout.byHand = HandTransfers.noted(books, payout, done(payout, Step.RETURN).getLast().timestampNs());
         }
     }
 }
