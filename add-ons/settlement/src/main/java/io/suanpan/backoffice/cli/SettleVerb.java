@@ -1,12 +1,13 @@
 package io.suanpan.backoffice.cli;
 
 import io.suanpan.backoffice.day.DayPostings;
-import io.suanpan.backoffice.night.DraftReconciliation;
 import io.suanpan.backoffice.settle.SettleReport;
 import io.suanpan.backoffice.settle.Settlement;
+import io.suanpan.backoffice.settle.UnpaidItems;
 import io.suanpan.backoffice.settle.bank.AnswerReport;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
+import io.suanpan.backoffice.settle.confirm.Confirmations;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Decision;
@@ -24,8 +25,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,7 +39,8 @@ import picocli.CommandLine.Option;
 @Command(name = "settle", sortOptions = false,
     description = "Pays merchants what they are owed for a closed book date, and books the bank's responses.",
     footer = {"", "The command is idempotent. You can kill it at any moment and run it again: nothing is paid twice.",
-        "Exit codes: 0 done, 1 a failure or problems that the report lists, 2 wrong usage or bad input."})
+        "Exit codes: 0 done, 1 a failure or problems that the report lists, 2 wrong usage or bad input, 4 an operator must confirm "
+            + "something, 75 no settlement report (bill) of the date is reconciled yet."})
 public final class SettleVerb extends Verb {
     @Option(names = "--plan", paramLabel = "FILE", defaultValue = "plan.conf", description = "Settlement plan (default: ./plan.conf).")
     private Path planFile;
@@ -54,8 +59,22 @@ public final class SettleVerb extends Verb {
     private String decided;
 
     @Option(names = "--as", paramLabel = "STATE",
-        description = "With --decide: paid, rejected or returned. For transfers that can be its return: booked or deposit.")
+        description = "With --decide: paid, rejected or returned.")
     private Decision decision;
+
+    @Option(names = "--confirm-payee", paramLabel = "ACCOUNT",
+        description = "Let this merchant be paid to a bank account that is new, or that the bank has called closed.")
+    private Long payee;
+
+    @Option(names = "--bank-account", paramLabel = "NUMBER", description = "With --confirm-payee: the number that the merchant has confirmed.")
+    private String bankAccount;
+
+    @Option(names = "--confirm-source", paramLabel = "ACCOUNT",
+        description = "Confirm all that this account has paid to merchants, although no settlement report has it.")
+    private Long source;
+
+    @Option(names = "--until", paramLabel = "D", description = "With --confirm-source: the last book date that you have checked.")
+    private String until;
 
     @Option(names = "--status", description = "List the settled book dates, and the payouts that wait for the bank.")
     private boolean showsStatus;
@@ -70,9 +89,7 @@ public final class SettleVerb extends Verb {
         description = "With --book-date: finish an interrupted run, even if the plan or the merchants have changed since.")
     private boolean takesChangedPlan;
 
-    @Option(names = "--unreconciled", order = Verb.RARE,
-        description = "With --book-date: pay according to the ledger what no settlement report of a channel has confirmed or denied yet, "
-            + "whatever the plan says.")
+    @Option(names = "--unreconciled", hidden = true)
     private boolean paysUnreconciled;
 
     @Option(names = "--rewrite", order = Verb.RARE, paramLabel = "statements|bank-file",
@@ -85,25 +102,20 @@ public final class SettleVerb extends Verb {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (Stream.of(bookDate != null, answers != null, decided != null, showsStatus, sent != null).filter(given -> given).count() != 1) {
-            throw usage("specify one of --book-date, --answers, --decide, --status and --after-restore");
-        }
-        if ((decided == null) != (decision == null) || (decided != null && PayoutNumber.parse(decided) == null)) {
-            throw usage("--decide needs the id of a payout or bank file, such as 20261124-20010001, and --as");
-        }
-        if (Stream.of(isDry, takesChangedPlan, rewrite != null).filter(given -> given).count() > (bookDate == null ? 0 : 1)) {
-            throw usage("--dry-run, --changed-plan and --rewrite need --book-date, and cannot be combined");
-        }
-        if (paysUnreconciled && bookDate == null) {
-            throw usage("--unreconciled needs --book-date");
-        }
-        if (rewrite != null && !rewrite.matches("statements|bank-file")) {
-            throw usage("--rewrite: must be statements or bank-file, is " + rewrite);
-        }
+        checkOptions();
         final LocalDate date = bookDate == null ? null : date("--book-date", bookDate);
         final LocalDate sentDate = sent == null || sent.equals("none") ? null : date("--after-restore", sent);
-        final Plan plan = Plan.read(planFile);
+        final LocalDate last = until == null ? null : date("--until", until);
+        final Plan plan = source == null ? Plan.read(planFile) : null;
         try (SuanpanClient client = node.connect()) {
+            if (source != null) {
+                Confirmations.confirmSource(new Books(client), source, last);
+                return confirmed("the money from account " + source + " until " + last);
+            }
+            if (payee != null) {
+                new Settlement(client, plan, SettleProgress.NONE).confirmPayee(payee, bankAccount);
+                return confirmed("bank account " + bankAccount + " of account " + payee);
+            }
             if (sent != null) {
                 new Settlement(client, plan, SettleProgress.NONE).afterRestore(sentDate);
             }
@@ -116,6 +128,33 @@ public final class SettleVerb extends Verb {
             }
             return date == null ? answer(client, plan) : settle(client, plan, date);
         }
+    }
+
+    private void checkOptions() {
+        if (Stream.of(bookDate, answers, decided, payee, source, sent).filter(Objects::nonNull).count() != (showsStatus ? 0 : 1)) {
+            throw usage("specify one of --book-date, --answers, --decide, --confirm-payee, --confirm-source, --status and --after-restore");
+        }
+        if ((payee == null) != (bankAccount == null) || (source == null) != (until == null)) {
+            throw usage("--confirm-payee goes with --bank-account, and --confirm-source with --until");
+        }
+        if ((decided == null) != (decision == null) || (decided != null && PayoutNumber.parse(decided) == null)) {
+            throw usage("--decide needs the id of a payout or bank file, such as 20261124-20010001, and --as");
+        }
+        if (Stream.of(isDry, takesChangedPlan, rewrite != null).filter(given -> given).count() > (bookDate == null ? 0 : 1)) {
+            throw usage("--dry-run, --changed-plan and --rewrite need --book-date, and cannot be combined");
+        }
+        if (paysUnreconciled) {
+            throw usage("--unreconciled no longer exists: a late bill delays only its own money. A plan without bills needs missing-bill = pay");
+        }
+        if (rewrite != null && !rewrite.matches("statements|bank-file")) {
+            throw usage("--rewrite: must be statements or bank-file, is " + rewrite);
+        }
+    }
+
+    private int confirmed(final String subject) {
+        out().println(output.isJson() ? new JsonBytes(128).startObject().name("confirmed").escaped(subject).endObject()
+            : "confirmed: " + subject + ". The next settlement pays what has waited");
+        return ExitCode.OK;
     }
 
     private LocalDate date(final String option, final String text) {
@@ -139,10 +178,7 @@ public final class SettleVerb extends Verb {
             final Settlement settlement = new Settlement(client, plan, (done, all) -> {
                 reading.end();
                 progress.onProgress(0, done, done, all);
-            }).reading(days).reconcilingWith(new DraftReconciliation(client, plan, days, reading));
-            if (paysUnreconciled) {
-                settlement.payingUnreconciled();
-            }
+            }).reading(days);
             if (rewrite != null) {
                 report = settlement.rewrite(date, rewrite.equals("bank-file"));
             } else {
@@ -152,15 +188,35 @@ public final class SettleVerb extends Verb {
                 days.forgetBefore(new Books(client), () -> plan.firstUnsettled(date));
             }
         }
-        if (report.warning() != null) {
-            err().println("warning: " + report.warning());
-        }
+        final Map<String, String> tasks = isDry || rewrite != null ? Map.of() : tasks(client, plan, date);
         if (output.isJson()) {
-            out().println(report.json());
+            out().println(report.json(tasks));
         } else {
             report.print(out());
+            tasks.forEach((text, command) -> out().printf("To do: %s%n    %s%n", text, command));
         }
-        return (report.problems() == 0 && !report.holdsChannelsBack()) || rewrite != null ? ExitCode.OK : ExitCode.FAILED;
+        if (report.problems() > 0 && rewrite == null) {
+            return ExitCode.FAILED;
+        }
+        if (!tasks.isEmpty()) {
+            return ExitCode.NEEDS_PERSON;
+        }
+        return report.outcome() == SettleReport.Outcome.WAITS_FOR_NIGHT ? ExitCode.TRY_AGAIN : ExitCode.OK;
+    }
+
+    /** Things that an operator must confirm, each with its command. */
+    private Map<String, String> tasks(final SuanpanClient client, final Plan plan, final LocalDate date) throws IOException {
+        final String command = "suanpan settle --plan " + planFile;
+        final Books books = new Books(client);
+        final Map<String, String> tasks = new LinkedHashMap<>();
+        new Confirmations(books, plan.ledger(), List.of(plan), date.plusDays(1)).unreconciled()
+            .forEach(each -> tasks.put(each.text(plan.money(each.amount())), command + each.options()));
+        new UnpaidItems(books, plan, item -> {
+            if (item.options() != null) {
+                tasks.put("account " + item.account() + " is not paid: " + item.reason(), command + item.options());
+            }
+        }).listHeldBack();
+        return tasks;
     }
 
     private int answer(final SuanpanClient client, final Plan plan) throws IOException {
@@ -187,19 +243,17 @@ public final class SettleVerb extends Verb {
 
     private int status(final Runs runs) {
         final JsonBytes json = new JsonBytes(1_024).startObject().name("runs").startArray();
-        final String columns = "%-10s  %-8s  %10s  %18s  %10s  %8s%s%n";
+        final String columns = "%-10s  %-8s  %10s  %18s  %10s  %8s%n";
         final StringBuilder text = new StringBuilder(
-            String.format(Locale.ROOT, columns, "book date", "state", "payouts", "minor units", "unanswered", "problems", ""));
+            String.format(Locale.ROOT, columns, "book date", "state", "payouts", "minor units", "unanswered", "problems"));
         for (final Run run : runs.all()) {
             final String state = run.state().name().toLowerCase(Locale.ROOT);
             final long open = run.state() == Run.State.SETTLED ? runs.answers(run).open() : 0;
             json.startObject().name("book_date").text(run.bookDate().toString()).name("state").text(state).name("payouts")
                 .plain(run.payouts())
-                .name("total").plain(run.total()).name("unanswered").plain(open).name("problems").plain(run.problems());
-            final LocalDate unreconciled = runs.unreconciledFrom(run);
-            (unreconciled == null ? json : json.name("unreconciled_from").text(unreconciled.toString())).endObject();
+                .name("total").plain(run.total()).name("unanswered").plain(open).name("problems").plain(run.problems()).endObject();
             text.append(String.format(Locale.ROOT, columns, run.bookDate(), state.replace('_', ' '), run.payouts(), run.total(), open,
-                run.problems(), unreconciled == null ? "" : "  paid without the bills from " + unreconciled));
+                run.problems()));
         }
         out().print(output.isJson() ? json.endArray().endObject().newLine() : text);
         out().flush();

@@ -81,6 +81,7 @@ final class NodePayouts implements PayoutSource, PayoutView.Source {
         require(oldest, 0, Set.of(ResultCode.OK));
         final int begin = oldest.rows(0).count() == 0 ? today : oldest.rows(0).transfer(0).bookDate();
         view.writeTerms(page.accountId(), LocalDate.ofEpochDay(page.paydayOf() == 0 ? today : page.paydayOf()));
+        view.writeMoney(page.accountId(), LocalDate.ofEpochDay(today));
         // The oldest row that the node still has can be a payout of an earlier date.
         final int first = begin == 0 || oldest.page(0).truncatedAt() != 0 ? today - MOST_DAYS : begin;
         return view.writeOfAccount(page.accountId(), Math.max(1, Math.max(first, page.fromDate())),
@@ -117,6 +118,16 @@ final class NodePayouts implements PayoutSource, PayoutView.Source {
             throw new Refused(ResultCode.RECALL_NEEDED);
         }
         return IntStream.range(0, page.rows(0).count()).mapToObj(i -> copy(page.rows(0).transfer(i))).toList();
+    }
+
+    @Override
+    public PayoutView.Money money(final long account) {
+        final ResultBatch found = read(null, List.of(Command.of(Operation.LOOKUP_ACCOUNT).id(account).build()));
+        if (!isFound(found, ResultCode.NOT_FOUND)) {
+            return null;
+        }
+        final AccountResultDecoder own = found.account(0);
+        return new PayoutView.Money((int) own.ledger(), own.creditsPosted() - own.debitsPosted() - own.debitsPending(), own.unconfirmed());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.suanpan.backoffice.settle;
 
 import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.settle.calculation.Line;
+import io.suanpan.backoffice.settle.confirm.MerchantRows;
 import io.suanpan.backoffice.settle.plan.Codes;
 import io.suanpan.backoffice.settle.plan.Party;
 import io.suanpan.backoffice.settle.plan.Plan;
@@ -97,7 +98,7 @@ final class HtmlStatement implements MerchantRows.Reader {
     }
 
     @Override
-    public void onRow(final StatementRow row, final OrderName of) throws IOException {
+    public void onRow(final StatementRow row, final OrderName of, final long origin) throws IOException {
         if (settlement.proceeds().counts(row)) {
             onPosting(row, of);
         }
@@ -153,7 +154,7 @@ final class HtmlStatement implements MerchantRows.Reader {
             final long amount = settlement.statement().line(line) - (line == Line.FEES ? settlement.proceeds().returnFees() : 0)
                 + (line == Line.CARRIED_FORWARD ? settlement.statement().withheld : 0);
             if (line == Line.CARRIED_FORWARD && settlement.statement().withheld > 0) {
-                row(say("Withheld: not confirmed, or taken back, by the payment channel", "暂扣：支付渠道未确认或已扣回"),
+                row(say("Withheld: not confirmed by the payment channel, or taken back since", "暂扣：支付渠道未确认或已扣回"),
                     money(-settlement.statement().withheld));
             }
             if (amount != 0) {
@@ -207,7 +208,7 @@ final class HtmlStatement implements MerchantRows.Reader {
             final Map<UUID, OrderName> orders = OrderSteps.orders(books,
                 page.rows().stream().filter(row -> namesOrder(line(row))).toList());
             for (final StatementRow row : page.rows()) {
-                onRow(row, orders.get(row.id()));
+                onRow(row, orders.get(row.id()), 0);
             }
             next = page.next();
         }

@@ -1,8 +1,10 @@
 package io.suanpan.backoffice.settle;
 
 import io.suanpan.backoffice.settle.calculation.Calculation;
-import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.calculation.Cycle;
+import io.suanpan.backoffice.settle.confirm.Confirmer;
+import io.suanpan.backoffice.settle.confirm.Gains;
+import io.suanpan.backoffice.settle.confirm.MerchantRows;
 import io.suanpan.backoffice.settle.plan.AccountKinds;
 import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.Plan;
@@ -10,6 +12,7 @@ import io.suanpan.backoffice.settle.plan.Sepa;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Breakdown;
 import io.suanpan.backoffice.settle.stored.PastBalances;
+import io.suanpan.backoffice.settle.stored.Payees;
 import io.suanpan.backoffice.settle.stored.Payout;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.PayoutRecord;
@@ -27,6 +30,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,12 +44,11 @@ import java.util.stream.IntStream;
  * merchant that fails in one step skips the others. One worker.
  */
 final class MerchantChunk {
-    static final int MERCHANTS = 512;
 
     /** Declines that concern one merchant. They use up its payout's id, so every process sees the same, and the next run pays. */
     private static final Set<Reason> OF_MERCHANT = EnumSet.of(Reason.DEBIT_ACCOUNT_FROZEN, Reason.CREDIT_ACCOUNT_FROZEN,
         Reason.DEBIT_ACCOUNT_CLOSED, Reason.CREDIT_ACCOUNT_CLOSED, Reason.EXCEEDS_CREDITS, Reason.EXCEEDS_DEBITS,
-        Reason.EXCEEDS_VELOCITY_AMOUNT, Reason.EXCEEDS_VELOCITY_COUNT, Reason.ALREADY_REVERSED);
+        Reason.EXCEEDS_VELOCITY_AMOUNT, Reason.EXCEEDS_VELOCITY_COUNT, Reason.ALREADY_REVERSED, Reason.EXCEEDS_UNCONFIRMED);
     private static final List<Step> RECORDS = List.of(Step.PAYOUT, Step.RELEASE, Step.KEEP);
 
     /** Kind of pass over the merchants. */
@@ -68,6 +71,7 @@ final class MerchantChunk {
     private final boolean isBooking;
     private final ProceedsReader postings;
     private final ReserveReader reserves;
+    private final Confirmer confirmer;
 
     /**
      * Prepares the steps.
@@ -83,6 +87,7 @@ final class MerchantChunk {
         isBooking = mode == Mode.FIRST || mode == Mode.AGAIN;
         postings = new ProceedsReader(local, schedule, kinds);
         reserves = new ReserveReader(local, schedule, kinds);
+        confirmer = new Confirmer(books, schedule.rules, !isBooking);
     }
 
     /**
@@ -92,13 +97,20 @@ final class MerchantChunk {
      */
     List<MerchantSettlement> settle(final List<Merchant> merchants, final MerchantRows recent, final int number) throws IOException {
         final Worklist due = selectDue(merchants);
-        final Worklist withProceeds = postings.read(due, recent, number);
-        final Worklist withReserves = reserves.read(checkEarlierPayouts(withProceeds));
-        final Worklist withClaims = withReserves.each(settlement -> !schedule.heldChannels.isEmpty(), this::withHeldChannels);
-        final Worklist calculated = calculate(withClaims);
+        final Map<Long, Gains> gains = new HashMap<>();
+        due.active(_ -> true).forEach(settlement -> gains.put(settlement.merchant().account(), confirmer.begin(settlement.merchant().account(),
+            settlement.merchant().terms().cycle().cutoff(schedule.date, plan.calendar()), plan.start())));
+        final Worklist withProceeds = postings.read(due, recent, number, account -> {
+            final Gains own = gains.get(account);
+            return (row, _, origin) -> confirmer.onRecent(own, row, origin);
+        });
+        gains.replaceAll((_, own) -> confirmer.endRecent(own, recent, mode == Mode.AGAIN));
+        final Worklist withReserves = reserves
+            .read(withProceeds.each(settlement -> !settlement.isBooked(), new EarlierPayouts(books, schedule)::check));
+        final Worklist calculated = calculate(withReserves.together(this::needsConfirmation, some -> confirm(some, gains)));
         final Worklist booked = isBooking ? book(calculated) : calculated.each(MerchantChunk::isBookable, MerchantSettlement::booked);
         final Worklist settled = booked.each(MerchantSettlement::isBooked,
-            settlement -> settlement.with(new MerchantStatement(settlement, schedule)));
+            this::withStatement);
         if (isBooking) {
             noteFailures(settled);
             noteBreakdowns(settled.active(MerchantSettlement::isListed));
@@ -109,8 +121,7 @@ final class MerchantChunk {
     /** Activates the merchants that this run has booked already, that have a payday, or whose last payday has failed. */
     private Worklist selectDue(final List<Merchant> merchants) {
         final boolean mayHaveRecords = mode != Mode.FIRST && schedule.untilNs != Long.MAX_VALUE;
-        final Worklist listed = new Worklist(merchants.stream()
-            .map(merchant -> MerchantSettlement.of(merchant, schedule.unclear.getOrDefault(merchant.account(), List.of()))).toList());
+        final Worklist listed = new Worklist(merchants.stream().map(MerchantSettlement::of).toList());
         return listed.unfailed(settlement -> mayHaveRecords, this::readRecords)
             .unfailed(settlement -> mode != Mode.REWRITE && !settlement.isBooked(),
                 some -> Worklist.zip(some, areOverdue(some), this::withPayday));
@@ -136,7 +147,7 @@ final class MerchantChunk {
         if (cutoff == null) {
             return settlement;
         }
-        final String obstacle = settlement.claims().unclearPayouts().stream().filter(Payout::holdsBackMerchant)
+        final String obstacle = schedule.unclear.getOrDefault(settlement.merchant().account(), List.of()).stream().filter(Payout::holdsBackMerchant)
             .reduce((older, newer) -> newer).map(payout -> "payout " + payout.number + ": " + payout.problem()).orElse(null);
         return settlement.with(Proceeds.upTo(schedule, settlement.merchant().account(), cutoff, isOverdue))
             .failed(UnpaidReason.UNCLEAR_PAYOUT, obstacle);
@@ -178,28 +189,49 @@ final class MerchantChunk {
         return active.booked(record, release, keep);
     }
 
-    private Worklist checkEarlierPayouts(final Worklist merchants) {
-        return merchants.each(settlement -> !settlement.isBooked(), new EarlierPayouts(books, schedule, isBooking)::check);
+    /** An account without the flag must get it before a reserve is released to it. */
+    private boolean needsConfirmation(final MerchantSettlement settlement) {
+        return mode != Mode.REWRITE && (confirmer.concerns(settlement.account()) || settlement.reserve().balance() > 0);
     }
 
-    private MerchantSettlement withHeldChannels(final MerchantSettlement settlement) {
-        final List<Claim> claims = schedule.heldChannels.claims(local, settlement.merchant().account());
-        if (claims != null) {
-            return settlement.with(new MerchantSettlement.OpenClaims(settlement.claims().unclearPayouts(), claims));
-        }
-        return settlement.isBooked() ? settlement
-            : settlement.failed(UnpaidReason.BAD_ACCOUNT,
-                "the node lacks postings that may come from a withheld channel. Rebuild the history");
+    /** Confirms the money that is due, and reads what is then available, whichever process has confirmed it. */
+    private List<MerchantSettlement> confirm(final List<MerchantSettlement> of, final Map<Long, Gains> gains) {
+        final List<MerchantSettlement> confirmed = Worklist.zip(of,
+            confirmer.confirm(of.stream().map(MerchantSettlement::account).toList(),
+                of.stream().map(settlement -> gains.get(settlement.merchant().account())).toList()),
+            (settlement, result) -> settlement.with(result).failed(UnpaidReason.BAD_ACCOUNT, settlement.isBooked() ? null : result.problem()));
+        return Worklist.zip(confirmed, books.accounts(of.stream().mapToLong(settlement -> settlement.merchant().account()).toArray()),
+            MerchantSettlement::with);
     }
 
-    /** Calculates the amounts, and checks them against the control totals. It first removes credit limits of earlier terms. */
+    /** Only the process that has calculated the amounts has seen what was available. */
+    private MerchantSettlement withStatement(final MerchantSettlement settlement) {
+        final Calculation figures = settlement.figures();
+        final boolean isStored = settlement.amounts().lacking() < 0 && figures.due() + figures.released() - figures.kept() > figures.payout();
+        return settlement.with(new MerchantStatement(settlement,
+            isStored ? Breakdown.read(books, plan.controlAccount(), new PayoutNumber(schedule.date, settlement.merchant().account(), false)) : null,
+            schedule.date));
+    }
+
+    /** Calculates the amounts, and checks balances and bank accounts. It first removes credit limits of earlier terms. */
     private Worklist calculate(final Worklist merchants) {
         if (isBooking) { // the next record no longer says that settlement has set the limit
             books.require("a set_limit", merchants.active(settlement -> !settlement.isBooked() && settlement.hasStaleLimit()).stream()
                 .map(settlement -> Command.setLimit(settlement.merchant().account(), 0)).toList());
         }
-        return merchants.each(settlement -> !settlement.isBooked(), settlement -> settlement.calculated(schedule, largestPayout()))
-            .together(settlement -> !settlement.isBooked() && settlement.proceeds().hasBalance(), this::checkControlTotals);
+        return merchants.each(settlement -> !settlement.isBooked(), settlement -> settlement.calculated(largestPayout(), !isBooking))
+            .together(settlement -> !settlement.isBooked() && settlement.proceeds().hasBalance(), this::checkControlTotals)
+            .together(settlement -> !settlement.isBooked() && settlement.payout() > 0, this::checkPayees);
+    }
+
+    private List<MerchantSettlement> checkPayees(final List<MerchantSettlement> of) {
+        return Worklist.zip(of, Payees.read(books, of.stream().map(MerchantSettlement::merchant).toList()), (settlement, status) -> {
+            if (status == Payees.Status.CONFIRMED || (status == Payees.Status.UNKNOWN && !settlement.hasNewBankAccount())) {
+                return settlement;
+            }
+            final UnpaidReason cause = status == Payees.Status.CLOSED ? UnpaidReason.CLOSED_BANK_ACCOUNT : UnpaidReason.NEW_BANK_ACCOUNT;
+            return settlement.failed(cause, plan.money(settlement.payout()) + " wait, because " + cause.meaning);
+        });
     }
 
     private long largestPayout() {
@@ -207,7 +239,7 @@ final class MerchantChunk {
     }
 
     private List<MerchantSettlement> checkControlTotals(final List<MerchantSettlement> of) {
-        final List<Account> accounts = local.accounts(of.stream().mapToLong(settlement -> settlement.merchant().account()).toArray());
+        final List<Account> accounts = of.stream().map(MerchantSettlement::account).toList();
         final Iterator<Statement.Page> later = local.pages(IntStream.range(0, of.size())
             .filter(i -> !of.get(i).proceeds().endsAt(accounts.get(i)))
             .mapToObj(i -> PastBalances.request(accounts.get(i).id(), of.get(i).proceeds().untilNs())).toList()).iterator();
@@ -221,23 +253,16 @@ final class MerchantChunk {
         return checked;
     }
 
-    /** Null as balances at the beginning of the run = they are not known, so no payout is explained. */
+    /** Compares the rows that were read with the balances at the beginning of the run. Null = those are not known. */
     private MerchantSettlement checkControlTotal(final MerchantSettlement settlement, final PastBalances begun) {
         final Proceeds proceeds = settlement.proceeds();
         final long unexplained = begun == null ? settlement.payout()
-            : controlTotal(settlement, begun).unexplained(settlement.allClaims(schedule), proceeds.cutoff());
+            : begun.balance() - proceeds.balance();
         if (unexplained == 0) {
             return settlement;
         }
         return settlement.with(new MerchantSettlement.Failure(UnpaidReason.BAD_ACCOUNT,
             "its control total is off by " + plan.money(unexplained) + proceeds.advice(), true));
-    }
-
-    private MerchantTotal controlTotal(final MerchantSettlement settlement, final PastBalances begun) {
-        final Calculation figures = settlement.figures();
-        return new MerchantTotal(begun.balance(), settlement.proceeds().balance(), settlement.amounts().held(),
-            settlement.proceeds().notDue(), figures.kept() - figures.released(), figures.payout(), settlement.merchant().terms().minimum(),
-            largestPayout());
     }
 
     private static boolean isBookable(final MerchantSettlement settlement) {
@@ -256,9 +281,9 @@ final class MerchantChunk {
 
     /** An answer shows all amounts only for a plain payout that the ledger took unchanged. The other records are read back. */
     private List<MerchantSettlement> bookPayouts(final List<MerchantSettlement> of) {
-        final List<Outcome> outcomes = books.send(of.stream().map(settlement -> settlement.commands(plan, schedule.date)).toList());
+        final List<Outcome> outcomes = books.sendChains(of.stream().map(settlement -> settlement.commands(plan, schedule.date)).toList());
         final Worklist answered = new Worklist(Worklist.zip(of, outcomes, (settlement, outcome) -> {
-            final boolean isUnchanged = outcome.reason() == Reason.OK && !settlement.movesReserve()
+            final boolean isUnchanged = outcome.reason() == Reason.OK && settlement.isPlain()
                 && outcome.amount() == settlement.payout();
             return isUnchanged ? settlement.booked() : settlement;
         }));
@@ -284,6 +309,8 @@ final class MerchantChunk {
 
     private void noteFailures(final Worklist settled) {
         final Map<Long, UnpaidReason> causes = new LinkedHashMap<>();
+        settled.active(settlement -> settlement.waitsSince() != null)
+            .forEach(settlement -> causes.put(settlement.merchant().account(), UnpaidReason.WAITING));
         settled.all().stream().filter(settlement -> settlement.failure() != null && settlement.merchant().account() != 0)
             .forEach(settlement -> causes.put(settlement.merchant().account(), settlement.failure().cause()));
         UnpaidReason.write(books, plan, schedule.runs, schedule.date, causes);

@@ -2,37 +2,36 @@ package io.suanpan.backoffice.settle;
 
 import io.suanpan.backoffice.settle.calculation.Calculation;
 import io.suanpan.backoffice.settle.calculation.Claim;
+import io.suanpan.backoffice.settle.confirm.Confirmer;
 import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.backoffice.settle.stored.Payout;
+import io.suanpan.backoffice.settle.stored.NoteAccount;
+import io.suanpan.backoffice.settle.stored.OwnCredits;
 import io.suanpan.backoffice.settle.stored.PayoutRecord;
 import io.suanpan.backoffice.settle.stored.Step;
 import io.suanpan.backoffice.settle.stored.UnpaidReason;
 import io.suanpan.client.Account;
-import io.suanpan.client.Chain;
 import io.suanpan.client.Command;
 import io.suanpan.client.Flag;
-import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
-import io.suanpan.client.Request;
 import io.suanpan.client.Transfer;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.UUID;
 
 /**
  * Settlement of one merchant in one run. Each step of a {@link MerchantChunk} returns a copy with one more part. A part is null until then.
  *
  * @param proceeds   null = the merchant has no payday in this run. Only {@link ProceedsReader} changes it
- * @param account   null if no step needs it
+ * @param account   as it was last read
+ * @param confirmed result of its confirmation
  * @param failure   reason why the merchant is not settled; null = there is none
  * @param statement only if the payout is booked
  */
-record MerchantSettlement(Merchant merchant, Proceeds proceeds, Account account, Reserve reserve, OpenClaims claims, Amounts amounts,
-    Failure failure,
-    MerchantStatement statement) {
+record MerchantSettlement(Merchant merchant, Proceeds proceeds, Account account, Reserve reserve, Confirmer.Result confirmed, Amounts amounts,
+    Failure failure, MerchantStatement statement) {
 
     /**
      * Rolling reserve of a merchant.
@@ -53,20 +52,13 @@ record MerchantSettlement(Merchant merchant, Proceeds proceeds, Account account,
     }
 
     /**
-     * Reasons to withhold money, other than the breaks of the bills.
-     *
-     * @param unclearPayouts earlier payouts that need an operator
-     * @param ofHeldChannels claims for the money of {@link HeldChannels}
-     */
-    record OpenClaims(List<Payout> unclearPayouts, List<Claim> ofHeldChannels) {}
-
-    /**
      * Amounts of the settlement.
      *
-     * @param held money that the account's holds reserve; 0 if another process has calculated the amounts
+     * @param held    money that the account's holds reserve; 0 if another process has calculated the amounts
+     * @param lacking money that is due and not available; -1 if another process has calculated the amounts
      */
-    record Amounts(Calculation figures, long held, Booking booking) {
-        static final Amounts NONE = new Amounts(new Calculation(0, 0, 0, 0), 0, null);
+    record Amounts(Calculation figures, long held, long lacking, Booking booking) {
+        static final Amounts NONE = new Amounts(new Calculation(0, 0, 0, 0), 0, -1, null);
     }
 
     /**
@@ -87,38 +79,37 @@ record MerchantSettlement(Merchant merchant, Proceeds proceeds, Account account,
     record Failure(UnpaidReason cause, String text, boolean isUnexplained) {}
 
     /** Begins the settlement of a row of the list. */
-    static MerchantSettlement of(final Merchant merchant, final List<Payout> unclearPayouts) {
-        return new MerchantSettlement(merchant, null, null, Reserve.NONE, new OpenClaims(unclearPayouts, List.of()), Amounts.NONE, null,
-            null)
+    static MerchantSettlement of(final Merchant merchant) {
+        return new MerchantSettlement(merchant, null, null, Reserve.NONE, Confirmer.Result.NONE, Amounts.NONE, null, null)
             .failed(UnpaidReason.BAD_ROW, merchant.fault());
     }
 
     MerchantSettlement with(final Proceeds value) {
-        return new MerchantSettlement(merchant, value, account, reserve, claims, amounts, failure, statement);
+        return new MerchantSettlement(merchant, value, account, reserve, confirmed, amounts, failure, statement);
     }
 
     MerchantSettlement with(final Account value) {
-        return new MerchantSettlement(merchant, proceeds, value, reserve, claims, amounts, failure, statement);
+        return new MerchantSettlement(merchant, proceeds, value, reserve, confirmed, amounts, failure, statement);
     }
 
     MerchantSettlement with(final Reserve value) {
-        return new MerchantSettlement(merchant, proceeds, account, value, claims, amounts, failure, statement);
+        return new MerchantSettlement(merchant, proceeds, account, value, confirmed, amounts, failure, statement);
     }
 
-    MerchantSettlement with(final OpenClaims value) {
+    MerchantSettlement with(final Confirmer.Result value) {
         return new MerchantSettlement(merchant, proceeds, account, reserve, value, amounts, failure, statement);
     }
 
     MerchantSettlement with(final Amounts value) {
-        return new MerchantSettlement(merchant, proceeds, account, reserve, claims, value, failure, statement);
+        return new MerchantSettlement(merchant, proceeds, account, reserve, confirmed, value, failure, statement);
     }
 
     MerchantSettlement with(final Failure value) {
-        return new MerchantSettlement(merchant, proceeds, account, reserve, claims, amounts, value, statement);
+        return new MerchantSettlement(merchant, proceeds, account, reserve, confirmed, amounts, value, statement);
     }
 
     MerchantSettlement with(final MerchantStatement value) {
-        return new MerchantSettlement(merchant, proceeds, account, reserve, claims, amounts, failure, value);
+        return new MerchantSettlement(merchant, proceeds, account, reserve, confirmed, amounts, failure, value);
     }
 
     /** The settlement with a failure, or unchanged if the text is null. */
@@ -126,15 +117,17 @@ record MerchantSettlement(Merchant merchant, Proceeds proceeds, Account account,
         return text == null ? this : with(new Failure(cause, text, false));
     }
 
-    /** The settlement with the amounts of a calculation, which is not booked yet. */
-    MerchantSettlement calculated(final Schedule schedule, final long most) {
-        final Calculation.Sums sums = proceeds.sums(account, reserve.balance(), reserve.due());
-        return with(new Amounts(Calculation.of(sums, merchant.terms(), allClaims(schedule), most), proceeds.held(account), null));
+    /** The settlement with the amounts of a calculation, which is not booked yet. In a dry run, the account lacks its confirmation. */
+    MerchantSettlement calculated(final long most, final boolean isDry) {
+        final long available = Books.free(account) - account.unconfirmed() - (isDry ? confirmed.change() : 0);
+        final Calculation.Sums sums = proceeds.sums(account, available, reserve.balance(), reserve.due());
+        final Calculation figures = Calculation.of(sums, merchant.terms(), most);
+        return with(new Amounts(figures, proceeds.held(account), Math.max(0, figures.due() - sums.available()), null));
     }
 
     /** The settlement after the ledger has booked its amounts unchanged. */
     MerchantSettlement booked() {
-        return with(new Amounts(figures(), amounts.held, Booking.OPEN));
+        return with(new Amounts(figures(), amounts.held, amounts.lacking, Booking.OPEN));
     }
 
     /** The settlement with the amounts of the ledger's records, whichever process has made them. */
@@ -142,7 +135,7 @@ record MerchantSettlement(Merchant merchant, Proceeds proceeds, Account account,
         final PayoutRecord data = PayoutRecord.of(record);
         final Booking booking = new Booking(record.kind().equals("hold") && !record.isOpen(),
             data.hasPayee() && data.payee() != merchant.party().fingerprint());
-        return with(new Amounts(new Calculation(data.due(), amount(release), amount(keep), record.amount()), amounts.held, booking));
+        return with(new Amounts(new Calculation(data.due(), amount(release), amount(keep), record.amount()), amounts.held, amounts.lacking, booking));
     }
 
     /** Returns true if the merchant has a payday, and no step has failed. */
@@ -162,13 +155,9 @@ record MerchantSettlement(Merchant merchant, Proceeds proceeds, Account account,
         return figures().payout();
     }
 
-    List<Claim> allClaims(final Schedule schedule) {
-        final List<Claim> listed = schedule.claims(merchant.account());
-        if (claims.ofHeldChannels.isEmpty() && claims.unclearPayouts.isEmpty()) {
-            return listed;
-        }
-        return Stream.concat(Stream.concat(listed.stream(), claims.ofHeldChannels.stream()),
-            claims.unclearPayouts.stream().flatMap(payout -> payout.claims().stream()).distinct()).toList();
+    /** Oldest book date whose money waits for its source, or null. The next run then tries again, even without a payday. */
+    LocalDate waitsSince() {
+        return confirmed.waiting().stream().filter(claim -> claim.cause().isOfSource()).map(Claim::since).min(LocalDate::compareTo).orElse(null);
     }
 
     /** Returns true if a statement would show anything. */
@@ -209,7 +198,7 @@ record MerchantSettlement(Merchant merchant, Proceeds proceeds, Account account,
 
     /** Returns true if earlier terms have left a credit limit. After release 0.3, only a limit equal to the reserve shows that. */
     boolean hasStaleLimit() {
-        return !merchant.terms().setsLimit() && account != null && account.creditLimit() != 0 && (hasSetLimit()
+        return !merchant.terms().setsLimit() && account.creditLimit() != 0 && (hasSetLimit()
             || (proceeds.hasPrevious() && !proceeds.previousRecord().hasPayee() && account.creditLimit() == reserve.balance()));
     }
 
@@ -219,32 +208,46 @@ record MerchantSettlement(Merchant merchant, Proceeds proceeds, Account account,
         return payout() > 0 && last.hasPayee() && last.payee() != merchant.party().fingerprint();
     }
 
-    boolean movesReserve() {
+    private boolean movesReserve() {
         return figures().released() > 0 || figures().kept() > 0;
     }
 
     /**
-     * Commands that book the amounts, all or none. Each takes at most what its account has at that moment, whatever its credit limit: a
-     * refund that comes first makes the payout smaller.
+     * Commands that book the amounts, all or none. Each debit of the merchant takes at most what is available at that moment, whatever its
+     * credit limit: a refund that comes first makes the payout smaller. Only the reserve of sales that wait, and a payout that the bank has
+     * made before a restore, can need unconfirmed money.
      */
-    Request<Outcome> commands(final Plan plan, final LocalDate date) {
+    List<Command> commands(final Plan plan, final LocalDate date) {
         final long id = merchant.account();
         final Command record = payout() > 0 ? move(Command.hold(), id, plan.bankAccount(), payout())
             : Command.transfer().debitAccountId(plan.controlAccount()).creditAccountId(id).amount(0);
         recordData(plan).writeTo(record).id(Step.PAYOUT.id(date, id)).ledger(plan.ledger()).code(plan.codes().payout());
-        if (!movesReserve()) {
-            return record;
+        final List<Command> debits = new ArrayList<>();
+        if (figures().kept() > 0) {
+            debits.add(move(Command.transfer(), id, merchant.reserveAccount(), figures().kept()).id(Step.KEEP.id(date, id))
+                .ledger(plan.ledger()).code(plan.codes().reserve()));
         }
+        debits.add(record);
         final List<Command> chain = new ArrayList<>();
         if (figures().released() > 0) {
-            chain.add(move(Command.transfer(), merchant.reserveAccount(), id, figures().released()).id(Step.RELEASE.id(date, id)));
+            final UUID release = Step.RELEASE.id(date, id);
+            chain.add(Command.transfer().id(release).debitAccountId(merchant.reserveAccount()).creditAccountId(id)
+                .amount(figures().released()).ledger(plan.ledger()).code(plan.codes().reserve()));
+            chain.add(OwnCredits.confirm(account, release, merchant.reserveAccount(), figures().released()));
         }
-        if (figures().kept() > 0) {
-            chain.add(move(Command.transfer(), id, merchant.reserveAccount(), figures().kept()).id(Step.KEEP.id(date, id)));
-        }
-        chain.forEach(command -> command.ledger(plan.ledger()).code(plan.codes().reserve()));
-        chain.add(record);
-        return Chain.of(chain);
+        chain.addAll(OwnCredits.lend(account, Step.PAYOUT.id(date, id), NoteAccount.account(plan.ledger()), loan(), debits));
+        return chain;
+    }
+
+    /** Returns true if the answer to its {@link #commands} has the amount of the payout. */
+    boolean isPlain() {
+        return !movesReserve() && loan() == 0;
+    }
+
+    private long loan() {
+        final long taken = figures().kept() + payout();
+        final long available = Books.free(account) - account.unconfirmed() + figures().released();
+        return taken == 0 ? 0 : Math.clamp(taken - available, 0, account.unconfirmed());
     }
 
     private PayoutRecord recordData(final Plan plan) {

@@ -1,33 +1,29 @@
 package io.suanpan.backoffice.settle;
 
-import io.suanpan.backoffice.settle.calculation.Calculation;
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.calculation.Line;
+import io.suanpan.backoffice.settle.stored.Breakdown;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Figures of one merchant's statement, once its payout is booked. Immutable. */
 final class MerchantStatement {
-    /** Part of the money carried forward that is withheld. */
+    /** Part of the money carried forward that is not available. */
     final long withheld;
-    /** Claims for which it is withheld. */
+    /** Reasons for that. */
     final List<Claim> claims;
 
     private final long[] lines;
 
-    MerchantStatement(final MerchantSettlement settlement, final Schedule schedule) {
-        final Calculation figures = settlement.figures();
-        final long laterDebits = settlement.proceeds().laterDebits();
-        final List<Claim> all = settlement.allClaims(schedule);
-        lines = settlement.proceeds().statementLines(figures, settlement.amounts().held());
-        if (all.isEmpty()) {
-            withheld = 0;
-            claims = List.of();
-        } else {
-            final LocalDate cutoff = settlement.merchant().terms().cycle().cutoff(schedule.date, schedule.plan.calendar());
-            withheld = Math.max(0, Math.min(-line(Line.CARRIED_FORWARD), Calculation.withheld(all, cutoff, laterDebits)));
-            claims = all.stream().filter(claim -> withheld > 0 && claim.reduces(cutoff) && (claim.isOpen() || laterDebits > 0)).toList();
-        }
+    /** Null as stored figures = the ledger has none yet. */
+    MerchantStatement(final MerchantSettlement settlement, final Breakdown stored, final LocalDate date) {
+        lines = settlement.proceeds().statementLines(settlement.figures(), settlement.amounts().held());
+        final List<Claim> waiting = settlement.confirmed().waiting();
+        final long lacking = settlement.amounts().lacking() < 0 ? Claim.sum(waiting) : settlement.amounts().lacking();
+        withheld = stored != null ? stored.withheld() : Math.clamp(-line(Line.CARRIED_FORWARD), 0, lacking);
+        final Claim rest = Claim.ofDates(settlement.merchant().account(), withheld - Claim.sum(waiting), Claim.Cause.LATER_DEBIT, 0, date, date);
+        claims = Stream.concat(waiting.stream(), Stream.of(rest)).filter(claim -> withheld > 0 && claim.amount() > 0).toList();
     }
 
     long line(final Line line) {

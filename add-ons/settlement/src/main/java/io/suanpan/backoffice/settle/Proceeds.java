@@ -2,8 +2,8 @@ package io.suanpan.backoffice.settle;
 
 import io.suanpan.backoffice.settle.calculation.Calculation;
 import io.suanpan.backoffice.settle.calculation.Line;
+import io.suanpan.backoffice.settle.confirm.MerchantRows;
 import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.backoffice.settle.stored.ManualReturns;
 import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.backoffice.settle.stored.PayoutRecord;
 import io.suanpan.backoffice.settle.stored.Step;
@@ -11,7 +11,6 @@ import io.suanpan.client.Account;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import io.suanpan.client.Transfer;
-import io.suanpan.engine.keys.Bounds;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,8 +20,9 @@ import java.util.List;
  * Proceeds of one merchant: the sums of its postings since its last settlement. It reads the postings newest first, and keeps only a few of
  * them.
  *
- * <p>The amount that is due follows from the account's balance, less the proceeds that are not due yet. So money that was paid is never due
- * again, and money that was not paid always is. The last {@link PayoutRecord} only says where this statement begins.
+ * <p>They make the lines of its statement, and the base of its reserve. The amount that is due follows from the account's balance, less the
+ * proceeds that are not due yet. So money that was paid is never due again, and money that was not paid always is. The last
+ * {@link PayoutRecord} only says where this statement begins.
  */
 final class Proceeds {
     /** Rows of the first page, and of a first page that has no earliest time. */
@@ -37,8 +37,6 @@ final class Proceeds {
     /** True if the run before has failed to pay the merchant. */
     final boolean isOverdue;
 
-    /** Transfers from the bank account that can be returns of payouts, and their reversals. */
-    final List<StatementRow> fromBank = new ArrayList<>();
     /** Book dates of the payouts whose money has come back. */
     final List<LocalDate> cameBack = new ArrayList<>();
     /** True if the plan's start has ended the reading before any record. */
@@ -53,6 +51,7 @@ final class Proceeds {
     /** Payments that are due, before their failures and reversals. Like refunds, those do not lower the reserve. */
     private long sales;
     private long notDue;
+    /** Amount by which postings that a restore has brought back, and that came after the run, have lowered the available balance. */
     private long laterDebits;
     private boolean hasPostings;
     private StatementRow newest;
@@ -195,11 +194,6 @@ final class Proceeds {
         return newest != null || pastBalances != null;
     }
 
-    /** Whether the rows so far do not show the free money: there are none, or a hold may have expired since. */
-    boolean needsAccount() {
-        return newest == null || newest.debitsPending() != 0;
-    }
-
     /** Whether the merchant has anything to read in a statement. */
     boolean hasPostings() {
         return hasPostings;
@@ -208,10 +202,6 @@ final class Proceeds {
     /** Data of the last settlement; {@link PayoutRecord#NONE} if none was found. */
     PayoutRecord previousRecord() {
         return previousRecord;
-    }
-
-    LocalDate cutoff() {
-        return cutoff;
     }
 
     StatementRow firstDue() {
@@ -272,10 +262,6 @@ final class Proceeds {
         return notDue;
     }
 
-    long laterDebits() {
-        return laterDebits;
-    }
-
     /** Posted balance when the run began, as far as the rows show it. */
     long balance() {
         if (newest == null) {
@@ -295,11 +281,11 @@ final class Proceeds {
     }
 
     /** Input of the calculation. The account is as for {@link #held}. */
-    Calculation.Sums sums(final Account now, final long reserve, final long reserveDue) {
+    Calculation.Sums sums(final Account now, final long available, final long reserve, final long reserveDue) {
         final long free = balance() - held(now);
         // Money that no row explains can be that of forgotten sales, so it keeps a reserve.
         final long forgotten = forgottenNs == 0 ? 0 : Math.max(0, free - notDue - Arrays.stream(lines).sum());
-        return new Calculation.Sums(cutoff, free, sales + forgotten, notDue, laterDebits, reserve, reserveDue);
+        return new Calculation.Sums(free, Math.min(free, available + laterDebits), sales + forgotten, notDue, reserve, reserveDue);
     }
 
     /**
@@ -389,10 +375,11 @@ final class Proceeds {
 
     private void onPosting(final StatementRow row) {
         final LocalDate date = row.bookDate() == null ? LocalDate.EPOCH : row.bookDate();
+        if (date.isAfter(schedule.date) && schedule.isLost() && row.timestampNs() < schedule.runs.restoredNs() && !isPaidByHand(row)) {
+            laterDebits += Math.max(0, row.unconfirmedChange() - change(row));
+        }
         if (cutoff == null ? row.timestampNs() >= cursorNs : date.isAfter(cutoff)) {
             notDue += isPaidByHand(row) ? 0 : change(row);
-            final Line line = schedule.plan.codes().line(row, change(row)); // an operator can book a chargeback with any code
-            laterDebits += line != Line.FEES && !isPaidByHand(row) ? Math.max(0, -change(row)) : 0;
             cursorNs = Math.min(cursorNs, row.timestampNs());
         } else if (previous == null && date.isBefore(schedule.plan.start())) {
             isDone = true;
@@ -401,9 +388,6 @@ final class Proceeds {
             final Line line = schedule.plan.codes().line(row, change(row));
             add(line, change(row));
             sales += line == Line.PAYMENTS ? Math.max(0, change(row)) : 0;
-            if (ManualReturns.mayConcern(row, schedule.plan.bankAccount(), account) && fromBank.size() < Books.ROWS - Bounds.MOST_FRAMES) {
-                fromBank.add(row);
-            }
             hasPostings = true;
             firstDue = row;
             lastDue = lastDue == null ? row : lastDue;

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.settle;
 
+import io.suanpan.backoffice.settle.confirm.MerchantRows;
 import io.suanpan.backoffice.settle.plan.AccountKinds;
 import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.stored.Books;
@@ -10,10 +11,11 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Step of a {@link MerchantChunk}: reads the merchants' postings into their {@link Proceeds}, and their accounts where needed. One worker.
+ * Step of a {@link MerchantChunk}: reads the merchants' postings into their {@link Proceeds}, and their accounts. One worker.
  */
 final class ProceedsReader {
     private final Books books;
@@ -26,21 +28,31 @@ final class ProceedsReader {
         this.kinds = kinds;
     }
 
-    /** Reads the recent postings from the bulk read, and the older ones from the accounts' statements. */
-    Worklist read(final Worklist due, final MerchantRows recent, final int chunk) throws IOException {
-        final Worklist begun = readRecent(due, recent, chunk)
+    /**
+     * Reads the recent postings from the bulk read, and the older ones from the accounts' statements.
+     *
+     * @param others further readers of the recent postings, by account
+     */
+    Worklist read(final Worklist due, final MerchantRows recent, final int chunk, final Function<Long, MerchantRows.Reader> others)
+        throws IOException {
+        final Worklist begun = readRecent(due, recent, chunk, others)
             .together(settlement -> !settlement.proceeds().hasBalance(), some -> readPages(some, Proceeds.FIRST_ROWS))
-            .together(settlement -> settlement.proceeds().needsAccount() || settlement.merchant().terms().setsLimit(), this::readAccounts);
+            .together(settlement -> true, this::readAccounts);
         return readOlder(begun)
             .together(settlement -> settlement.proceeds().needsPastBalances() && !settlement.isBooked(), this::readPastBalances)
-            .together(this::lacksAccount, this::readAccounts)
-            .each(settlement -> settlement.account() != null && !settlement.isBooked(), this::checkCode);
+            .each(settlement -> !settlement.isBooked(), this::checkCode);
     }
 
-    private static Worklist readRecent(final Worklist due, final MerchantRows recent, final int chunk) throws IOException {
+    private static Worklist readRecent(final Worklist due, final MerchantRows recent, final int chunk,
+        final Function<Long, MerchantRows.Reader> others) throws IOException {
         final Map<Long, MerchantRows.Reader> readers = new HashMap<>();
-        due.active(settlement -> true)
-            .forEach(settlement -> readers.put(settlement.merchant().account(), (row, order) -> settlement.proceeds().onRecent(row)));
+        for (final MerchantSettlement settlement : due.active(_ -> true)) {
+            final MerchantRows.Reader other = others.apply(settlement.merchant().account());
+            readers.put(settlement.merchant().account(), (row, order, origin) -> {
+                settlement.proceeds().onRecent(row);
+                other.onRow(row, order, origin);
+            });
+        }
         recent.read(chunk, true, readers);
         return due.each(settlement -> true, settlement -> {
             settlement.proceeds().endRecent(recent.sinceNs(settlement.merchant().account()));
@@ -77,13 +89,6 @@ final class ProceedsReader {
         final Proceeds proceeds = settlement.proceeds();
         return proceeds.problem() == null ? settlement
             : settlement.with(new MerchantSettlement.Failure(UnpaidReason.BAD_ACCOUNT, proceeds.problem(), proceeds.isUnexplained()));
-    }
-
-    /** A record that names its payee shows that an earlier run has checked the account's code. */
-    private boolean lacksAccount(final MerchantSettlement settlement) {
-        return settlement.account() == null
-            && (!settlement.proceeds().previousRecord().hasPayee() || settlement.hasSetLimit()
-                || !schedule.plan.kinds().merchants().isEmpty());
     }
 
     private List<MerchantSettlement> readAccounts(final List<MerchantSettlement> of) {

@@ -8,6 +8,7 @@ import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Step;
 import io.suanpan.backoffice.settle.stored.UnpaidReason;
 import io.suanpan.client.Account;
+import io.suanpan.client.Flag;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import java.util.List;
@@ -43,6 +44,10 @@ final class ReserveReader {
         if (reserve == null || reserve.ledger() != schedule.plan.ledger()) {
             return settlement.isBooked() ? settlement : settlement.failed(UnpaidReason.BAD_ACCOUNT,
                 "reserve_account " + settlement.merchant().reserveAccount() + " does not exist in the plan's ledger");
+        }
+        if (!settlement.isBooked() && reserve.has(Flag.NEEDS_CONFIRMATION)) {
+            return settlement.failed(UnpaidReason.BAD_ACCOUNT,
+                "reserve_account " + reserve.id() + " has the flag needs_confirmation. Fix the number, or open an account without it");
         }
         final boolean isKnown = settlement.proceeds().formerReserve() == reserve.id();
         if (!settlement.isBooked() && !(isKnown ? kinds.unguarded() : kinds).isReserve(reserve.code())) {

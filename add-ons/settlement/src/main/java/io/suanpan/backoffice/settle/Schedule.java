@@ -1,13 +1,14 @@
 package io.suanpan.backoffice.settle;
 
-import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.calculation.Terms;
+import io.suanpan.backoffice.settle.confirm.Confirmer;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Payout;
 import io.suanpan.backoffice.settle.stored.PayoutRecord;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.RunAttribute;
 import io.suanpan.backoffice.settle.stored.Runs;
+import io.suanpan.backoffice.settle.stored.Sources;
 import io.suanpan.backoffice.settle.stored.Step;
 import io.suanpan.client.StatementRow;
 import java.time.LocalDate;
@@ -15,7 +16,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Dates and moments of one run, which all its merchants share. Immutable. */
 final class Schedule {
@@ -32,23 +32,22 @@ final class Schedule {
     final Runs runs;
     /** Earlier payouts that need an operator, by the accounts of their merchants. */
     final Map<Long, List<Payout>> unclear;
-    final HeldChannels heldChannels;
+    final Confirmer.Rules rules;
 
-    private final Map<Long, List<Claim>> claims;
 
     private final Map<String, LocalDate> cutoffs = new HashMap<>();
     private final Map<String, Long> settledNs = new HashMap<>();
     private final Map<String, LocalDate> unsettled = new HashMap<>();
 
-    Schedule(final Plan plan, final Runs runs, final LocalDate date, final ReconciliationGate gate, final Map<Long, List<Payout>> unclear) {
-        this.claims = gate.withholding().claims().stream().collect(Collectors.groupingBy(Claim::account));
+    Schedule(final Plan plan, final Runs runs, final LocalDate date, final Sources sources, final Map<Long, List<Payout>> unclear) {
+        rules = Confirmer.Rules.of(plan, sources, date);
         this.unclear = unclear;
         this.plan = plan;
         this.runs = runs;
         this.date = date;
         final Run previous = runs.before(date);
         untilNs = runs.of(date) == null ? Long.MAX_VALUE : runs.of(date).begunNs();
-        heldChannels = new HeldChannels(gate, date, untilNs);
+        final long waiting = previous == null ? -1 : runs.attribute(previous, RunAttribute.WAITING);
         previousNs = previous == null ? 0 : previous.begunNs();
         for (final Terms terms : plan.terms()) {
             final LocalDate cutoff = terms.cycle().cutoff(date, plan.calendar());
@@ -56,8 +55,9 @@ final class Schedule {
             if (cutoff.isAfter(before)) {
                 cutoffs.put(terms.name(), cutoff);
                 settledNs.put(terms.name(), dueNs(before));
-                unsettled.put(terms.name(), previous != null ? before.plusDays(1)
-                    : Collections.max(List.of(plan.start().minusDays(1), cutoff.minusDays(FIRST_RUN_DAYS))));
+                final LocalDate first = previous != null ? before.plusDays(1) : firstOfFirstRun(plan, cutoff);
+                unsettled.put(terms.name(), waiting < 0 ? first
+                    : LocalDate.ofEpochDay(Math.min(first.toEpochDay(), Math.max(waiting, date.toEpochDay() - FIRST_RUN_DAYS))));
             }
         }
     }
@@ -72,14 +72,20 @@ final class Schedule {
         return unsettled.get(terms.name());
     }
 
-    List<Claim> claims(final long account) {
-        return claims.getOrDefault(account, List.of());
+    /** The same for the first run of a plan. */
+    static LocalDate firstOfFirstRun(final Plan plan, final LocalDate cutoff) {
+        return Collections.max(List.of(plan.start().minusDays(1), cutoff.minusDays(FIRST_RUN_DAYS)));
+    }
+
+    /** Returns true if a restore has lost the run, and the bank has its file. */
+    boolean isLost() {
+        return !date.isAfter(runs.sentBeforeRestore());
     }
 
     /** The run before, if it has left merchants unpaid; otherwise null. */
     Run withUnpaidMerchants() {
         final Run previous = runs.before(date);
-        return previous != null && (previous.problems() > 0 || runs.attribute(previous, RunAttribute.UNLISTED) > 0) ? previous : null;
+        return previous != null && runs.hasUnpaidMerchants(previous) ? previous : null;
     }
 
     /** Time before which all postings of these merchants were due in earlier runs; 0 = none is known. */

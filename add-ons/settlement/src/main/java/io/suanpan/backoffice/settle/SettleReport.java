@@ -4,13 +4,13 @@ import io.suanpan.backoffice.settle.bank.Outbox;
 import io.suanpan.backoffice.settle.calculation.Line;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Run;
-import io.suanpan.backoffice.settle.stored.Withholding;
 import io.suanpan.text.JsonBytes;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** Result of a settlement, for people and as JSON. Amounts are in the smallest unit. */
 public final class SettleReport {
@@ -26,7 +26,7 @@ public final class SettleReport {
         DRY_RUN,
         /** Files were written again. */
         REWRITTEN,
-        /** The end-of-day run has not reconciled the date. It settles it when it has. */
+        /** No channel has reconciled the date. The end-of-day run settles it when one has. */
         WAITS_FOR_NIGHT
     }
 
@@ -38,7 +38,6 @@ public final class SettleReport {
     /** Null = this call has read no merchant. */
     private final SettlementPass pass;
     private final List<Path> files;
-    private ReconciliationGate gate = new ReconciliationGate(Withholding.NONE, List.of(), null, null);
 
     private SettleReport(final Outcome outcome, final Plan plan, final LocalDate date, final Run run, final SettlementPass pass,
         final List<Path> files) {
@@ -50,16 +49,8 @@ public final class SettleReport {
         this.files = List.copyOf(files);
     }
 
-    static SettleReport of(final Outcome outcome, final Plan plan, final LocalDate date, final SettlementPass pass,
-        final ReconciliationGate gate,
-        final List<Path> files) {
-        final SettleReport report = new SettleReport(outcome, plan, date, null, pass, files);
-        report.gate = gate;
-        return report;
-    }
-
-    static SettleReport ofWaiting(final Plan plan, final LocalDate date, final ReconciliationGate gate, final List<Path> files) {
-        return of(Outcome.WAITS_FOR_NIGHT, plan, date, null, gate, files);
+    static SettleReport of(final Outcome outcome, final Plan plan, final LocalDate date, final SettlementPass pass, final List<Path> files) {
+        return new SettleReport(outcome, plan, date, null, pass, files);
     }
 
     static SettleReport ofEarlier(final Plan plan, final LocalDate date, final Run run, final List<Path> files) {
@@ -89,19 +80,9 @@ public final class SettleReport {
         return paysNothing() ? 0 : run == null ? pass.problems.count() : run.problems();
     }
 
-    /** Returns true if the money of a channel is withheld as a whole, which needs an operator. */
-    public boolean holdsChannelsBack() {
-        return !gate.heldBack().isEmpty();
-    }
-
     /** Files that this call has put into the output directory. */
     public List<Path> files() {
         return files;
-    }
-
-    /** Warning about the plan; null = there is none. */
-    public String warning() {
-        return gate.withholding().unreconciled().equals(LocalDate.MAX) ? null : plan.billWarning();
     }
 
     /** Prints the report for people. */
@@ -112,8 +93,8 @@ public final class SettleReport {
             case COVERED -> "the settlement of " + run.bookDate() + " has paid it; nothing is paid again";
             case DRY_RUN -> "dry run; nothing was changed";
             case REWRITTEN -> "files written again";
-            case WAITS_FOR_NIGHT -> "NOT SETTLED: " + gate.waitsFor() + ". Run suanpan night, which then settles it. "
-                + "To pay it by the books alone, add --unreconciled";
+            case WAITS_FOR_NIGHT -> "NOT SETTLED: no bill of this date is reconciled. Run suanpan night, which then settles it. "
+                + "A plan that has no bills needs missing-bill = pay";
         });
         if (pass != null) {
             for (final Line line : Line.ALL) {
@@ -125,16 +106,8 @@ public final class SettleReport {
                 payouts() == 1 ? "" : "s");
         }
         if (pass != null && pass.totals.withheld() > 0) {
-            out.println("Of what is carried forward, " + plan.money(pass.totals.withheld()) + " is withheld for breaks.");
+            out.println("Of what is carried forward, " + plan.money(pass.totals.withheld()) + " is withheld, because it is not confirmed.");
         }
-        if (outcome == Outcome.DRY_RUN && gate.waitsFor() != null) {
-            out.println("WOULD WAIT: " + gate.waitsFor() + ". Only --unreconciled pays these amounts now.");
-        } else if (isUnreconciled()) {
-            out.println("NOT RECONCILED: bills are missing from " + gate.unreconciled()
-                + " on, so their money is paid by the books. Their breaks can only reduce later payouts.");
-        }
-        gate.heldBack().forEach(part -> out.println("HELD BACK: the money of account " + part.account() + " from " + part.next()
-            + " on, because a control total has failed, or that date is not reconciled. Run suanpan night: it shows the cause."));
         files.forEach(file -> out.println("wrote " + file));
         if (outcome == Outcome.ALREADY_SETTLED && run.state() == Run.State.SETTLED && files.isEmpty()) {
             out.println("The bank file is written only once. If it was lost before the bank got it, use --rewrite bank-file.");
@@ -142,21 +115,16 @@ public final class SettleReport {
         if (outcome == Outcome.SETTLED && payouts() > 0 && files.stream().noneMatch(Outbox::isBankFile)) {
             out.println("No bank file was written: this date already had one.");
         }
-        if (pass != null && pass.changes.count() > 0) {
-            out.printf(Locale.ROOT, "CHANGED BANK ACCOUNTS: %,d. Confirm them before the bank gets the file.%n", pass.changes.count());
-            pass.changes.first().forEach(change -> out.println("  " + change));
-        }
         if (problems() > 0) {
             out.printf(Locale.ROOT, "problems: %,d. The money of these merchants stays on their accounts; the next date tries again.%n",
                 problems());
             firstProblems().forEach(problem -> out.println("  " + problem));
         }
-        questions().forEach(question -> out.println("NEEDS A PERSON: " + question));
         out.flush();
     }
 
-    /** The report as a JSON object without a line break. */
-    public String json() {
+    /** The report as a JSON object without a line break, with the commands of some tasks by their texts. */
+    public String json(final Map<String, String> tasks) {
         final JsonBytes json = new JsonBytes(1_024).startObject().name("book_date").text(date.toString())
             .name("outcome").text(outcome.name().toLowerCase(Locale.ROOT)).name("ledger").plain(plan.ledger())
             .name("payouts").plain(payouts()).name("total").plain(total()).name("problems").plain(problems());
@@ -164,40 +132,18 @@ public final class SettleReport {
             json.name("statements").plain(pass.totals.statements()).name("lines").startObject();
             Line.ALL.forEach(line -> json.name(line.column()).plain(pass.totals.line(line)));
             json.endObject().name("withheld").plain(pass.totals.withheld());
-            json.name("changed_bank_accounts").plain(pass.changes.count()).name("first_changes").startArray();
-            pass.changes.first().forEach(json::escaped);
-            json.endArray();
-        }
-        if (isUnreconciled()) {
-            json.name("unreconciled_from").text(gate.unreconciled().toString()).name("would_wait").bool(gate.waitsFor() != null);
-        }
-        if (gate.waitsFor() != null) {
-            json.name("waits_for").escaped(gate.waitsFor());
-        }
-        if (holdsChannelsBack()) {
-            json.name("held_back_channels").startArray();
-            gate.heldBack().forEach(part -> json.text(Long.toString(part.account())));
-            json.endArray();
         }
         json.name("first_problems").startArray();
         firstProblems().forEach(json::escaped);
-        json.endArray().name("questions").startArray();
-        questions().forEach(json::escaped);
+        json.endArray().name("tasks").startArray();
+        tasks.forEach((text, command) -> json.startObject().name("text").escaped(text).name("command").escaped(command).endObject());
         json.endArray().name("files").startArray();
         files.forEach(file -> json.escaped(file.toString()));
         return json.endArray().endObject().toString();
     }
 
-    private boolean isUnreconciled() {
-        return pass != null && gate.unreconciled() != null;
-    }
-
     private boolean paysNothing() {
         return outcome == Outcome.COVERED || outcome == Outcome.WAITS_FOR_NIGHT;
-    }
-
-    private List<String> questions() {
-        return pass == null ? List.of() : pass.problems.questions();
     }
 
     private List<String> firstProblems() {

@@ -5,15 +5,18 @@ import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.bank.Outbox;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
+import io.suanpan.backoffice.settle.confirm.Confirmations;
+import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.MerchantList;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.Payees;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.RunAttribute;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.SettleException;
+import io.suanpan.backoffice.settle.stored.Sources;
 import io.suanpan.backoffice.settle.stored.Step;
-import io.suanpan.backoffice.settle.stored.Withholding;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Flag;
@@ -26,7 +29,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -46,9 +48,7 @@ public final class Settlement {
     private final SettleProgress progress;
     private final Outbox outbox;
     private DayPostings days = new DayPostings(null, ReconcileProgress.NONE);
-    private Reconciler reconciler = Reconciler.NONE;
     private boolean takesChangedPlan;
-    private boolean paysUnreconciled;
 
     /** Creates a settlement. The client stays open. */
     public Settlement(final SuanpanClient client, final Plan plan, final SettleProgress progress) {
@@ -61,18 +61,6 @@ public final class Settlement {
     /** Takes the postings from a reader that keeps them, or shows its progress. */
     public Settlement reading(final DayPostings value) {
         days = value;
-        return this;
-    }
-
-    /** Lets it compare the bills as they are now. Otherwise a date that the end-of-day run has not reconciled waits. */
-    public Settlement reconcilingWith(final Reconciler value) {
-        reconciler = value;
-        return this;
-    }
-
-    /** Pays a date by the books, although the end-of-day run has not reconciled it yet. */
-    public Settlement payingUnreconciled() {
-        paysUnreconciled = true;
         return this;
     }
 
@@ -101,10 +89,6 @@ public final class Settlement {
             return SettleReport.ofEarlier(plan, date, runs.covering(date), late);
         }
         requireReady(runs, date, newestFile);
-        final ReconciliationGate gate = gate(runs, date, true);
-        if (gate.waitsFor() != null) {
-            return SettleReport.ofWaiting(plan, date, gate, late);
-        }
         for (final Run earlier : runs.all()) { // a slower process may have been killed before it could do that
             if (earlier.equals(runs.before(date))
                 || (earlier.wasReplanned() && earlier.bookDate().plusDays(STRAY_DAYS).isAfter(runs.last().bookDate()))) {
@@ -112,13 +96,18 @@ public final class Settlement {
             }
         }
         try (MerchantList merchants = MerchantList.read(plan)) {
+            if (runs.of(date) == null) {
+                final Run before = runs.before(date);
+                confirmations(date.plusDays(1)).carryOver(plan, merchants, days,
+                    before == null ? Schedule.firstOfFirstRun(plan, date) : plan.firstUnsettled(before.bookDate()));
+                if (waitsForBills(runs, date, merchants)) {
+                    return SettleReport.of(SettleReport.Outcome.WAITS_FOR_NIGHT, plan, date, null, late);
+                }
+            }
             MerchantChunk.Mode mode = runs.of(date) == null ? MerchantChunk.Mode.FIRST : MerchantChunk.Mode.AGAIN;
             runs = begun(runs, date, merchants.fingerprint());
-            if (gate.unreconciled() != null && !isSettled(runs, date) && runs.unreconciledFrom(runs.of(date)) == null) {
-                runs = runs.with(plan, runs.of(date), RunAttribute.UNRECONCILED, gate.unreconciled().toEpochDay());
-            }
             for (int i = 0; i < PASSES && !isSettled(runs, date); i++) {
-                final SettleReport report = pass(runs, date, merchants, mode, gate);
+                final SettleReport report = pass(runs, date, merchants, mode);
                 if (report != null) {
                     return report;
                 }
@@ -135,13 +124,50 @@ public final class Settlement {
         return SettleReport.ofEarlier(plan, date, runs.covering(date), outbox.publish(runs));
     }
 
-    private ReconciliationGate gate(final Runs runs, final LocalDate date, final boolean publishes) throws IOException {
-        final ReconciliationGate found = ReconciliationGate.of(books, plan, runs, date, reconciler, publishes);
-        if (!date.isBefore(found.withholding().stopped())) {
-            throw new SettleException("the end-of-day run has stopped at book date " + date + ", so the channels may not have its money. "
-                + "Run suanpan night: it shows the cause, and settles when that is fixed");
+    /**
+     * A date has one bank file, so it waits for its first bill. The bills of other channels, and any bill once the next date is closed,
+     * delay only their own money. A date whose file the bank has got before a restore needs its bills again.
+     */
+    private boolean waitsForBills(final Runs runs, final LocalDate date, final MerchantList merchants) throws IOException {
+        final Sources sources = confirmations(date.plusDays(1)).sources();
+        final boolean isLost = !date.isAfter(runs.sentBeforeRestore());
+        if (plan.paysWithoutBills() || sources.channels().anyMatch(range -> sources.covers(range.source(), date))
+            || (!isLost && books.isClosed(plan.controlAccount(), date.plusDays(1)))) {
+            return false;
         }
-        return paysUnreconciled ? found.byTheBooks() : found;
+        if (sources.channels().findAny().isPresent()) {
+            return true;
+        }
+        // No end-of-day run has named a channel yet, so only the money shows whether one is to come.
+        return (isLost || runs.last() == null) && !dryPass(runs, date, merchants).unreconciled.isEmpty();
+    }
+
+    private SettlementPass dryPass(final Runs runs, final LocalDate date, final MerchantList merchants) throws IOException {
+        final SettlementPass pass = new SettlementPass(books, days, plan, runs, date, MerchantChunk.Mode.DRY,
+            confirmations(date.plusDays(1)).sources());
+        pass.run(merchants, null, progress);
+        return pass;
+    }
+
+    private Confirmations confirmations(final LocalDate today) {
+        return new Confirmations(books, plan.ledger(), List.of(plan), today);
+    }
+
+    /**
+     * Takes an operator's word that a merchant may be paid to the bank account in its row.
+     *
+     * @throws BadInputException if the list lacks the merchant, or has another bank account
+     */
+    public void confirmPayee(final long account, final String bankAccount) throws IOException {
+        final List<Merchant> rows = MerchantList.find(plan, row -> row.account() == account);
+        if (rows.isEmpty()) {
+            throw new BadInputException("--confirm-payee: " + plan.merchants() + " has no valid row for account " + account);
+        }
+        if (!rows.getFirst().party().account().equalsIgnoreCase(bankAccount.replace(" ", ""))) {
+            throw new BadInputException("--bank-account: " + plan.merchants() + " has " + rows.getFirst().party().account() + " for account "
+                + account + ". Nothing was confirmed. Fix the one that is wrong");
+        }
+        Payees.confirm(books, plan.ledger(), rows.getFirst());
     }
 
     /** Renames the bank files that have come back into the output directory. Returns a message for each that an operator must look at. */
@@ -163,16 +189,14 @@ public final class Settlement {
             return SettleReport.ofEarlier(plan, date, runs.covering(date), List.of());
         }
         final Account bank = requireReady(runs, date, newestFile);
-        final ReconciliationGate gate = gate(runs, date, false);
         try (MerchantList merchants = MerchantList.read(plan)) {
-            final SettlementPass pass = new SettlementPass(books, days, plan, runs, date, MerchantChunk.Mode.DRY, gate);
-            pass.run(merchants, null, progress);
+            final SettlementPass pass = dryPass(runs, date, merchants);
             final long available = bank.available().orElse(Long.MAX_VALUE);
             if (runs.of(date) == null && available < pass.totals.total()) {
                 pass.problems.add("bank-account " + bank.id(),
                     "has only " + plan.money(available) + ", so some payouts would be declined");
             }
-            return SettleReport.of(SettleReport.Outcome.DRY_RUN, plan, date, pass, gate, List.of());
+            return SettleReport.of(SettleReport.Outcome.DRY_RUN, plan, date, pass, List.of());
         }
     }
 
@@ -201,8 +225,7 @@ public final class Settlement {
         final Path stage = outbox.stage(LocalDate.EPOCH, nonce());
         try (MerchantList merchants = MerchantList.read(plan)) {
             final SettlementPass pass = new SettlementPass(books, days, plan, runs, date, MerchantChunk.Mode.REWRITE,
-                ReconciliationGate.ofBegun(books, runs, run,
-                    Objects.requireNonNullElse(Withholding.read(books, runs, run.settledNs()), Withholding.NONE)));
+                Sources.read(books, plan.ledger()));
             pass.run(merchants, stage, progress);
             if (withBankFile && pass.bankFile != run.bankFile()) {
                 throw new SettleException(
@@ -332,10 +355,11 @@ public final class Settlement {
     }
 
     /** Makes a pass, and tries to end the run. Null = another process has ended it, or the files lack a payout that the ledger has. */
-    private SettleReport pass(final Runs runs, final LocalDate date, final MerchantList merchants, final MerchantChunk.Mode mode,
-        final ReconciliationGate gate) throws IOException {
+    private SettleReport pass(final Runs runs, final LocalDate date, final MerchantList merchants, final MerchantChunk.Mode mode)
+        throws IOException {
         final int nonce = nonce();
-        final SettlementPass pass = new SettlementPass(books, days, plan, runs, date, mode, gate);
+        final Confirmations confirmations = confirmations(runs.of(date).begin().bookDate());
+        final SettlementPass pass = new SettlementPass(books, days, plan, runs, date, mode, confirmations.sources());
         final Path stage = outbox.stage(date, nonce);
         boolean isWhole = false;
         try {
@@ -354,12 +378,16 @@ public final class Settlement {
         if (!isWhole) {
             return null;
         }
+        confirmations.noteUnreconciled(plan.controlAccount(), pass.unreconciled.values());
+        if (pass.waitsSince != null) {
+            runs.with(plan, runs.of(date), RunAttribute.WAITING, pass.waitsSince.toEpochDay());
+        }
         if (pass.unexplained > 0) {
             runs.with(plan, runs.of(date), RunAttribute.UNEXPLAINED, pass.unexplained);
         }
         final Runs ended = runs.end(plan, runs.of(date), pass.totals, pass.bankFile, pass.problems.count(), nonce);
         final List<Path> files = outbox.publish(ended);
-        return ended.of(date).nonce() == nonce ? SettleReport.of(SettleReport.Outcome.SETTLED, plan, date, pass, gate, files) : null;
+        return ended.of(date).nonce() == nonce ? SettleReport.of(SettleReport.Outcome.SETTLED, plan, date, pass, files) : null;
     }
 
     private void releaseStrays(final Runs runs, final Run run) {

@@ -8,16 +8,19 @@ import io.suanpan.backoffice.settle.bank.Outbox;
 import io.suanpan.backoffice.settle.bank.PayoutReview;
 import io.suanpan.backoffice.settle.bank.Problems;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
+import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.calculation.Totals;
+import io.suanpan.backoffice.settle.confirm.Confirmations;
+import io.suanpan.backoffice.settle.confirm.MerchantRows;
 import io.suanpan.backoffice.settle.plan.AccountKinds;
 import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.MerchantList;
-import io.suanpan.backoffice.settle.plan.Party;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.NoteAccount;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
+import io.suanpan.backoffice.settle.stored.Sources;
 import io.suanpan.client.Account;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,6 +29,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -39,8 +43,10 @@ final class SettlementPass {
 
     final Totals totals = new Totals();
     Problems problems;
-    /** Payouts to another bank account than the merchant's last. */
-    Problems changes;
+    /** Money that nobody reconciles, by source. */
+    final Map<Long, Claim> unreconciled = new TreeMap<>();
+    /** Oldest book date of the money that waits for its source or for a bank account; null = there is none. */
+    LocalDate waitsSince;
     /** Fingerprint of the bank file; 0 = there is none. */
     long bankFile;
     /** Number of merchants whose control totals have failed. */
@@ -58,13 +64,12 @@ final class SettlementPass {
     private CompletableFuture<Runs.Answers> held;
 
     SettlementPass(final Books books, final DayPostings days, final Plan plan, final Runs runs, final LocalDate date,
-        final MerchantChunk.Mode mode,
-        final ReconciliationGate gate) throws IOException {
+        final MerchantChunk.Mode mode, final Sources sources) throws IOException {
         this.books = books;
         this.days = days;
         this.plan = plan;
 
-        this.schedule = new Schedule(plan, runs, date, gate,
+        this.schedule = new Schedule(plan, runs, date, sources,
             mode == MerchantChunk.Mode.REWRITE ? Map.of() : PayoutReview.unclear(books, plan, runs, mode != MerchantChunk.Mode.DRY));
         final List<Account> own = books.accounts(plan.bankAccount(), plan.controlAccount());
         this.kinds = own.contains(null) ? plan.kinds() : plan.kinds().inBooks(own.get(0).code(), own.get(1).code());
@@ -81,21 +86,18 @@ final class SettlementPass {
     void run(final MerchantList merchants, final Path directory, final SettleProgress progress) throws IOException {
         final boolean isReported = directory != null && mode != MerchantChunk.Mode.REWRITE;
         try (Problems found = new Problems(isReported ? directory.resolve(Outbox.PROBLEMS + schedule.date + ".csv") : null);
-            Problems changed = new Problems(isReported ? directory.resolve(Plan.CHANGED + schedule.date + ".csv") : null);
             StatementFiles statements = directory == null ? null : new StatementFiles(books, plan, run, directory);
             BankFile payouts = directory == null ? null
                 : new BankFile(plan, run, mode != MerchantChunk.Mode.REWRITE || runs.hasShortIds(run))) {
             problems = found;
-            changes = changed;
             if (isReported) {
-                NoteAccount.open(books, plan); // without it, the payouts only lack their breakdowns
+                NoteAccount.open(books, plan);
             }
             settle(merchants, statements, payouts, progress);
             if (isReported) {
                 held = CompletableFuture.supplyAsync(() -> runs.answers(run), task -> new Thread(task, "suanpan-settle").start());
             }
             found.finish();
-            changed.finish();
             if (directory != null) {
                 statements.finish();
                 write(payouts, directory.resolve(Outbox.PAYOUTS + schedule.date + plan.bank().extension()));
@@ -115,14 +117,15 @@ final class SettlementPass {
         final Books local = run == null ? books : books.since(run.sequence());
         final ExecutorService workers = Executors.newFixedThreadPool(WORKERS, task -> new Thread(task, "suanpan-settle"));
         final Queue<CompletableFuture<List<MerchantSettlement>>> open = new ArrayDeque<>();
-        final MerchantRows recent = new MerchantRows(schedule, merchants.count(), days.directory());
+        final MerchantRows recent = new MerchantRows(plan.ledger(), merchants.count(), schedule.untilNs, days.directory());
         try {
-            recent.load(local, days, merchants);
+            place(merchants, recent);
+            recent.load(local, days, run == null ? LocalDate.MAX : run.begin().bookDate(), schedule.previousNs == 0);
             merchants.rewind();
             long started = 0;
             for (long done = 0; done < merchants.count();) {
                 while (started < merchants.count() && open.size() <= WORKERS) {
-                    final List<Merchant> next = merchants.next(MerchantChunk.MERCHANTS);
+                    final List<Merchant> next = merchants.next(MerchantRows.CHUNK);
                     open.add(Workers.start(number -> {
                         final List<MerchantSettlement> settlements = new MerchantChunk(books, local, schedule, kinds, mode).settle(next,
                             recent, number);
@@ -130,7 +133,7 @@ final class SettlementPass {
                             statements.writeOwn(settlements.stream().filter(MerchantSettlement::isListed).toList(), recent, number);
                         }
                         return settlements;
-                    }, (int) (started / MerchantChunk.MERCHANTS), workers));
+                    }, (int) (started / MerchantRows.CHUNK), workers));
                     started += next.size();
                 }
                 for (final MerchantSettlement settlement : Workers.result(open.remove())) {
@@ -146,14 +149,33 @@ final class SettlementPass {
         }
     }
 
+    private void place(final MerchantList merchants, final MerchantRows recent) throws IOException {
+        merchants.rewind();
+        for (int chunk = 0; chunk <= merchants.count() / MerchantRows.CHUNK; chunk++) {
+            for (final Merchant merchant : merchants.next(MerchantRows.CHUNK)) {
+                if (merchant.fault() == null && schedule.cutoff(merchant.terms()) != null) {
+                    recent.place(merchant.account(), chunk, schedule.firstUnsettled(merchant.terms()));
+                }
+            }
+        }
+    }
+
+    private void onWaiting(final LocalDate since) {
+        if (since != null && (waitsSince == null || since.isBefore(waitsSince))) {
+            waitsSince = since;
+        }
+    }
+
     private void onSettlement(final MerchantSettlement settlement, final StatementFiles statements, final BankFile payouts)
         throws IOException {
-        if (settlement.failure() != null) {
+        Confirmations.addUnreconciled(settlement.confirmed().waiting(), unreconciled);
+        onWaiting(settlement.waitsSince());
+        if (settlement.failure() != null && settlement.failure().cause().isOfPayee() && mode != MerchantChunk.Mode.DRY) {
+            onWaiting(schedule.date); // a problem would last until the next run, also after the operator has confirmed it
+        } else if (settlement.failure() != null) {
             unexplained += settlement.failure().isUnexplained() ? 1 : 0;
             problems.add(settlement.merchant().account() == 0 ? "a row" : "account " + settlement.merchant().account(),
                 settlement.failure().text());
-        } else {
-            settlement.claims().unclearPayouts().forEach(problems::ask);
         }
         if (settlement.isListed()) {
             totals.onStatement(settlement.statement().lines(), settlement.statement().withheld);
@@ -169,12 +191,6 @@ final class SettlementPass {
         }
         if (settlement.isBooked() && settlement.payout() > 0 && !settlement.amounts().booking().isEnded()) {
             totals.onPayout(settlement.payout());
-            if (settlement.hasNewBankAccount()) {
-                final Party payee = settlement.merchant().party();
-                changes.add("account " + settlement.merchant().account(),
-                    plan.money(settlement.payout()) + " for " + payee.name() + " now go to "
-                        + (payee.account() + ' ' + payee.bank()).strip());
-            }
             if (payouts != null) {
                 payouts.add(settlement.merchant(), settlement.payout());
             }

@@ -7,6 +7,7 @@ import io.suanpan.backoffice.settle.plan.MerchantList;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Decision;
+import io.suanpan.backoffice.settle.stored.Payees;
 import io.suanpan.backoffice.settle.stored.Payout;
 import io.suanpan.backoffice.settle.stored.PayoutBook;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
@@ -23,9 +24,10 @@ import io.suanpan.client.StatementRow;
 import io.suanpan.client.Transfer;
 import java.io.IOException;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.stream.LongStream;
 
 /** Amounts that a plan owes and has not paid, read from the ledger: payouts in transit, and merchants that were skipped. For one use. */
@@ -43,10 +45,10 @@ public final class UnpaidItems {
      * @param payout null = no payout has it, and the amount is all that the account has
      * @param since  book date of the settlement that should have paid it; null = the terms say that none should
      * @param choices    decisions on the payout that an operator can make
-     * @param isQuestion true if it needs an operator only to decide transfers that can be its return
+     * @param options options of {@code suanpan settle} that end it; null = there are none
      */
     public record Item(long account, PayoutNumber payout, long amount, LocalDate since, String state, String reason, boolean needsPerson,
-        List<Decision> choices, boolean isQuestion) {}
+        List<Decision> choices, String options) {}
 
     /** Receiver of the items. */
     @FunctionalInterface
@@ -66,7 +68,6 @@ public final class UnpaidItems {
     /** Passes on all items. It finishes bookings that were left half done, and marks the runs that it need not read again. */
     public void list() throws IOException {
         final PayoutBook book = new PayoutBook(books, plan);
-        Run newest = null;
         for (final Run run : runs.all()) {
             final boolean isWatched = runs.isWatched(run, RunAttribute.CLOSED);
             needsReview = false;
@@ -88,11 +89,8 @@ public final class UnpaidItems {
                     runs.paidOut(plan, run);
                 }
             }
-            newest = run.state() == Run.State.BEGUN ? newest : run;
         }
-        if (newest != null && (newest.problems() > 0 || runs.attribute(newest, RunAttribute.UNLISTED) > 0)) {
-            listHeldBack(newest);
-        }
+        listHeldBack();
         if (plan.terms().stream().anyMatch(UnpaidItems::isPaused)) {
             listPaused();
         }
@@ -102,14 +100,14 @@ public final class UnpaidItems {
         final PayoutState state = payout.state() == PayoutState.WRITTEN && runs.attribute(run, RunAttribute.ACCEPTED) >= 0
             ? PayoutState.ACCEPTED
             : payout.state();
-        final String problem = Objects.toString(payout.problem(), payout.question());
+        final String problem = payout.problem();
         failed += state.isPlain() ? 0 : payout.hold.amount();
         if (problem != null || (state.freesMoney() ? !isSettledAgain(payout) : state != PayoutState.PAID && state != PayoutState.DEBITED)) {
             needsReview = true;
             listener
                 .onItem(new Item(payout.number.account(), payout.number, payout.hold.amount() - payout.fee(), run.bookDate(), state.text(),
                     problem == null ? state.meaning : problem, problem != null, payout.choices(),
-                    problem != null && payout.problem() == null));
+                    null));
         }
     }
 
@@ -123,19 +121,49 @@ public final class UnpaidItems {
             .map(run -> Step.PAYOUT.id(run.bookDate(), account)).toList()).stream().anyMatch(record -> record.result() == Reason.OK);
     }
 
-    private void listHeldBack(final Run run) throws IOException {
+    /** Passes on the merchants that the newest settlement has not paid. */
+    public void listHeldBack() throws IOException {
+        final Run run = runs.all().stream().filter(each -> each.state() != Run.State.BEGUN).reduce((_, newer) -> newer).orElse(null);
+        if (run == null || !runs.hasUnpaidMerchants(run)) {
+            return;
+        }
+        final Map<Long, Item> ofPayees = new HashMap<>();
         for (Statement next = Statement.of(plan.controlAccount()).debitsOnly().fromNs(run.begunNs()); next != null;) {
             final Statement.Page page = books.read(next);
             final List<StatementRow> notes = page.rows().stream()
-                .filter(row -> row.id().equals(Step.ARREARS.id(run.bookDate(), Step.account(row.id())))).toList();
+                .filter(row -> row.id().equals(Step.ARREARS.id(run.bookDate(), Step.account(row.id())))
+                    && UnpaidReason.of(row) != UnpaidReason.WAITING)
+                .toList();
             final Iterator<Account> accounts = books.accounts(notes.stream().mapToLong(note -> Step.account(note.id())).toArray())
                 .iterator();
             for (final StatementRow note : notes) {
                 final Account account = accounts.next();
-                listener.onItem(new Item(Step.account(note.id()), null, account == null ? 0 : Math.max(0, Books.free(account)),
-                    UnpaidReason.since(note), "held back", UnpaidReason.of(note).meaning, true, List.of(), false));
+                final Item item = new Item(Step.account(note.id()), null, account == null ? 0 : Math.max(0, Books.free(account)),
+                    UnpaidReason.since(note), "held back", UnpaidReason.of(note).meaning, true, List.of(), null);
+                if (UnpaidReason.of(note).isOfPayee()) {
+                    ofPayees.put(item.account, item);
+                } else {
+                    listener.onItem(item);
+                }
             }
             next = page.next();
+        }
+        listPayees(ofPayees);
+    }
+
+    /** An operator can have confirmed a bank account since the run, or entered another. */
+    private void listPayees(final Map<Long, Item> items) throws IOException {
+        for (final Merchant merchant : items.isEmpty() ? List.<Merchant>of() : MerchantList.find(plan, row -> items.containsKey(row.account()))) {
+            final Item item = items.get(merchant.account());
+            final Payees.Status status = Payees.read(books, List.of(merchant)).getFirst();
+            final String reason = switch (status) {
+                case UNKNOWN -> UnpaidReason.NEW_BANK_ACCOUNT.meaning;
+                case CLOSED -> UnpaidReason.CLOSED_BANK_ACCOUNT.meaning;
+                case CONFIRMED -> "its bank account is confirmed, and the next settlement pays it";
+            };
+            final boolean isOpen = status != Payees.Status.CONFIRMED;
+            listener.onItem(new Item(item.account, null, item.amount, item.since, item.state, reason, isOpen, List.of(),
+                isOpen ? " --confirm-payee " + item.account + " --bank-account NUMBER" : null));
         }
     }
 
@@ -147,7 +175,7 @@ public final class UnpaidItems {
                     .flatMapToLong(row -> LongStream.of(row.account(), row.reserveAccount())).filter(id -> id != 0).toArray())) {
                     if (account != null && Books.free(account) > 0) {
                         listener.onItem(new Item(account.id(), null, Books.free(account), null, "paused", "its terms are paused", false,
-                            List.of(), false));
+                            List.of(), null));
                     }
                 }
             }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.agrona.collections.LongHashSet;
 
 /**
@@ -81,6 +82,18 @@ public final class MerchantList implements Closeable {
                 list.next(1).stream().mapToLong(Merchant::account).filter(account -> account != 0).forEach(accounts);
             }
         }
+    }
+
+    /** Reads the valid rows that meet a condition. */
+    public static List<Merchant> find(final Plan plan, final Predicate<Merchant> condition) throws IOException {
+        final List<Merchant> found = new ArrayList<>();
+        try (MerchantList list = read(plan)) {
+            list.rewind();
+            while (list.left > 0) {
+                list.next(1).stream().filter(row -> row.fault() == null && condition.test(row)).forEach(found::add);
+            }
+        }
+        return found;
     }
 
     public long count() {

@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -29,8 +30,8 @@ import java.util.stream.Stream;
 
 /** Settlement plan of one currency, from a file in HOCON. Every setting is in docs/operate/settle.md. Immutable. */
 public final class Plan {
-    /** Beginning of the name of {@link #changes}. */
-    public static final String CHANGED = "changed-";
+    /** Codes of the chart of accounts: merchants, deposits, wallets, receivers of shares, exchange positions, fees and subsidies. */
+    public static final Set<Integer> USUAL_SOURCES_WITHOUT_BILLS = Set.of(2001, 2002, 2003, 2004, 2005, 3001, 4001, 5002);
 
     private static final int MOST_CODE = 0xFFFF;
     private static final int MOST_RESERVE_DAYS = 3_660;
@@ -53,7 +54,8 @@ public final class Plan {
     private final String statementFiles;
     private final String issuer;
     private final boolean isChinese;
-    private final String missingBill;
+    private final boolean paysWithoutBills;
+    private final SortedSet<Integer> sourcesWithoutBills;
     private final Bank bank;
     private final BankCalendar calendar;
     private final Codes codes;
@@ -78,8 +80,7 @@ public final class Plan {
             "must be none, csv, xlsx or html");
         issuer = plan.text("statement-issuer", statementFiles.equals("html") ? null : "");
         isChinese = plan.value("statement-language", "en", Map.of("en", false, "zh", true)::get, "must be en or zh");
-        missingBill = plan.has("missing-bill")
-            ? plan.value("missing-bill", null, text -> text.matches("wait|pay") ? text : null, "must be wait or pay") : null;
+        paysWithoutBills = plan.value("missing-bill", "wait", Map.of("wait", false, "pay", true)::get, "must be wait or pay");
         bank = bank(file, ledger, plan, plan.section("bank", "format", "name", "account", "bank", "paid-statuses", "answers-charset",
             "answers-decimal-mark",
             "wait-days", "check-digits", "map", "answers-map", "sepa", "address", "short-ids"));
@@ -88,6 +89,8 @@ public final class Plan {
         kinds = kinds(plan.section("account-codes", "merchants", "reserves"),
             Stream.of("account-codes", "statement-issuer", "statement-language").anyMatch(plan::has)
                 || Stream.of("wait-days", "check-digits", "map", "answers-map", "sepa").anyMatch(plan.section("bank")::has));
+        sourcesWithoutBills = plan.list("sources-without-bills", Stream.concat(USUAL_SOURCES_WITHOUT_BILLS.stream(), kinds.merchants().stream()).toList(),
+            Plan::code, "must be account codes from 1 to " + MOST_CODE);
         final Section all = plan.section("terms");
         for (final String name : all.names()) {
             all.require(terms.put(name, terms(name, all.section(name, "cycle", "minimum", "reserve", "refunds"))) == null, name,
@@ -105,7 +108,7 @@ public final class Plan {
         return new Plan(file, new Section(file.toString(), "", InputFile.settings(file).root(), "ledger", "bank-account", "control-account",
             "merchants", "merchants-charset", "merchants-sheet", "output", "start", "statement-files", "statement-issuer",
             "statement-language", "bank",
-            "calendar", "codes", "account-codes", "terms", "missing-bill"));
+            "calendar", "codes", "account-codes", "terms", "missing-bill", "sources-without-bills"));
     }
 
     public int ledger() {
@@ -125,11 +128,6 @@ public final class Plan {
     /** Directory of bank files and statements. */
     public Path output() {
         return output;
-    }
-
-    /** List of the payouts of a date that go to changed bank accounts, if there are any. */
-    public Path changes(final LocalDate date) {
-        return output.resolve(CHANGED + date + ".csv");
     }
 
     public String currency() {
@@ -189,21 +187,14 @@ public final class Plan {
         return statementFiles.equals("none") ? null : statementFiles;
     }
 
-    /** Returns true if nothing is paid while a channel's bill is missing. */
-    public boolean waitsForBills() {
-        return "wait".equals(missingBill);
-    }
-
-    /** Returns true if the plan says that a missing bill's money is paid, also if an earlier run has had that bill. */
+    /** Returns true if all money is confirmed when it is due, whatever its source. */
     public boolean paysWithoutBills() {
-        return "pay".equals(missingBill);
+        return paysWithoutBills;
     }
 
-    /** Warning for a plan that pays the money of channels; null = there is none. */
-    public String billWarning() {
-        return missingBill != null ? null
-            : "the plan with control-account " + controlAccount + " lets suanpan settle pay by the books while a bill is missing. "
-                + "Add missing-bill = wait to it, or missing-bill = pay to allow that";
+    /** Codes of the accounts whose payments need no bill. */
+    public Set<Integer> sourcesWithoutBills() {
+        return Collections.unmodifiableSet(sourcesWithoutBills);
     }
 
     public Bank bank() {

@@ -3,6 +3,7 @@ package io.suanpan.backoffice.settle.stored;
 import io.suanpan.client.Account;
 import io.suanpan.client.Balances;
 import io.suanpan.client.Batch;
+import io.suanpan.client.Chain;
 import io.suanpan.client.Command;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderRecord;
@@ -202,9 +203,24 @@ public final class Books implements Records {
         return outcomes;
     }
 
+    /** Sends chains, a batch at a time. */
+    public List<Outcome> sendChains(final List<List<Command>> chains) {
+        final List<Outcome> outcomes = new ArrayList<>();
+        while (outcomes.size() < chains.size()) {
+            final List<Chain> some = new ArrayList<>();
+            for (int commands = 0; commands < BATCH && outcomes.size() + some.size() < chains.size();) {
+                final List<Command> next = chains.get(outcomes.size() + some.size());
+                some.add(Chain.of(next));
+                commands += next.size();
+            }
+            outcomes.addAll(send(some));
+        }
+        return outcomes;
+    }
+
     /** Sends commands that must all succeed. */
     public void require(final String what, final List<Command> commands) {
-        for (final Outcome outcome : send(commands)) {
+        for (final Outcome outcome : sendChains(commands.stream().map(List::of).toList())) {
             if (!isDone(outcome)) {
                 throw declined(what, outcome);
             }

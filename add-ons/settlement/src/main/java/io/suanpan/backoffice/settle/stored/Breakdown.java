@@ -4,6 +4,9 @@ import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.calculation.Line;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.client.Command;
+import java.nio.LongBuffer;
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -22,12 +25,13 @@ import java.util.stream.LongStream;
  * }</pre>
  *
  * @param lines    those lines of the statement that do not follow from the payout's records
- * @param withheld part of the money carried forward that claims keep
- * @param claims   the largest of those
+ * @param withheld part of the money carried forward that is not available
+ * @param claims   the largest reasons
  */
 public record Breakdown(Map<Line, Long> lines, long withheld, List<Claim> claims) {
+    static final int MOST_CLAIMS = 20;
+
     private static final long PREFIX = 0x5E7721;
-    private static final int MOST_CLAIMS = 20;
     /** Ledgers store this order. */
     private static final List<Line> STORED = List.of(Line.PAYMENTS, Line.REFUNDS, Line.FEES, Line.CHARGEBACKS, Line.OTHER,
         Line.PAYOUTS_RETURNED, Line.HOLDS);
@@ -37,24 +41,44 @@ public record Breakdown(Map<Line, Long> lines, long withheld, List<Claim> claims
         final List<Claim> claims) {
         final long[] numbers = LongStream.concat(
             LongStream.concat(STORED.stream().mapToLong(line -> lines[line.ordinal()]), LongStream.of(withheld)),
-            NoteAccount.encode(claims.stream().sorted(Comparator.comparingLong(claim -> -claim.amount())).limit(MOST_CLAIMS).toList()))
+            claims.stream().sorted(Comparator.comparingLong(claim -> -claim.amount())).limit(MOST_CLAIMS).flatMapToLong(Breakdown::encode))
             .toArray();
         int length = numbers.length;
         while (claims.isEmpty() && length > 0 && numbers[length - 1] == 0) {
             length--;
         }
-        return NoteAccount.notes(plan, part -> id(number, part), Arrays.copyOf(numbers, length));
+        return NoteAccount.notes(id -> NoteAccount.note(plan, id), part -> id(number, part), Arrays.copyOf(numbers, length));
     }
 
     /** Null = the payout has none, because an earlier release has made it. */
-    static Breakdown read(final Records books, final long control, final PayoutNumber number) {
+    public static Breakdown read(final Records books, final long control, final PayoutNumber number) {
         final long[] numbers = NoteAccount.numbers(books, control, part -> id(number, part));
         if (numbers == null) {
             return null;
         }
         final long[] figures = Arrays.copyOf(numbers, STORED.size() + 1);
+        final List<Claim> claims = new ArrayList<>();
+        for (final LongBuffer in = LongBuffer.wrap(numbers).position(Math.min(numbers.length, figures.length)); in.hasRemaining();) {
+            claims.add(readClaim(in));
+        }
         return new Breakdown(STORED.stream().collect(Collectors.toMap(line -> line, line -> figures[STORED.indexOf(line)])),
-            figures[STORED.size()], NoteAccount.decode(numbers, figures.length));
+            figures[STORED.size()], claims.stream().filter(claim -> claim.amount() > 0).toList());
+    }
+
+    /** Reads a claim. Release 0.7 has stored the merchant in place of the source, and also claims that were charged: they get the amount 0. */
+    static Claim readClaim(final LongBuffer in) {
+        final long account = in.get();
+        final long amount = in.get();
+        final Claim.Cause cause = Claim.Cause.values()[(int) in.get()];
+        final long dates = in.get();
+        final LocalDate since = LocalDate.ofEpochDay(dates >> Integer.SIZE);
+        final UUID posting = new UUID(in.get(), in.get());
+        return new Claim(account, (int) dates == 0 ? amount : 0, cause, since, posting, account, posting, 0, since);
+    }
+
+    private static LongStream encode(final Claim claim) {
+        return LongStream.of(claim.source(), claim.amount(), claim.cause().ordinal(), claim.since().toEpochDay() << Integer.SIZE,
+            claim.posting().getMostSignificantBits(), claim.posting().getLeastSignificantBits());
     }
 
     /** Payout whose first note has an id; null = it is another id. */

@@ -36,7 +36,7 @@ public record PastBalances(long debitsPosted, long creditsPosted, long debitsPen
         }
         final long held = switch (next.kind()) {
             case "hold", "increment" -> next.amount();
-            case "capture" -> -posted;
+            case "capture", "confirm", "unconfirm" -> -posted;
             default -> posted - next.amount();
         };
         return new PastBalances(next.debitsPosted() - posted, next.creditsPosted(), next.debitsPending() - held);
@@ -48,7 +48,7 @@ public record PastBalances(long debitsPosted, long creditsPosted, long debitsPen
 
     public static boolean isPosting(final StatementRow row) {
         return switch (row.kind()) {
-            case "hold", "increment", "release" -> false;
+            case "hold", "increment", "release", "confirm", "unconfirm" -> false;
             case "reverse" -> row.reversed().equals("posting");
             default -> true;
         };

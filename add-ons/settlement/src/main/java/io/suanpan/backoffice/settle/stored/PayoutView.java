@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -30,6 +31,8 @@ public final class PayoutView {
     /** Marks among which the beginning of a run that has not ended stands. */
     private static final int NEWEST_MARKS = 64;
     private static final int DATES_A_PAGE = 400;
+    /** Dates that are searched for the newest payout of a monthly cycle. */
+    private static final int NEWEST_DATES = 36;
     private static final int NOTES_A_PAGE = 2_000;
     /** A plan needs a number of ISO 4217. */
     private static final int LAST_CURRENCY = 999;
@@ -41,10 +44,20 @@ public final class PayoutView {
     /** Book dates of the runs that have not ended, by control account. */
     private final Map<Long, Optional<LocalDate>> begun = new HashMap<>();
 
+    /**
+     * Balances of an account.
+     *
+     * @param free balance less holds
+     */
+    public record Money(int ledger, long free, long unconfirmed) {}
+
     /** Books of a node. */
     public interface Source extends Records {
         /** Newest credits of an account up to a time; 0 = up to now. None if there is no such account. */
         List<Transfer> credits(long account, long toNs, int most);
+
+        /** Null = there is no such account. */
+        Money money(long account);
 
         /** Ledgers that have accounts. */
         List<Integer> ledgers();
@@ -121,14 +134,44 @@ public final class PayoutView {
             json.name("reserve_account_id").unsigned(found.reserveAccount());
         }
         final Transfer unpaid = books.record(Step.ARREARS.id(settled, account));
-        if (unpaid.result() == Reason.OK) {
+        final boolean isHeldBack = unpaid.result() == Reason.OK && UnpaidReason.of(unpaid) != UnpaidReason.WAITING;
+        if (isHeldBack) {
             json.name("held_back").text(word(UnpaidReason.of(unpaid)));
         }
         final LocalDate payday = notices.payday(found, proceeds, settled);
-        if (payday != null) {
+        if (payday != null && !isHeldBack) {
             json.name("payday").text(payday.toString());
         }
         json.endObject();
+    }
+
+    /** Writes what an account has now: what is available, what is not due, and what waits for which reason. */
+    public void writeMoney(final long account, final LocalDate today) {
+        final Money money = books.money(account);
+        if (money == null) {
+            return;
+        }
+        final List<Claim> claims = money.unconfirmed == 0 ? List.of() : waiting(account, money.ledger, today);
+        final long waiting = Math.min(money.unconfirmed, Claim.sum(claims));
+        json.name("money").startObject();
+        amount("available", money.free - money.unconfirmed);
+        amount("unconfirmed", money.unconfirmed);
+        amount("not_due", money.unconfirmed - waiting);
+        amount("waiting", waiting);
+        writeClaims("waiting_for", account, claims.stream().sorted(Comparator.comparingLong(claim -> -claim.amount()))
+            .limit(Breakdown.MOST_CLAIMS).toList());
+        json.endObject();
+    }
+
+    /** The open claims, and the sources for which the newest settlement has waited. */
+    private List<Claim> waiting(final long account, final int ledger, final LocalDate today) {
+        final Sources sources = Sources.ofAccount(books, books.credits(NoteAccount.author(ledger), 0, 1).stream().findAny().orElse(null), account);
+        final Stream<Claim> ofSources = IntStream.rangeClosed(1, NEWEST_DATES).mapToObj(days -> new PayoutNumber(today.minusDays(days), account, false))
+            .map(number -> books.record(number.holdId())).filter(record -> record.result() == Reason.OK).limit(1)
+            .map(record -> Breakdown.read(books, PayoutRecord.of(record).controlAccount(), PayoutNumber.ofStep(record.id(), account)))
+            .filter(Objects::nonNull).flatMap(parts -> parts.claims().stream())
+            .filter(claim -> claim.cause().isOfSource() && !sources.covers(claim.source(), claim.since()));
+        return Stream.concat(sources.claims().stream().filter(claim -> claim.amount() > 0), ofSources).toList();
     }
 
     private static boolean isOf(final PayoutNumber number, final Transfer record) {
@@ -204,12 +247,28 @@ public final class PayoutView {
         amount(Line.RESERVE_RELEASED.column(), reserve[0]);
         amount(Line.RESERVE_KEPT.column(), -reserve[1]);
         amount("withheld", -withheld);
-        amount(Line.CARRIED_FORWARD.column(), record.amount() - (due + reserve[0] - reserve[1] - withheld));
-        json.endObject().name("withheld_for").startArray();
-        for (final Claim claim : parts == null ? List.<Claim>of() : parts.claims()) {
-            json.startObject().name("cause").text(claim.cause().text()).name("amount").unsigned(claim.amount()).name("booked")
-                .bool(!claim.isOpen());
-            final OrderName order = books.order(claim.posting());
+        final long carried = due + reserve[0] - reserve[1] - withheld - record.amount();
+        amount(Line.CARRIED_FORWARD.column(), -carried);
+        json.endObject();
+        if (record.amount() == 0) {
+            json.name("carried_because").text(withheld > 0 ? "withheld" : switch (Long.signum(carried)) {
+                case -1 -> "debt";
+                case 0 -> "nothing_due";
+                default -> "below_minimum";
+            });
+        }
+        writeClaims("withheld_for", number.account(), parts == null ? List.of() : parts.claims());
+    }
+
+    private void writeClaims(final String name, final long account, final List<Claim> claims) {
+        json.name(name).startArray();
+        for (final Claim claim : claims) {
+            json.startObject().name("cause").text(claim.cause().text()).name("amount").unsigned(claim.amount()).name("since")
+                .text(claim.since().toString());
+            if (claim.source() != 0 && claim.source() != account) {
+                json.name("source_account_id").unsigned(claim.source());
+            }
+            final OrderName order = claim.posting().equals(Claim.NONE) ? null : books.order(claim.posting());
             if (order != null) {
                 json.name("order_number").escaped(order.number());
             }

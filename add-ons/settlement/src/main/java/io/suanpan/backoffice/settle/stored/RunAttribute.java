@@ -27,12 +27,14 @@ public enum RunAttribute {
     TAKEN,
     /** The bank file has the short forms of its payouts' numbers. */
     SHORT_IDS,
-    /** Of no run: a {@link Withholding}. The number names its notes, and {@code user_data_128} has its two dates. */
+    /** Of no run, and only from earlier releases: a {@link Withholding}. The number names its notes. */
     WITHHELD,
-    /** The decision to pay by the books, from the epoch day in the number on. The plan or an operator has made it. */
+    /** Only from earlier releases: the run has paid dates without their bills. */
     UNRECONCILED,
     /** Number of merchants whose control totals have failed. */
-    UNEXPLAINED;
+    UNEXPLAINED,
+    /** Merchants wait for a source or for their bank account. The number is the oldest epoch day of that money. */
+    WAITING;
 
     private static final RunAttribute[] ALL = values();
 

@@ -5,7 +5,6 @@ import io.suanpan.backoffice.settle.calculation.Totals;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.client.Command;
 import io.suanpan.client.Outcome;
-import io.suanpan.client.Reason;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import io.suanpan.client.SuanpanClient;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -37,8 +35,8 @@ public final class Runs {
     private final Set<LocalDate> delivered = new HashSet<>();
     /** Newest value of each attribute; for {@link RunAttribute#WATCHED}, the count of its marks. */
     private final Map<LocalDate, Map<RunAttribute, Long>> attributes = new HashMap<>();
-    /** Marks of {@link RunAttribute#WITHHELD}, by their times. */
-    private final NavigableMap<Long, Transfer> withholdings = new TreeMap<>();
+    /** Newest mark of {@link RunAttribute#WITHHELD}; null = there is none. */
+    private Transfer withholding;
     /** Newest mark of {@link Step#RESTORED}; null = there is none. */
     private StatementRow restored;
 
@@ -87,7 +85,7 @@ public final class Runs {
 
     /** Whether the ledger was restored, and can lack runs about which no operator has told it. */
     public boolean mayLackRuns() {
-        return books.epochNs() > Math.max(restored == null ? 0 : restored.timestampNs(), runs.isEmpty() ? 0 : last().begunNs());
+        return books.epochNs() > Math.max(restoredNs(), runs.isEmpty() ? 0 : last().begunNs());
     }
 
     /** Newest book date whose bank file the bank got before a restore; 1970 = none. */
@@ -146,30 +144,18 @@ public final class Runs {
             Command.transfer().id(books.attempt(Step.RESTORED, day, control, first).id()).userData32((int) sent.toEpochDay()));
     }
 
-    /** Newest mark of a {@link Withholding} up to a time; null = there is none. */
-    Transfer withholding(final long timeNs) {
-        return value(withholdings.floorEntry(timeNs));
+    /** Time of the operator's word on the last restore; 0 = there is none. */
+    public long restoredNs() {
+        return restored == null ? 0 : restored.timestampNs();
     }
 
-    /** Tries to replace the newest {@link Withholding}. The id follows from the mark before, so only one of two processes succeeds. */
-    boolean markWithholding(final Plan plan, final long series, final UUID dates) {
-        final Transfer before = withholding(Long.MAX_VALUE);
-        final SplittableRandom numbers = new SplittableRandom(before == null ? control : before.timestampNs());
-        UUID id;
-        do {
-            id = Step.ATTRIBUTE.id(LocalDate.EPOCH, numbers.nextLong() & Long.MAX_VALUE, RunAttribute.WITHHELD.ordinal());
-        } while (books.record(id).result() == Reason.DECLINED);
-        final Outcome outcome = books
-            .send(asMark(plan, plan.bankAccount(), Command.transfer().id(id).userData64(series).userData128(dates)));
-        if (!Books.isDone(outcome) && !outcome.text().startsWith("exists")) {
-            throw Books.declined("a transfer of 0 from bank-account " + plan.bankAccount() + " to control-account " + control, outcome);
-        }
-        return Books.isDone(outcome);
+    Transfer withholding() {
+        return withholding;
     }
 
-    /** First book date that a run has paid without its bill; null = it had all bills. */
-    public LocalDate unreconciledFrom(final Run run) {
-        return attribute(run, RunAttribute.UNRECONCILED) < 0 ? null : LocalDate.ofEpochDay(attribute(run, RunAttribute.UNRECONCILED));
+    /** Returns true if a run can have notes of {@link UnpaidReason}. */
+    public boolean hasUnpaidMerchants(final Run run) {
+        return run.problems() > 0 || attribute(run, RunAttribute.UNLISTED) > 0 || attribute(run, RunAttribute.WAITING) >= 0;
     }
 
     public boolean hasShortIds(final Run run) {
@@ -287,7 +273,7 @@ public final class Runs {
         } else if (step == Step.RESTORED) {
             restored = row;
         } else if (row.id().equals(Step.ATTRIBUTE.id(LocalDate.EPOCH, Step.account(row.id()), RunAttribute.WITHHELD.ordinal()))) {
-            withholdings.put(row.timestampNs(), row);
+            withholding = row;
         } else if (Step.of(row.id()) == Step.ATTRIBUTE && RunAttribute.of(row.id()) != null) {
             final RunAttribute attribute = RunAttribute.of(row.id());
             attributes.computeIfAbsent(Step.date(row.id()), date -> new EnumMap<>(RunAttribute.class))

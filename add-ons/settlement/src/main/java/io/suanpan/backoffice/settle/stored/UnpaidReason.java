@@ -22,12 +22,20 @@ public enum UnpaidReason {
     DECLINED("an account is frozen, closed or at its limit"),
     UNCLEAR_PAYOUT("an earlier payout waits for an operator, or for money"),
     LOST_RESERVE("its row no longer names the account that has its reserve"),
-    UNLISTED("no list of merchants has this account. Add it, with paused terms if it must not be paid");
+    UNLISTED("no list of merchants has this account. Add it, with paused terms if it must not be paid"),
+    WAITING("money that is due waits for its source. The rest is paid"),
+    NEW_BANK_ACCOUNT("its bank account is new. Ask the merchant, by a way that you knew before, and confirm it"),
+    CLOSED_BANK_ACCOUNT("the bank says that its bank account is closed or wrong. Enter the right one in the list, and confirm it");
 
     public final String meaning;
 
     UnpaidReason(final String meaning) {
         this.meaning = meaning;
+    }
+
+    /** Returns true if an operator must confirm the merchant's bank account. */
+    public boolean isOfPayee() {
+        return this == NEW_BANK_ACCOUNT || this == CLOSED_BANK_ACCOUNT;
     }
 
     public static UnpaidReason of(final Transfer note) {

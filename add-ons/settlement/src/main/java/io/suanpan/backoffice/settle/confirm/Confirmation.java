@@ -1,0 +1,162 @@
+package io.suanpan.backoffice.settle.confirm;
+
+import io.suanpan.backoffice.settle.calculation.Claim;
+import io.suanpan.backoffice.settle.stored.Checkpoint;
+import io.suanpan.backoffice.settle.stored.Sources;
+import io.suanpan.client.Account;
+import io.suanpan.client.Command;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Next chain of one account. It confirms each sum of its {@link Gains} that is due and reconciled, and sets the withheld amount to the sum
+ * of its claims. Unconfirmed money that neither explains stays as it is. It reads nothing. For one use.
+ */
+final class Confirmation {
+    private static final Comparator<Gains.Key> OLDEST_FIRST = Comparator.comparing(Gains.Key::date).thenComparingLong(Gains.Key::source);
+
+    /** Empty = nothing changes. */
+    final List<Command> commands = new ArrayList<>();
+    /** Money that is due, and stays unconfirmed. */
+    final List<Claim> waiting = new ArrayList<>();
+    /** Amount by which the chain raises {@code unconfirmed}. */
+    long change;
+
+    private final Account account;
+    private final Gains gains;
+    private final Sources sources;
+    private final SourceKinds kinds;
+    private final LocalDate closed;
+    private final Checkpoint last;
+    private final SortedMap<Gains.Key, Long> open = new TreeMap<>(OLDEST_FIRST);
+    private final List<Row> rows = new ArrayList<>();
+    private long withheld;
+
+    /** Null as date = it changes what is withheld. */
+    private record Row(long source, LocalDate date, long change) {}
+
+    /**
+     * Calculates the chain.
+     *
+     * @param claims those on the account
+     * @param closed a book date that is closed, and is not before the cutoff
+     */
+    Confirmation(final Account account, final Gains gains, final Sources sources, final List<Claim> claims, final SourceKinds kinds,
+        final LocalDate closed) {
+        this.account = account;
+        this.gains = gains;
+        this.sources = sources;
+        this.kinds = kinds;
+        this.closed = closed;
+        last = gains.chainRow == null ? new Checkpoint(-1, 0, LocalDate.EPOCH, 0) : Checkpoint.of(gains.chainRow);
+        withheld = last.withheld();
+        explain(gains.newest == null ? account.unconfirmed() : gains.newest.unconfirmed());
+        confirm();
+        withhold(claims);
+        write();
+    }
+
+    /** Makes the sums agree with the balance. What others have confirmed is taken off them, so that nothing is confirmed twice. */
+    private void explain(final long unconfirmed) {
+        final Set<LocalDate> regrouped = new HashSet<>();
+        gains.open.forEach((key, amount) -> {
+            if (amount < 0) { // the kind of its source has changed
+                regrouped.add(key.date());
+            } else if (amount > 0 && !key.date().isBefore(last.firstOpen())) {
+                open.put(key, amount);
+            }
+        });
+        long excess = open.values().stream().reduce(withheld, Math::addExact) - unconfirmed;
+        if (excess < 0 && gains.isTruncated) {
+            final LocalDate date = Collections.min(List.of(closed, Collections.max(List.of(gains.cutoff, LocalDate.EPOCH))));
+            open.merge(new Gains.Key(date, kinds.of(kinds.forgotten)), -excess, Math::addExact);
+        }
+        excess = take(excess, key -> gains.confirmedByOthers.contains(key.source()) || regrouped.contains(key.date()));
+        withheld -= Math.max(0, take(excess, _ -> true));
+    }
+
+    /** Takes an amount off some sums, oldest first. Returns the rest. */
+    private long take(final long amount, final Predicate<Gains.Key> which) {
+        long rest = amount;
+        for (final Map.Entry<Gains.Key, Long> sum : open.entrySet()) {
+            if (rest > 0 && which.test(sum.getKey())) {
+                final long part = Math.min(rest, sum.getValue());
+                sum.setValue(sum.getValue() - part);
+                rest -= part;
+            }
+        }
+        open.values().removeIf(left -> left == 0);
+        return rest;
+    }
+
+    private void confirm() {
+        gains.carried.forEach((key, amount) -> {
+            if (!isConfirmed(key)) {
+                rows.add(new Row(key.source(), key.date(), amount));
+                open.merge(key, amount, Math::addExact);
+            }
+        });
+        final Map<List<Object>, Claim> bySource = new LinkedHashMap<>();
+        for (final Gains.Key key : List.copyOf(open.keySet())) {
+            if (!isConfirmed(key) && !key.date().isAfter(gains.cutoff)) {
+                final Claim.Cause cause = sources.awaits(key.source(), key.date(), closed) ? Claim.Cause.BILL_AWAITED
+                    : Claim.Cause.NOT_RECONCILED;
+                bySource.merge(List.of(key.source(), cause),
+                    Claim.ofDates(account.id(), open.get(key), cause, key.source(), key.date(), key.date()), Claim::plus);
+            } else if (isConfirmed(key) && rows.size() < Checkpoint.MOST_ROWS - 1) {
+                rows.add(new Row(key.source(), key.date(), -open.remove(key)));
+            }
+        }
+        waiting.addAll(bySource.values());
+    }
+
+    private boolean isConfirmed(final Gains.Key key) {
+        return !key.date().isAfter(gains.cutoff) && (key.source() == kinds.unbilled || sources.covers(key.source(), key.date()));
+    }
+
+    /** A claim on a sale needs nothing as far as the sum of that sale stays unconfirmed. */
+    private void withhold(final List<Claim> claims) {
+        final Map<Gains.Key, Long> unclaimed = new HashMap<>(open);
+        long target = 0;
+        for (final Claim claim : claims) {
+            final Gains.Key key = new Gains.Key(claim.since(), kinds.hasBills() ? claim.source() : kinds.unbilled);
+            final long covered = claim.cause().isSale() ? Math.min(claim.amount(), unclaimed.getOrDefault(key, 0L)) : 0;
+            unclaimed.merge(key, -covered, Long::sum);
+            target = Math.addExact(target, claim.amount() - covered);
+            if (claim.amount() > covered) {
+                waiting.add(claim.withAmount(claim.amount() - covered));
+            }
+        }
+        if (sources.version() < last.version()) { // the node has forgotten the claims
+            target = Math.max(target, withheld);
+        }
+        // A row of each date keeps the withheld amount in a history that forgets.
+        if (target != withheld || (rows.isEmpty() && (gains.chainRow == null || (target > 0 && !gains.chainRow.bookDate().isAfter(closed))))) {
+            rows.add(new Row(kinds.unbilled, null, target - withheld));
+        }
+        withheld = target;
+    }
+
+    private void write() {
+        final boolean lacksRows = open.keySet().stream().anyMatch(key -> key.source() == kinds.forgotten);
+        final LocalDate first = Collections.min(Stream.concat(open.keySet().stream().map(Gains.Key::date), Stream.of(closed.plusDays(1))).toList());
+        final Checkpoint next = new Checkpoint(last.number() + 1, withheld,
+            lacksRows ? last.firstOpen() : Collections.max(List.of(last.firstOpen(), first)), Math.max(last.version(), sources.version()));
+        for (final Row row : rows) {
+            commands.add(next.row(account, commands.size(), row.source, row.date, row.change));
+            change += row.change;
+        }
+    }
+}

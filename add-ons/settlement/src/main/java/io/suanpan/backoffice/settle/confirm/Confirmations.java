@@ -1,0 +1,251 @@
+package io.suanpan.backoffice.settle.confirm;
+
+import io.suanpan.backoffice.day.DayPostings;
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.parts.Workers;
+import io.suanpan.backoffice.settle.calculation.Claim;
+import io.suanpan.backoffice.settle.plan.Merchant;
+import io.suanpan.backoffice.settle.plan.MerchantList;
+import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.Checkpoint;
+import io.suanpan.backoffice.settle.stored.NoteAccount;
+import io.suanpan.backoffice.settle.stored.Runs;
+import io.suanpan.backoffice.settle.stored.SettleException;
+import io.suanpan.backoffice.settle.stored.Sources;
+import io.suanpan.client.Account;
+import io.suanpan.client.Flag;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.agrona.collections.LongArrayList;
+import org.agrona.collections.LongHashSet;
+
+/** Evidence on the money of one currency, as a run or an operator reports it, and the confirmations that need no payday. Main thread. */
+public final class Confirmations {
+    /** Sources that nobody reconciles, of which a plan lists the largest. */
+    private static final int MOST_LISTED = 100;
+
+    private final Books books;
+    private final int ledger;
+    private final List<Plan> plans;
+    private final LocalDate today;
+    /** Null = not read yet. */
+    private Sources sources;
+
+    /** Lists of a node's accounts, which only its HTTP port has. */
+    @FunctionalInterface
+    public interface Accounts {
+        /** Passes on the ids of the currency's accounts that have unconfirmed money, some thousand at a time. */
+        void read(Consumer<long[]> ids) throws IOException;
+    }
+
+    /**
+     * Prepares a run.
+     *
+     * @param plans the settlement plans of the currency
+     * @param today current book date
+     */
+    public Confirmations(final Books books, final int ledger, final List<Plan> plans, final LocalDate today) {
+        this.books = books;
+        this.ledger = ledger;
+        this.plans = plans;
+        this.today = today;
+    }
+
+    /** Takes an operator's word that all money is right which a source has paid up to a book date. */
+    public static void confirmSource(final Books books, final long source, final LocalDate until) {
+        final Account account = books.accounts(source).getFirst();
+        if (account == null) {
+            throw new BadInputException("--confirm-source: account " + source + " does not exist");
+        }
+        if (!books.isClosed(source, until)) {
+            throw new BadInputException("--until: book date " + until + " is not closed. Confirm it after the next day_cut");
+        }
+        Sources.change(books, account.ledger(), until, old -> {
+            if (old.channels().anyMatch(range -> range.source() == source && !until.isBefore(range.next())
+                && !books.isClosed(source, range.reported().plusDays(1)))) {
+                throw new BadInputException("--confirm-source: the end-of-day run reconciles account " + source + ". Give it the bills");
+            }
+            return old.with(new Sources.Range(source, LocalDate.EPOCH, until.plusDays(1), LocalDate.EPOCH));
+        });
+    }
+
+    /** Evidence as it is now, with what an earlier release has stored. Writes nothing. */
+    public Sources sources() {
+        if (sources == null) {
+            sources = adopted(Sources.read(books, ledger));
+        }
+        return sources;
+    }
+
+    /** Open claims of a channel. */
+    public List<Claim> claims(final long channel) {
+        return sources().claims().stream().filter(claim -> isOf(channel, claim)).toList();
+    }
+
+    /** First date after the newest one that a channel has reconciled; null = it has none. */
+    public LocalDate next(final long channel) {
+        return sources().channels().filter(range -> range.source() == channel && range.first().isBefore(range.next()))
+            .map(Sources.Range::next).max(LocalDate::compareTo).orElse(null);
+    }
+
+    /**
+     * Notes that a channel has reconciled the dates from {@code first} to the one before {@code next}. Returns the earlier claims that stay.
+     *
+     * @param open     claims that replace the earlier ones of their items
+     * @param hasEnded whether any other earlier claim is released
+     */
+    public List<Claim> report(final long channel, final LocalDate first, final LocalDate next, final List<Claim> open,
+        final Predicate<Claim> hasEnded) {
+        final Set<UUID> items = open.stream().map(Claim::item).collect(Collectors.toSet());
+        change(old -> old.with(new Sources.Range(channel, first, Collections.max(List.of(first, next)), today))
+            .with(claim -> isOf(channel, claim) && (items.contains(claim.item()) || hasEnded.test(claim)), open));
+        return claims(channel).stream().filter(claim -> !items.contains(claim.item())).toList();
+    }
+
+    /** Text that changes when {@link #confirm} has new work. */
+    public String version() {
+        return today + " " + Objects.hash(sources().ranges().toString(), sources().claims().stream().filter(claim -> !claim.cause().isOfSource()).toList().toString())
+            + plans.stream().map(Plan::sourcesWithoutBills).toList();
+    }
+
+    /** Withholds the claims on all flagged accounts. Confirms the money of those that are in no plan, which is due at once. */
+    public void confirm(final Accounts withUnconfirmed, final DayPostings days) throws IOException {
+        final Set<Integer> unbilled = plans.isEmpty() ? Plan.USUAL_SOURCES_WITHOUT_BILLS
+            : plans.stream().flatMap(plan -> plan.sourcesWithoutBills().stream()).collect(Collectors.toSet());
+        final Confirmer.Rules rules = Confirmer.Rules.of(ledger, change(old -> old), unbilled, today.minusDays(1));
+        final LongHashSet others = new LongHashSet();
+        withUnconfirmed.read(ids -> LongStream.of(ids).forEach(others::add));
+        others.addAll(rules.claims().keySet());
+        for (final Plan plan : plans) {
+            final LongArrayList claimed = new LongArrayList();
+            MerchantList.accounts(plan, account -> {
+                if (others.remove(account) && rules.claims().containsKey(account)) {
+                    claimed.addLong(account);
+                }
+            });
+            visit(Confirmer.Rules.of(plan, sources, rules.closed()), claimed, LocalDate.MIN, plan.start(), days, rules.closed());
+        }
+        final LongArrayList unlisted = new LongArrayList();
+        others.forEach(unlisted::add);
+        noteUnreconciled(0, visit(rules, unlisted, rules.closed(), null, days, rules.closed()));
+    }
+
+    /**
+     * Gives the merchants of a plan the flag if they lack it, and makes unconfirmed what they have gained before, unless it is settled.
+     *
+     * @param since first book date that this is likely to need
+     */
+    public void carryOver(final Plan plan, final MerchantList merchants, final DayPostings days, final LocalDate since) throws IOException {
+        final Confirmer.Rules rules = Confirmer.Rules.of(plan, change(old -> old), today.minusDays(1));
+        final LongArrayList flagged = new LongArrayList();
+        NoteAccount.open(books, plan);
+        merchants.rewind();
+        for (List<Merchant> rows = merchants.next(Books.BATCH); !rows.isEmpty(); rows = merchants.next(Books.BATCH)) {
+            // The flag stays for ever, so a mistyped number must not get it. The settlement checks any other account first.
+            final List<Account> lacking = books.accounts(rows.stream().filter(row -> row.fault() == null).mapToLong(Merchant::account).toArray())
+                .stream().filter(account -> account != null && account.ledger() == ledger && !account.has(Flag.NEEDS_CONFIRMATION)
+                    && plan.kinds().guarded().isMerchant(account.code()))
+                .toList();
+            books.send(lacking.stream().map(Checkpoint::flag).toList());
+            lacking.forEach(account -> flagged.addLong(account.id()));
+        }
+        visit(rules, flagged, LocalDate.MIN, plan.start(), days, since);
+    }
+
+    /** Replaces the list of the money that a plan has found unreconciled. */
+    public void noteUnreconciled(final long reporter, final Collection<Claim> sums) {
+        change(old -> old.with(claim -> claim.cause().isOfSource() && claim.account() == reporter,
+            sums.stream().sorted(Comparator.comparingLong(sum -> -sum.amount())).limit(MOST_LISTED)
+                .map(sum -> Claim.ofDates(reporter, sum.amount(), sum.cause(), sum.source(), sum.since(), sum.changed())).toList()));
+    }
+
+    /** Money of these plans, and of accounts in no plan, that needs an operator. */
+    public List<Unreconciled> unreconciled() {
+        sources = null;
+        return sources().claims().stream().filter(claim -> claim.cause().isOfSource())
+            .filter(claim -> claim.account() == 0 || plans.stream().anyMatch(plan -> plan.controlAccount() == claim.account()))
+            .filter(claim -> Stream.of(claim.since(), claim.changed())
+                .anyMatch(date -> !sources.covers(claim.source(), date) && !sources.awaits(claim.source(), date, today.minusDays(1))))
+            .map(claim -> new Unreconciled(claim.source(), claim.amount(), claim.since(), claim.changed(), claim.account())).toList();
+    }
+
+    /** Adds the money that nobody reconciles to sums by source. */
+    public static void addUnreconciled(final List<Claim> waiting, final Map<Long, Claim> sums) {
+        waiting.stream().filter(claim -> claim.cause() == Claim.Cause.NOT_RECONCILED)
+            .forEach(claim -> sums.merge(claim.source(), claim, Claim::plus));
+    }
+
+    private static boolean isOf(final long channel, final Claim claim) {
+        return claim.source() == channel && !claim.cause().isOfSource();
+    }
+
+    private Sources change(final UnaryOperator<Sources> change) {
+        sources = Sources.change(books, ledger, today, old -> change.apply(adopted(old)));
+        return sources;
+    }
+
+    private Sources adopted(final Sources old) {
+        Sources next = old;
+        for (final Plan plan : plans) {
+            if (!next.adopted().contains(plan.controlAccount()) && books.accounts(plan.controlAccount()).getFirst() != null) {
+                next = next.adopting(books, plan, new Runs(books, plan.controlAccount()));
+            }
+        }
+        return next;
+    }
+
+    /** Confirms those of some accounts that have the flag. Returns the sums that nobody reconciles. */
+    private Collection<Claim> visit(final Confirmer.Rules rules, final LongArrayList ids, final LocalDate cutoff, final LocalDate start,
+        final DayPostings days, final LocalDate since) throws IOException {
+        final Map<Long, Claim> unreconciled = new TreeMap<>();
+        if (ids.isEmpty()) {
+            return List.of();
+        }
+        NoteAccount.open(books, ledger);
+        try (MerchantRows recent = new MerchantRows(ledger, ids.size(), Long.MAX_VALUE, days.directory())) {
+            IntStream.range(0, ids.size()).forEach(i -> recent.place(ids.getLong(i), i / MerchantRows.CHUNK, since));
+            recent.load(books, days, LocalDate.MAX, false);
+            Workers.run(Math.ceilDiv(ids.size(), MerchantRows.CHUNK), chunk -> {
+                final Confirmer confirmer = new Confirmer(books, rules, false);
+                final List<Account> accounts = books.accounts(IntStream.range(chunk * MerchantRows.CHUNK, ids.size()).limit(MerchantRows.CHUNK)
+                    .mapToLong(ids::getLong).toArray()).stream()
+                    .filter(account -> account != null && account.ledger() == ledger && account.has(Flag.NEEDS_CONFIRMATION)).toList();
+                final List<Gains> all = accounts.stream().map(account -> confirmer.begin(account.id(), cutoff, start)).toList();
+                final Map<Long, MerchantRows.Reader> readers = new HashMap<>();
+                all.forEach(gains -> readers.put(gains.account, (row, _, origin) -> confirmer.onRecent(gains, row, origin)));
+                recent.read(chunk, true, readers);
+                return check(accounts, confirmer.confirm(accounts, all.stream().map(gains -> confirmer.endRecent(gains, recent, false)).toList()),
+                    start == null);
+            }, results -> results.forEach(result -> addUnreconciled(result.waiting(), unreconciled)));
+        }
+        return unreconciled.values();
+    }
+
+    /** The settlement reports the problem of a merchant. Nothing else would report that of another account. */
+    private static List<Confirmer.Result> check(final List<Account> accounts, final List<Confirmer.Result> results, final boolean isUnlisted) {
+        for (int i = 0; isUnlisted && i < results.size(); i++) {
+            if (results.get(i).problem() != null) {
+                throw new SettleException("account " + accounts.get(i).id() + ": " + results.get(i).problem());
+            }
+        }
+        return results;
+    }
+}

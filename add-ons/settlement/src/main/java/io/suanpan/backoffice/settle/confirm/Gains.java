@@ -1,0 +1,272 @@
+package io.suanpan.backoffice.settle.confirm;
+
+import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.Checkpoint;
+import io.suanpan.backoffice.settle.stored.OwnCredits;
+import io.suanpan.backoffice.settle.stored.PastBalances;
+import io.suanpan.backoffice.settle.stored.PayoutRecord;
+import io.suanpan.backoffice.settle.stored.Sources;
+import io.suanpan.backoffice.settle.stored.Step;
+import io.suanpan.client.Statement;
+import io.suanpan.client.StatementRow;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * Unconfirmed money of one account, by book date and source. It reads the account's rows newest first, back to the first open date of the
+ * newest {@link Checkpoint}.
+ *
+ * <p>A merchant without a checkpoint can have gains from before its flag. These are <em>carried over</em> if no settlement has covered
+ * them, or if their channel has not reconciled their date. One thread.
+ */
+public final class Gains {
+    private static final int FIRST_ROWS = 16;
+    private static final int MOST_PAYERS = 4_096;
+
+    final long account;
+    /** Last book date that is due. */
+    final LocalDate cutoff;
+    /** First book date that is carried over if the account has no settlement; null = it is no merchant of a plan. */
+    final LocalDate start;
+    /** Sources that others have named in confirmations of their own. */
+    final Set<Long> confirmedByOthers = new HashSet<>();
+    /** Gains less their confirmations. */
+    Map<Key, Long> open = new HashMap<>();
+    Map<Key, Long> carried = new HashMap<>();
+    /** Newest row of a chain; null = there is none. */
+    StatementRow chainRow;
+    /** Null = the node has no row. */
+    StatementRow newest;
+    boolean isTruncated;
+    /** Reason why the sums are not known; null = they are. */
+    String problem;
+
+    private final Sources sources;
+    private final SourceKinds kinds;
+    private final List<Credit> command = new ArrayList<>();
+    /** Amounts that refunds and reversals have taken back, by the id of their transfer. */
+    private final Map<UUID, Long> undone = new HashMap<>();
+    private LocalDate firstOpen = LocalDate.EPOCH;
+    private long sequence;
+    private long debited;
+    private boolean isCommandFlagged;
+    /** Amount that later commands have taken from the credit of their chain, which is still to be read. */
+    private long passedOn;
+    private long unconfirmedBefore;
+    private long reachedNs;
+    /** Time before which the last settlement has covered all postings; 0 = its record has not been read. */
+    private long settledNs;
+    private boolean isBeforeFlag;
+    private boolean isDone;
+    private int folded;
+    private int pageRows = FIRST_ROWS;
+
+    /** Book date and source of a sum. */
+    record Key(LocalDate date, long source) {}
+
+    private record Credit(StatementRow row, long source) {}
+
+    Gains(final long account, final LocalDate cutoff, final LocalDate start, final Sources sources, final SourceKinds kinds) {
+        this.account = account;
+        this.cutoff = cutoff;
+        this.start = start;
+        this.sources = sources;
+        this.kinds = kinds;
+    }
+
+    boolean isDone() {
+        return isDone;
+    }
+
+    /** Returns true if a row can be a gain whose debit account is not its source. */
+    boolean needsOrigin(final StatementRow row) {
+        return kinds.hasBills() && row.creditAccountId() == account && PastBalances.isPosting(row) && row.amount() > 0
+            && !date(row).isBefore(firstOpen) && !kinds.isChannel(row.debitAccountId()) && !Origins.isSale(row)
+            && Step.of(row.id(), account) == null;
+    }
+
+    /** Request for the next page. Pages begin small, because older rows come from the disk. */
+    Statement next(final int mostRows) {
+        final int rows = Math.min(mostRows, pageRows);
+        pageRows = Math.min(Books.ROWS, pageRows * FIRST_ROWS);
+        return Statement.of(account).newestFirst().toNs(Math.max(0, reachedNs - 1)).limit(rows);
+    }
+
+    /** Takes the next older row, and the source of its credit. */
+    void onRow(final StatementRow row, final long source) {
+        if (!isDone && row.sequence() != sequence) {
+            endCommand();
+            sequence = row.sequence();
+            isDone = isReached(row);
+        }
+        if (isDone) {
+            return;
+        }
+        if (newest != null && row.unconfirmed() != unconfirmedBefore) {
+            fail("its unconfirmed balance after posting " + row.id() + " does not match its other postings. Rebuild the node's history");
+            return;
+        }
+        if (newest == null) {
+            newest = row;
+        }
+        unconfirmedBefore = row.unconfirmed() - row.unconfirmedChange();
+        reachedNs = row.timestampNs();
+        if (row.isConfirmation()) {
+            onConfirmation(row);
+        } else {
+            onMovement(row, source);
+        }
+    }
+
+    /** Notes that it has had all rows from a time on, which include those from a book date on. */
+    void endRecent(final long sinceNs, final LocalDate since) {
+        if (newest != null && (sinceNs == 0 || (chainRow != null && !firstOpen.isBefore(since)))) {
+            end(false);
+        }
+    }
+
+    /** Notes that the node has no older rows. */
+    void end(final boolean hasForgotten) {
+        if (!isDone) {
+            endCommand();
+            isTruncated = hasForgotten;
+            isDone = true;
+        }
+    }
+
+    void fail(final String why) {
+        problem = why;
+        isDone = true;
+    }
+
+    Stream<Long> payers() {
+        return Stream.concat(open.keySet().stream(), carried.keySet().stream()).map(Key::source);
+    }
+
+    /** Adds up the sums of the sources without bills. Their codes must be loaded. */
+    void fold() {
+        open = fold(open);
+        carried = fold(carried);
+        folded = open.size() + carried.size();
+    }
+
+    private Map<Key, Long> fold(final Map<Key, Long> sums) {
+        final Map<Key, Long> result = new HashMap<>();
+        sums.forEach((key, amount) -> result.merge(new Key(key.date, kinds.of(key.source)), amount, Math::addExact));
+        return result;
+    }
+
+    private boolean isReached(final StatementRow row) {
+        if (chainRow != null) {
+            return date(row).isBefore(firstOpen);
+        }
+        return isBeforeFlag && !isUnsettled(row) && (start == null || !kinds.hasBills()
+            || sources.channels().allMatch(range -> date(row).isBefore(range.next())));
+    }
+
+    private boolean isUnsettled(final StatementRow row) {
+        return start != null && (settledNs == 0 ? !date(row).isBefore(start) : row.timestampNs() >= settledNs);
+    }
+
+    private void onConfirmation(final StatementRow row) {
+        final Checkpoint checkpoint = Checkpoint.of(row);
+        if (row.creditAccountId() != account || OwnCredits.isOfLoan(row)) {
+            return;
+        }
+        if (checkpoint == null) {
+            if (OwnCredits.isOfCredit(row)) {
+                passedOn += row.amount();
+            } else if (row.unconfirmedChange() < 0) {
+                confirmedByOthers.add(row.debitAccountId());
+            }
+            return;
+        }
+        if (chainRow == null) {
+            chainRow = row;
+            firstOpen = checkpoint.firstOpen();
+        }
+        if (Checkpoint.dateOf(row) != null) {
+            add(open, new Key(Checkpoint.dateOf(row), row.debitAccountId()), row.unconfirmedChange());
+        }
+    }
+
+    private void onMovement(final StatementRow row, final long source) {
+        isCommandFlagged |= chainRow != null || row.unconfirmed() != 0 || row.unconfirmedChange() != 0;
+        passedOn += Math.max(0, -row.unconfirmedChange());
+        if (chainRow == null && settledNs == 0 && Step.of(row.id(), account) == Step.PAYOUT) {
+            settledNs = PayoutRecord.of(row).nextStatementNs();
+        }
+        if (!PastBalances.isPosting(row)) {
+            return;
+        }
+        if (row.creditAccountId() == account) {
+            command.add(new Credit(row, source));
+            return;
+        }
+        debited += row.amount();
+        if (row.step() == null && (row.kind().equals("reverse") || row.kind().equals("refund")) && kinds.hasBills()
+            && !kinds.isChannel(row.creditAccountId())) {
+            undone.merge(row.otherId(), row.amount(), Math::addExact);
+        }
+    }
+
+    /** The debits of a command or chain come out of its largest credits. */
+    private void endCommand() {
+        command.sort(Comparator.comparingLong(credit -> -credit.row.amount()));
+        for (final Credit credit : command) {
+            if (isCommandFlagged) {
+                final long taken = Math.min(passedOn, Math.max(0, credit.row.unconfirmedChange()));
+                passedOn -= taken;
+                onGain(open, credit, Math.max(0, credit.row.unconfirmedChange()) - taken);
+            } else {
+                final long taken = Math.min(debited, credit.row.amount());
+                debited -= taken;
+                isBeforeFlag |= credit.row.amount() > taken;
+                onGain(carried, credit, isCarried(credit) ? credit.row.amount() - taken : 0);
+            }
+        }
+        command.clear();
+        debited = 0;
+        isCommandFlagged = false;
+        if (open.size() + carried.size() > 2 * folded + MOST_PAYERS) {
+            kinds.load(payers());
+            fold();
+        }
+    }
+
+    private boolean isCarried(final Credit credit) {
+        if (start == null || Step.of(credit.row.id(), account) != null || OwnCredits.isOfOldDecision(credit.row)) {
+            return false;
+        }
+        return isUnsettled(credit.row)
+            || (kinds.isChannel(credit.source) && sources.awaits(credit.source, date(credit.row), LocalDate.EPOCH));
+    }
+
+    /** A transfer that was taken back needs no evidence. */
+    private void onGain(final Map<Key, Long> sums, final Credit credit, final long amount) {
+        final long back = undone.isEmpty() ? 0 : Math.min(amount, Objects.requireNonNullElse(undone.remove(credit.row.id()), 0L));
+        add(sums, new Key(date(credit.row), credit.source), amount - back);
+        if (back > 0) {
+            add(sums, new Key(date(credit.row), kinds.unbilled), back);
+        }
+    }
+
+    private void add(final Map<Key, Long> sums, final Key key, final long amount) {
+        if (amount != 0 && !key.date.isBefore(firstOpen)) {
+            sums.merge(kinds.hasBills() ? key : new Key(key.date, kinds.unbilled), amount, Math::addExact);
+        }
+    }
+
+    private static LocalDate date(final StatementRow row) {
+        return Objects.requireNonNullElse(row.bookDate(), LocalDate.EPOCH);
+    }
+}

@@ -1,0 +1,71 @@
+package io.suanpan.backoffice.settle.confirm;
+
+import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.NoteAccount;
+import io.suanpan.backoffice.settle.stored.Sources;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Tells the sources that send no bills from the others. All of the first kind count as one source, because a merchant can have millions of
+ * wallets among its payers. One thread.
+ */
+final class SourceKinds {
+    private static final int MOST_KNOWN = 100_000;
+
+    /** Account that stands for all sources without bills. */
+    final long unbilled;
+    /** Account that stands for postings which the node has forgotten. */
+    final long forgotten;
+
+    private final Books books;
+    /** Null = no source has bills. */
+    private final Set<Integer> codes;
+    private final Set<Long> channels;
+    private final Map<Long, Long> known = new HashMap<>();
+
+    SourceKinds(final Books books, final int ledger, final Sources sources, final Set<Integer> codes) {
+        this.books = books;
+        this.codes = codes;
+        unbilled = NoteAccount.account(ledger);
+        forgotten = NoteAccount.author(ledger);
+        channels = sources.channels().map(Sources.Range::source).collect(Collectors.toSet());
+    }
+
+    boolean hasBills() {
+        return codes != null;
+    }
+
+    boolean isChannel(final long account) {
+        return hasBills() && channels.contains(account);
+    }
+
+    /** Reads the codes of some accounts, so that {@link #of} knows them. */
+    void load(final Stream<Long> accounts) {
+        if (known.size() > MOST_KNOWN) {
+            known.clear();
+        }
+        final long[] ids = accounts.filter(id -> hasBills() && !isOwn(id) && !known.containsKey(id)).distinct().mapToLong(Long::longValue)
+            .toArray();
+        for (int first = 0; first < ids.length; first += Books.BATCH) {
+            books.accounts(Arrays.copyOfRange(ids, first, Math.min(ids.length, first + Books.BATCH)))
+                .forEach(account -> known.put(account.id(), codes.contains(account.code()) ? unbilled : account.id()));
+        }
+    }
+
+    /** Source under which the money of an account is confirmed. */
+    long of(final long account) {
+        if (!hasBills()) {
+            return unbilled;
+        }
+        return isOwn(account) ? account : known.get(account);
+    }
+
+    private boolean isOwn(final long account) {
+        return account == unbilled || account == forgotten || channels.contains(account);
+    }
+}
