@@ -40,8 +40,12 @@ class PayoutsServeTest {
                  "reserve_released":0,"reserve_kept":-1600,"withheld":-5940,"carried_forward":0}"""), payout.get("lines"));
             assertEquals("7310 written 2026-11-30", payout.get("amount") + " " + payout.get("state") + ' ' + payout.get("payday"));
             assertEquals(ApiDescription.json("""
-                [{"cause":"sale_not_yet_confirmed","amount":5940,"booked":false,"order_number":"B","scope":"tea"}]"""),
+                [{"cause":"sale_not_yet_confirmed","amount":5940,"since":"2026-11-27","source_account_id":1,"order_number":"B","scope":"tea"}]"""),
                 payout.get("withheld_for"));
+            assertEquals(ApiDescription.json("""
+                {"available":0,"unconfirmed":5940,"not_due":0,"waiting":5940,"waiting_for":[
+                {"cause":"sale_not_yet_confirmed","amount":5940,"since":"2026-11-27","source_account_id":1,"order_number":"B","scope":"tea"}]}"""),
+                read("?account_id=21").get("money"));
             assertEquals(List.of(payout), read("?limit=1&next=" + read("?limit=1").get("next")).get("payouts"));
             assertEquals(List.of(List.of(), List.of()), List.of(ids("?to_date=2026-11-26"), ids("?account_id=21&from_date=2026-11-28")));
             assertEquals("2026-12-02", object(read("?account_id=23&payday_of=2026-11-27").get("terms")).get("payday"));
@@ -105,7 +109,7 @@ class PayoutsServeTest {
             terms { default.cycle = "T+0", slow.cycle = "T+2", kept { cycle = "T+0", reserve { percent = 10, days = 9 } } }""");
         Files.writeString(home.resolve("night.conf"), """
             first-date = 2026-11-27, settlement.plans = [plan.conf]
-            channels.pay { account = 1, ledger = 156, format = csv, map = map.conf, bill = "{date}.csv", stop-above = 0 }""");
+            channels.pay { account = 1, ledger = 156, format = csv, map = map.conf, bill = "{date}.csv", ignore = [no-totals] }""");
         night();
     }
 

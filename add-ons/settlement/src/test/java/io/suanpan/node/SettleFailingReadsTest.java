@@ -56,7 +56,7 @@ class SettleFailingReadsTest extends FailingReads {
         if (merchant > 0) {
             disk.copy("office/" + CACHE + FIRST_CONTROL, "office/" + CACHE + control);
         }
-        Files.writeString(disk.path("office/plan.conf"), "ledger = 156, bank-account = 4, merchants = merchants.csv, start = " + DATE
+        Files.writeString(disk.path("office/plan.conf"), "ledger = 156, bank-account = 4, merchants = merchants.csv, missing-bill = pay, start = " + DATE
             + ", control-account = " + control + ", output = payouts-" + control
             + "\nterms { default.cycle = \"T+0\", late.cycle = \"T+30\" }");
         Files.writeString(disk.path("office/merchants.csv"),

@@ -48,6 +48,11 @@ class SettleServeTest {
             assertSays(1, "is not closed", "--book-date", "2024-11-25");
             assertSays(2, "must be a date", "--book-date", "24.11.2024");
             assertSays(2, "need --book-date", "--status", "--dry-run");
+            assertSays(2, "needs missing-bill = pay", "--book-date", "2024-11-24", "--unreconciled");
+            assertSays(75, "NOT SETTLED", "--book-date", "2024-11-24");
+            assertSays(2, "goes with", "--confirm-source", "10010001");
+            assertSays(2, "is not closed", "--confirm-source", "10010001", "--until", "2024-11-25");
+            assertSays(0, "confirmed", "--confirm-source", "10010001", "--until", "2024-11-24");
             assertSays(0, "190.00 CNY to 2 merchants", "--book-date", "2024-11-24", "--dry-run");
             assertFalse(Files.exists(home.resolve("payouts")));
             assertSays(0, "\"outcome\":\"settled\",\"ledger\":156,\"payouts\":2,\"total\":19000", "--book-date", "2024-11-24", "--format",
@@ -76,12 +81,24 @@ class SettleServeTest {
         assertSays(0, "paid out", "--after-restore", "none");
         assertSays(0, "paid out", "--after-restore", "2024-11-25");
         assertSays(1, "Settle the lost dates first", "--book-date", "2024-11-26");
+        assertSays(75, "NOT SETTLED", "--book-date", "2024-11-25");
+        assertSays(0, "confirmed", "--confirm-source", "10010001", "--until", "2024-11-25");
         assertSays(0, "No bank file was written", "--book-date", "2024-11-25");
         assertSays(1, "would pay twice", "--book-date", "2024-11-25", "--rewrite", "bank-file");
         assertFalse(Files.exists(home.resolve("payouts/payouts-2024-11-25.csv")));
         assertSays(0, "1 paid", "--answers", answer("20241125-20010001,paid"));
-        assertSays(0, "30.00 CNY to 1 merchant", "--book-date", "2024-11-26");
-        assertTrue(Files.exists(home.resolve("payouts/payouts-2024-11-26.csv")));
+        assertSays(4, "--confirm-source 10010001 --until 2024-11-26", "--book-date", "2024-11-26");
+        assertSays(0, "confirmed", "--confirm-source", "10010001", "--until", "2024-11-26");
+        assertSays(0, "nothing is paid again", "--book-date", "2024-11-26");
+        node.post("{'op':'day_cut','book_date':'2024-11-28'}");
+        final Path merchants = home.resolve("merchants.csv");
+        Files.writeString(merchants, Files.readString(merchants).replace("6222020200000001", "6222020200000002"));
+        assertSays(4, "--confirm-payee 20010001", "--book-date", "2024-11-27", "--format", "json");
+        assertSays(2, "Nothing was confirmed", "--confirm-payee", "20010001", "--bank-account", "6222020200000001");
+        assertSays(0, "confirmed", "--confirm-payee", "20010001", "--bank-account", "6222020200000002");
+        node.post("{'op':'day_cut','book_date':'2024-11-29'}");
+        assertSays(0, "30.00 CNY to 1 merchant", "--book-date", "2024-11-28");
+        assertTrue(Files.exists(home.resolve("payouts/payouts-2024-11-28.csv")));
     }
 
     private static void trade(final SuanpanClient client) {

@@ -68,7 +68,7 @@ final class Acquirer {
     void plan(final String settings) throws IOException {
         Files.writeString(home.resolve("plan.conf"),
             "ledger = 156, bank-account = " + bank + ", control-account = " + control + ", merchants = merchants.csv, output = out\n"
-                + settings);
+                + "missing-bill = pay\n" + settings);
     }
 
     /** Moves all merchants to a second plan. */

@@ -6,12 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.settle.bank.BankAnswers;
 import io.suanpan.backoffice.settle.bank.StatementLines;
+import io.suanpan.backoffice.settle.confirm.Confirmations;
+import io.suanpan.backoffice.settle.confirm.Unreconciled;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.SettleException;
-import io.suanpan.backoffice.settle.stored.Withholding;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import java.io.IOException;
@@ -178,25 +179,21 @@ class ForgottenPostingsTest {
     }
 
     @Test
-    void shouldNotTakeUnreadPaymentsOfAChannelForNone() throws IOException {
+    void shouldAskForAPersonsWordOnForgottenSalesThatNeedABill() throws IOException {
         try (ForgetfulLedger ledger = new ForgetfulLedger(1_000)) {
-            final Acquirer shop = new Acquirer(ledger.client, directory, Acquirer.FIRST_DAY, Acquirer.DAILY);
+            final Acquirer shop = new Acquirer(ledger.client, directory, Acquirer.FIRST_DAY, "missing-bill = wait, terms.default.cycle = paused")
+                .merchants(1);
             final Books books = new Books(ledger.client);
-            books.require("an account", List.of(Command.openAccount(3).ledger(156).code(1)));
-            final LocalDate idle = shop.cut();
-            books.require("a sale",
-                List.of(Acquirer.identified(Command.transfer()).debitAccountId(3).creditAccountId(2).amount(5).ledger(156).code(1)));
-            final LocalDate busy = shop.cut();
-            final long keptNs = ledger.otherBusiness();
-            final Withholding.Part behind = new Withholding.Part(3, idle.plusDays(1), LocalDate.MAX, List.of());
+            shop.pay(1, 4_000);
+            shop.night();
+            pause(ledger, shop);
+            shop.plan("missing-bill = wait, " + Acquirer.DAILY);
+            assertEquals(List.of(Map.of(), Map.of()), List.of(shop.night(), shop.night()));
 
-            ledger.damage(true);
-            assertThrows(SettleException.class, () -> behind.hasUnreconciledMoney(books));
-
-            ledger.damage(false);
-            ledger.forgetBefore(keptNs);
-            assertEquals(List.of(true, false), List.of(behind.hasUnreconciledMoney(books),
-                new Withholding.Part(3, busy.plusDays(1), LocalDate.MAX, List.of()).hasUnreconciledMoney(books)));
+            final Unreconciled task = new Confirmations(books, 156, List.of(shop.plan()), shop.today).unreconciled().getFirst();
+            assertTrue(task.text("40.00").contains("has forgotten"), task::toString);
+            Confirmations.confirmSource(books, task.source(), task.until());
+            assertEquals(Map.of(1, 4_000L), shop.night());
         }
     }
 

@@ -15,8 +15,8 @@ import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.SettleException;
+import io.suanpan.backoffice.settle.stored.Sources;
 import io.suanpan.backoffice.settle.stored.Step;
-import io.suanpan.backoffice.settle.stored.Withholding;
 import io.suanpan.client.Transfer;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
@@ -135,7 +135,7 @@ class InterruptedSettlementTest extends OnLedger {
         try (MerchantList merchants = MerchantList.read(books.plan())) {
             new SettlementPass(new Books(books.client), new DayPostings(null, ReconcileProgress.NONE), books.plan(),
                 Runs.read(books.client, books.control), date,
-                MerchantChunk.Mode.AGAIN, new ReconciliationGate(Withholding.NONE, List.of(), null, null))
+                MerchantChunk.Mode.AGAIN, Sources.read(new Books(books.client), 156))
                 .run(merchants, null, SettleProgress.NONE);
         }
         assertEquals(0, books.free(books.account(1)));

@@ -7,10 +7,11 @@ import io.suanpan.access.KeyFile;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Role;
 import io.suanpan.backoffice.day.DayPostings;
-import io.suanpan.backoffice.settle.calculation.Claim;
+import io.suanpan.backoffice.settle.confirm.MerchantRows;
 import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Runs;
-import io.suanpan.backoffice.settle.stored.Withholding;
+import io.suanpan.backoffice.settle.stored.Sources;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
@@ -37,17 +38,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Settlement from one pass over the dates. */
 class MerchantRowsTest extends OnLedger {
-    private static final int MERCHANTS = MerchantChunk.MERCHANTS + 3;
+    private static final int MERCHANTS = MerchantRows.CHUNK + 3;
 
     /** A key that may not read all accounts settles from their statements, as with an earlier release. */
     @Test
@@ -118,7 +117,7 @@ class MerchantRowsTest extends OnLedger {
         List.of(100, 200, 300).forEach(amount -> books.pay(1, amount));
         final LocalDate date = books.cut();
         final Proceeds proceeds = Proceeds.upTo(new Schedule(books.plan(), Runs.read(books.client, books.control), date,
-            new ReconciliationGate(Withholding.NONE, List.of(), null, null), Map.of()),
+            Sources.read(new Books(books.client), 156), Map.of()),
             books.account(1), date, false);
         final Statement all = Statement.of(books.account(1)).newestFirst();
         final List<StatementRow> rows = books.client.execute(all).rows();
@@ -130,25 +129,6 @@ class MerchantRowsTest extends OnLedger {
         }
         assertTrue(proceeds.problem().contains("rebuild the node's history"), proceeds::problem);
         assertEquals(isOfCache, proceeds.problem().contains("Delete the cache"), proceeds::problem);
-    }
-
-    @ParameterizedTest
-    @CsvSource(textBlock = """
-        # ledger, rows, not due, claim, payout, unexplained
-        1000,     1000,     200,   300,    400,     0
-        1000,        0,       0,     0,      0,  1000
-        1000,     1000,     200,   300,    401,    -1
-        1000,     1000,     200,   300,    399,     1
-        1000,     1000,    -200,   300,    601,    -1
-        1000,     1000,     200,   691,      0,     0
-        1000,     1000,     200,   600,      0,   100
-        """)
-    void shouldExplainEachCentOfABalance(final long posted, final long counted, final long notDue, final long claim, final long payout,
-        final long unexplained) {
-        final LocalDate day = Acquirer.FIRST_DAY;
-
-        assertEquals(unexplained, new MerchantTotal(posted, counted, 40, notDue, 60, payout, 10, Long.MAX_VALUE)
-            .unexplained(List.of(new Claim(1, claim, Claim.Cause.REFUND, day, null, new UUID(0, 1))), day));
     }
 
     @ParameterizedTest
@@ -173,7 +153,7 @@ class MerchantRowsTest extends OnLedger {
             final Map<Path, String> written = takeStatements(books);
             books.settlement(single).reading(days).rewrite(date, false);
             assertEquals(takeStatements(books), written);
-            assertEquals(day + 1, passes.size());
+            assertEquals(day + 2, passes.size(), "one pass more carries the merchants over");
         }
     }
 

@@ -4,6 +4,7 @@ import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.PayoutView;
+import io.suanpan.client.Account;
 import io.suanpan.client.Statement;
 import io.suanpan.client.Transfer;
 import io.suanpan.text.JsonBytes;
@@ -31,6 +32,12 @@ record PayoutBooks(Books books, UUID onlyRecord) implements PayoutView.Source {
     public List<Transfer> credits(final long account, final long toNs, final int most) {
         return onlyRecord != null ? List.of()
             : List.copyOf(books.read(Statement.of(account).creditsOnly().newestFirst().toNs(toNs).limit(most)).rows());
+    }
+
+    @Override
+    public PayoutView.Money money(final long account) {
+        final Account found = books.accounts(account).getFirst();
+        return new PayoutView.Money(found.ledger(), Books.free(found), found.unconfirmed());
     }
 
     @Override

@@ -95,6 +95,9 @@ class SettlementModelTest {
             models.get(merchant - 1).owed += status.startsWith("re") ? amount : 0;
         });
         assertEquals(0, books.answer(answer.toString()).problems());
+        for (final int merchant : payouts.keySet()) { // two failures in a row close a bank account
+            books.settlement().confirmPayee(books.account(merchant), "00" + merchant);
+        }
     }
 
     private LocalDate businessDayFrom(final LocalDate date) {
@@ -166,8 +169,10 @@ class SettlementModelTest {
             reserve.removeAll(ripe);
             owed += Stream.concat(due.stream(), ripe.stream()).mapToLong(Posting::amount).sum();
             final long payments = due.stream().filter(Posting::isPayment).mapToLong(Posting::amount).sum();
-            final long payable = Math.max(0, owed + Math.min(0, proceeds.stream().mapToLong(Posting::amount).sum()));
-            final long kept = Math.min(payable, payments * percent / 100);
+            final long reservable = Math.max(0, owed + Math.min(0, proceeds.stream().mapToLong(Posting::amount).sum()));
+            final long kept = Math.min(reservable, payments * percent / 100);
+            // A later debit counts at once, and a later sale only when it is due.
+            final long payable = owed + proceeds.stream().mapToLong(posting -> Math.min(0, posting.amount)).sum();
             reserve.add(new Posting(date, kept, false));
             owed -= kept;
             gross.put(number, payments);

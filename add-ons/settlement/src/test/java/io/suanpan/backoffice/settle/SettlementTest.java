@@ -6,17 +6,23 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.Payees;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.SettleException;
+import io.suanpan.backoffice.settle.stored.Step;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Reason;
+import io.suanpan.client.Transfer;
 import io.suanpan.engine.file.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -339,24 +345,24 @@ class SettlementTest extends OnLedger {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldPayAReturnOnceThatAPersonBooksToo(final boolean isPersonFirst) throws IOException {
-        final Acquirer books = acquirer(Acquirer.DAILY).merchants(1);
+        final Acquirer books = acquirer(Acquirer.DAILY + ", missing-bill = wait, sources-without-bills = [1001]").merchants(1);
         books.pay(1, 100);
         books.night();
         final LocalDate date = books.today.minusDays(1);
         books.answer(date, 1, "paid");
         final Command byHand = Acquirer.identified(Command.transfer()).debitAccountId(books.bank).creditAccountId(books.account(1))
             .amount(100).ledger(156).code(11);
-        if (isPersonFirst) {
-            books.send(byHand);
-        }
-        books.answer(date, 1, "returned");
         if (!isPersonFirst) {
-            final UUID second = books.send(byHand).id();
-            assertEquals(Map.of(), books.night());
-            books.send(Acquirer.identified(Command.reverse(second)));
+            books.answer(date, 1, "returned");
         }
+        final UUID transfer = books.send(byHand).id();
+        books.answer(date, 1, "returned");
+        final long first = books.night().getOrDefault(1, 0L);
+        assertEquals(isPersonFirst ? 0 : 100, first);
+        books.send(Acquirer.identified(Command.reverse(transfer)));
+        books.answer(date, 1, "returned");
 
-        assertEquals(Map.of(1, 100L), books.night());
+        assertEquals(100, first + books.night().getOrDefault(1, 0L));
         assertEquals(0, books.free(books.account(1)));
     }
 
@@ -448,17 +454,52 @@ class SettlementTest extends OnLedger {
     }
 
     @Test
-    void shouldShowAChangedBankAccountAtItsFirstPayout() throws IOException {
-        final Acquirer books = acquirer(Acquirer.DAILY + ", terms.default.minimum = 50").merchants(1);
+    void shouldPayNothingToANewBankAccountUntilAPersonConfirmsIt() throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY + ", terms.default.minimum = 50").merchants(2);
         books.pay(1, 100);
         books.night();
+        books.list(List.of(books.rows().get(0).replace(",001,", ",009,"), books.rows().get(1)));
+        books.pay(1, 10);
+        books.night();
+        books.pay(1, 60);
+        books.pay(2, 80);
+
+        assertEquals(Map.of(2, 80L), books.night());
+        assertEquals(List.of(" --confirm-payee " + books.account(1) + " --bank-account NUMBER"), tasks(books));
+        assertThrows(BadInputException.class, () -> books.settlement().confirmPayee(books.account(1), "001"));
+        assertThrows(BadInputException.class, () -> books.settlement().confirmPayee(books.account(7), "009"));
+        books.settlement().confirmPayee(books.account(1), "009");
+        assertEquals(List.of(), tasks(books));
+        books.list(List.of(books.rows().get(0).replace(",001,", ",008,")));
+        assertEquals(Map.of(), books.night());
         books.list(List.of(books.rows().get(0).replace(",001,", ",009,")));
-        for (final int amount : new int[] {10, 60, 80}) {
-            books.pay(1, amount);
-            final LocalDate date = books.cut();
-            assertEquals(amount == 60, books.settlement().dryRun(date).json().contains("now go to 009"));
-            books.settlement().run(date);
-            assertEquals(amount == 60, Files.exists(books.file("changed", date)));
-        }
+        assertEquals(Map.of(1, 70L), books.night());
+    }
+
+    @Test
+    void shouldPayNothingToAClosedBankAccountUntilAPersonConfirmsItAgain() throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY).merchants(1);
+        final Books node = new Books(books.client);
+        books.settlement().confirmPayee(books.account(1), "001");
+        books.pay(1, 100);
+        books.night();
+        final Transfer hold = node.record(Step.PAYOUT.id(books.today.minusDays(1), books.account(1)));
+        Payees.close(node, hold);
+        books.pay(1, 5);
+
+        assertEquals(List.of(Map.of(), 1), List.of(books.night(), tasks(books).size()));
+        books.settlement().confirmPayee(books.account(1), "001");
+        Payees.close(node, hold); // the same answer is read again
+        assertEquals(Map.of(1, 5L), books.night());
+    }
+
+    private static List<String> tasks(final Acquirer books) throws IOException {
+        final List<String> options = new ArrayList<>();
+        new UnpaidItems(new Books(books.client), books.plan(), item -> {
+            if (item.needsPerson()) {
+                options.add(item.options());
+            }
+        }).listHeldBack();
+        return options;
     }
 }

@@ -1,0 +1,423 @@
+package io.suanpan.backoffice.settle;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.suanpan.backoffice.day.DayPostings;
+import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.reconcile.ReconcileProgress;
+import io.suanpan.backoffice.settle.calculation.Claim;
+import io.suanpan.backoffice.settle.confirm.Confirmations;
+import io.suanpan.backoffice.settle.confirm.Confirmer;
+import io.suanpan.backoffice.settle.confirm.Unreconciled;
+import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.Checkpoint;
+import io.suanpan.backoffice.settle.stored.PayoutNumber;
+import io.suanpan.backoffice.settle.stored.PayoutView;
+import io.suanpan.backoffice.settle.stored.SettleException;
+import io.suanpan.client.Account;
+import io.suanpan.client.Chain;
+import io.suanpan.client.Command;
+import io.suanpan.client.Fee;
+import io.suanpan.client.Flag;
+import io.suanpan.client.OrderCommand;
+import io.suanpan.client.Reason;
+import io.suanpan.engine.ledger.MapHistory;
+import io.suanpan.engine.ring.Await;
+import io.suanpan.engine.stream.Campaign;
+import io.suanpan.engine.stream.Seeds;
+import io.suanpan.testkit.TestLedger;
+import io.suanpan.text.JsonBytes;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Money becomes available once, on evidence, and when it is due. Each test has books of its own, because evidence is of a currency. */
+class ConfirmationTest {
+    private static final String BY_BILLS = "missing-bill = wait, " + Acquirer.DAILY;
+    private static final DayPostings DAYS = new DayPostings(null, ReconcileProgress.NONE);
+
+    private final TestLedger ledger = TestLedger.open(new MapHistory());
+
+    @TempDir
+    private Path directory;
+    private Acquirer shop;
+    private Books books;
+
+    @BeforeEach
+    void open() throws IOException {
+        shop = new Acquirer(ledger, directory, Acquirer.FIRST_DAY, BY_BILLS);
+        books = new Books(shop.client);
+    }
+
+    @AfterEach
+    void close() {
+        ledger.close();
+    }
+
+    @Test
+    void shouldWaitForTheFirstBillOfADate() throws IOException {
+        shop.merchants(1).pay(1, 700);
+        final LocalDate date = shop.cut();
+
+        assertEquals(SettleReport.Outcome.WAITS_FOR_NIGHT, shop.settlement().run(date).outcome());
+        assertEquals(Reason.EXCEEDS_CREDITS, shop.client.execute(shop.charge(1, 1, 11)).reason());
+        report(shop.channel, claim(1, 600, Claim.Cause.SALE_NOT_CONFIRMED, date));
+        shop.settlement().run(date);
+
+        assertEquals(List.of(Map.of(1, 100L), 600L), List.of(shop.payouts(date), unconfirmed(1)));
+        assertEquals(Reason.EXCEEDS_CREDITS, shop.client.execute(shop.charge(1, 1, 11)).reason());
+    }
+
+    @Test
+    void shouldDelayOnlyTheMoneyOfALateChannelAndPayItWithoutAPayday() throws IOException {
+        shop.plan("missing-bill = wait, terms.default.cycle = \"weekly tuesday\"");
+        final long late = source(1, 1001);
+        shop.merchants(1).pay(1, 700);
+        transfer(late, 1, 30);
+        confirmations().report(late, shop.today, shop.today, List.of(), _ -> false);
+
+        assertEquals(Map.of(1, 700L), night());
+        assertTrue(show(1).contains("\"cause\":\"bill_awaited\",\"amount\":30"), () -> show(1));
+        assertEquals(List.of(), confirmations().unreconciled());
+        assertThrows(BadInputException.class, () -> Confirmations.confirmSource(books, late, Acquirer.FIRST_DAY));
+        report(late);
+        assertEquals(Map.of(1, 30L), night());
+    }
+
+    @Test
+    void shouldListASourceThatNobodyReconcilesUntilAPersonConfirmsIt() throws IOException {
+        shop.merchants(1).pay(1, 100);
+        transfer(source(1, 2004), 1, 20);
+        transfer(shop.bank, 1, 3);
+        final UUID mistake = transfer(source(2, 2901), 1, 4_000);
+
+        assertEquals(Map.of(1, 120L), night());
+        assertEquals(Set.of(3L, 4_000L), Set.copyOf(confirmations().unreconciled().stream().map(Unreconciled::amount).toList()));
+        shop.send(Acquirer.identified(Command.reverse(mistake)));
+        Confirmations.confirmSource(books, shop.bank, Acquirer.FIRST_DAY);
+        transfer(shop.bank, 1, 50);
+
+        assertEquals(Map.of(1, 3L), night());
+        assertEquals(List.of(50L), confirmations().unreconciled().stream().map(Unreconciled::amount).toList());
+        assertEquals(50, unconfirmed(1));
+    }
+
+    /** The key of the second run may not read whole dates. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldLetACommissionWaitForTheChannelOfItsSale(final boolean isInBulk) throws IOException {
+        shop.merchants(2);
+        night();
+        final long late = source(1, 1001);
+        shop.send(Command.setRule("agent", Fee.to(shop.account(2), 9).ratePpm(100_000)));
+        shop.send(OrderCommand.pay("A", shop.channel, shop.account(1), 1_000).rule("agent"));
+        shop.send(OrderCommand.pay("B", late, shop.account(1), 200).rule("agent"));
+        shop.send(Chain.of(List.of(move(late, shop.account(1), 50), move(shop.account(1), shop.account(2), 7))));
+        final LocalDate date = shop.cut();
+        report(shop.channel);
+        if (isInBulk) {
+            shop.settlement().run(date);
+        } else {
+            final Confirmer confirmer = new Confirmer(books, Confirmer.Rules.of(shop.plan(), confirmations().sources(), date), false);
+            confirmer.confirm(books.accounts(shop.account(1), shop.account(2)),
+                Stream.of(1, 2).map(merchant -> confirmer.begin(shop.account(merchant), date, null)).toList());
+        }
+
+        assertEquals(List.of(223L, 27L), List.of(unconfirmed(1), unconfirmed(2)));
+    }
+
+    @Test
+    void shouldKeepAClaimUntilItsEndIsReportedAndReleaseItOnce() throws IOException {
+        shop.merchants(1).pay(1, 700);
+        final Claim failed = claim(1, 600, Claim.Cause.SALE_NOT_CONFIRMED, shop.today);
+        assertEquals(Map.of(1, 100L), night(failed));
+        shop.pay(1, 5);
+        final LocalDate date = shop.cut();
+        confirmations().report(shop.channel, date, shop.today, List.of(), _ -> false);
+
+        assertEquals(List.of(failed), confirmations().report(shop.channel, date, date, List.of(), _ -> false));
+        shop.settlement().run(date);
+        assertEquals(Map.of(1, 5L), shop.payouts(date));
+        assertEquals(Map.of(1, 600L), night());
+        assertEquals(Map.of(), night());
+    }
+
+    @Test
+    void shouldWithholdWhatAReplacedBillDeniesBeforeAnyPayday() throws IOException {
+        shop.plan(BY_BILLS + ", terms.default.minimum = 1000");
+        shop.merchants(1).pay(1, 700);
+        night();
+        report(shop.channel, claim(1, 300, Claim.Cause.CHARGEBACK, Acquirer.FIRST_DAY));
+        confirmOthers();
+        confirmOthers();
+
+        ledger.assertAvailable(shop.account(1), 400);
+        assertTrue(money(1).contains("\"available\":400,\"unconfirmed\":300,\"not_due\":0,\"waiting\":300"), () -> money(1));
+    }
+
+    @Test
+    void shouldNotWithholdASaleTwiceBeforeItIsDue() throws IOException {
+        shop.plan("missing-bill = wait, terms.default.cycle = \"T+2\"");
+        shop.merchants(1).pay(1, 100);
+        night();
+        shop.pay(1, 650);
+        final Claim failed = claim(1, 600, Claim.Cause.SALE_NOT_CONFIRMED, shop.today);
+
+        assertEquals(Map.of(1, 100L), night(failed));
+        assertEquals(Map.of(1, 50L), night(failed));
+        assertEquals(600, unconfirmed(1));
+    }
+
+    @Test
+    void shouldKeepTheReserveOfSalesThatWait() throws IOException {
+        shop.plan(BY_BILLS + ", terms.default.reserve { percent = 10, days = 2 }");
+        shop.merchant("default", true).pay(1, 1_000);
+
+        assertEquals(Map.of(), night(claim(1, 1_000, Claim.Cause.SALE_NOT_YET_CONFIRMED, shop.today)));
+        assertTrue(show(1).contains("\"carried_because\":\"withheld\""), () -> show(1));
+        assertEquals(Map.of(1, 900L), night());
+        assertEquals(Map.of(1, 100L), night());
+        assertEquals(0, unconfirmed(1));
+    }
+
+    @Test
+    void shouldConfirmAnAccountOfNoPlanAtOnceAndPayItOnlyWhenItsNewTermsSaySo() throws IOException {
+        shop.plan("missing-bill = wait, terms.default.cycle = \"T+2\"");
+        shop.merchants(2).list(shop.rows().subList(0, 1));
+        shop.send(Checkpoint.flag(account(2)).debitAccountId(shop.control));
+        shop.pay(2, 70);
+        transfer(shop.bank, 2, 5);
+        final LocalDate date = shop.cut();
+        report(shop.channel);
+        confirmOthers();
+
+        ledger.assertAvailable(shop.account(2), 70);
+        assertEquals(List.of(new Unreconciled(shop.bank, 5, date, date, 0)), confirmations().unreconciled());
+        shop.list(shop.rows());
+        shop.settlement().run(date);
+        assertEquals(Map.of(), shop.payouts(date));
+        assertEquals(Map.of(2, 70L), night());
+    }
+
+    @Test
+    void shouldNotConfirmAgainWhatSomebodyElseHasConfirmed() throws IOException {
+        shop.merchants(1);
+        night();
+        shop.pay(1, 100);
+        transfer(shop.bank, 1, 40);
+        shop.send(Acquirer.identified(Command.confirm()).debitAccountId(shop.channel).creditAccountId(shop.account(1)).amount(60).ledger(156).code(10));
+        assertEquals(Map.of(1, 100L), night());
+
+        shop.send(Acquirer.identified(Command.unconfirm()).debitAccountId(shop.control).creditAccountId(shop.account(1)).amount(9).ledger(156).code(10));
+        shop.pay(1, 10);
+        assertEquals(List.of(Map.of(1, 1L), 49L), List.of(night(), unconfirmed(1)));
+    }
+
+    @Test
+    void shouldNotLetASlowProcessReleaseWhatANewerReportWithholds() throws IOException {
+        shop.plan(BY_BILLS + ", terms.default.minimum = 1000");
+        shop.merchants(1).pay(1, 700);
+        night();
+        final Confirmer slow = new Confirmer(books, Confirmer.Rules.of(shop.plan(), confirmations().sources(), Acquirer.FIRST_DAY), false);
+        report(shop.channel, claim(1, 300, Claim.Cause.REFUND, Acquirer.FIRST_DAY));
+        confirmOthers();
+        slow.confirm(List.of(account(1)), List.of(slow.begin(shop.account(1), Acquirer.FIRST_DAY, null)));
+
+        assertEquals(300, unconfirmed(1));
+    }
+
+    @Test
+    void shouldFlagNoAccountThatIsInTheListByMistake() throws IOException {
+        final long wallet = source(1, 2004);
+        shop.merchants(1).list(List.of(shop.rows().getFirst(), wallet + ",Wallet,77,,"));
+        night();
+
+        assertEquals(List.of(true, false), books.accounts(shop.account(1), wallet).stream().map(each -> each.has(Flag.NEEDS_CONFIRMATION)).toList());
+    }
+
+    /** A sale comes, or the run is killed, before each request of the run that gives the flag. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag(Campaign.LONG)
+    void shouldCarryOverEachSaleOnceWhateverHappensMeanwhile(final boolean isKilled) throws IOException {
+        for (int request = 0;; request++) {
+            shop = new Acquirer(ledger, directory, shop.today.plusDays(1), BY_BILLS).merchants(1);
+            shop.pay(1, 700);
+            final LocalDate date = shop.cut();
+            confirmations().report(shop.channel, date, shop.today, List.of(claim(1, 600, Claim.Cause.SALE_NOT_CONFIRMED, date)), _ -> false);
+            try (Tap tap = new Tap(ledger.address(), request, own -> {
+                shop.pay(1, 20);
+                if (isKilled) {
+                    own.client.close();
+                }
+            })) {
+                try {
+                    shop.settlement(tap.client).run(date);
+                } catch (final SettleException | IllegalStateException e) {
+                    assertTrue(e.getMessage().contains("closed"), e::getMessage);
+                    Await.until("the last request has arrived", tap::isIdle);
+                }
+                if (!tap.hasActed()) {
+                    assertTrue(request > 15, "a run has more requests");
+                    return;
+                }
+            }
+            shop.settlement().run(date);
+            assertEquals(List.of(Map.of(1, 100L), 620L), List.of(shop.payouts(date), unconfirmed(1)), "before request " + request);
+        }
+    }
+
+    /** The model keeps each gain in a list, and reads no balance. */
+    @Test
+    @Tag(Campaign.SCALED)
+    void shouldLeaveUnconfirmedWhatTheModelDoes() throws IOException {
+        final SplittableRandom random = new SplittableRandom(Seeds.next(getClass()));
+        final List<Long> payers = List.of(shop.channel, source(1, 1001), source(2, 2004), source(3, 2901));
+        final Map<Long, LocalDate> next = new HashMap<>(Map.of(payers.get(2), LocalDate.MAX));
+        final List<Claim> open = new ArrayList<>();
+        final List<Claim> claims = new ArrayList<>();
+        shop.merchants(3);
+        long gained = 0;
+        for (int day = 0; day < Campaign.size(25, 120); day++) {
+            for (int sale = random.nextInt(8); sale > 0; sale--) {
+                final int merchant = random.nextInt(1, 4);
+                final long payer = payers.get(random.nextInt(4));
+                final long amount = random.nextInt(1, 1_000);
+                final UUID id = transfer(payer, merchant, amount);
+                open.add(new Claim(shop.account(merchant), amount, Claim.Cause.SALE_NOT_CONFIRMED, shop.today, id, payer, id, 0, shop.today));
+                gained += amount;
+                if (payers.indexOf(payer) < 2 && random.nextInt(4) == 0) {
+                    claims.add(open.getLast());
+                }
+            }
+            final LocalDate date = shop.cut();
+            claims.removeIf(_ -> random.nextInt(5) == 0);
+            for (final long channel : payers.subList(0, 2)) {
+                next.merge(channel, shop.today, (old, today) -> channel != shop.channel && random.nextBoolean() ? old : today);
+                confirmations().report(channel, Acquirer.FIRST_DAY, next.get(channel), claims.stream().filter(each -> each.source() == channel).toList(), _ -> true);
+            }
+            if (random.nextInt(6) == 0) {
+                Confirmations.confirmSource(books, payers.get(3), date);
+                next.put(payers.get(3), shop.today);
+            }
+            final int lag = random.nextInt(1, 4);
+            shop.plan("missing-bill = wait, calendar.weekend = [], terms.default.cycle = \"T+" + lag + '"');
+            confirmOthers();
+            shop.settlement().run(date);
+            open.removeIf(sale -> !sale.since().isAfter(date.minusDays(lag - 1)) && sale.since().isBefore(next.getOrDefault(sale.source(), LocalDate.MIN)));
+            assertEquals(Stream.concat(open.stream(), claims.stream()).distinct().mapToLong(Claim::amount).sum(),
+                unconfirmed(1) + unconfirmed(2) + unconfirmed(3), date::toString);
+            assertTrue(shop.held() <= gained - Claim.sum(open), date::toString);
+        }
+        assertTrue(shop.held() > gained / 3, "the world has payouts");
+    }
+
+    @Test
+    void shouldPayAgainAfterARestoreWhatTheBankHasPaidBeforeLaterRefunds() throws IOException {
+        shop.merchants(1);
+        night();
+        final UUID sale = shop.pay(1, 100);
+        final LocalDate lost = shop.cut();
+        shop.pay(1, 50);
+        shop.send(shop.refund(sale, 30));
+        shop.cut();
+        shop.settlement().afterRestore(lost.plusDays(1));
+
+        assertEquals(SettleReport.Outcome.WAITS_FOR_NIGHT, shop.settlement().run(lost).outcome());
+        report(shop.channel);
+        assertEquals(List.of(100L, 20L), List.of(shop.settlement().run(lost).total(), shop.settlement().run(lost.plusDays(1)).total()));
+        assertEquals(List.of(Map.of(), 0L, Map.of()), List.of(shop.payouts(lost), unconfirmed(1), night()));
+    }
+
+    @Test
+    void shouldSayWhyNothingIsPaid() throws IOException {
+        shop.plan(BY_BILLS + ", terms.default.minimum = 50");
+        shop.merchants(3);
+        shop.send(Command.setLimit(shop.account(2), 99));
+        shop.pay(1, 10);
+        shop.send(shop.charge(2, 10, 60));
+        final UUID sale = shop.pay(3, 100);
+        final LocalDate date = shop.cut();
+        shop.send(shop.refund(sale, 80));
+        report(shop.channel);
+        shop.settlement().run(date);
+
+        assertTrue(show(1).contains("\"carried_because\":\"below_minimum\""), () -> show(1));
+        assertTrue(show(2).contains("\"carried_because\":\"debt\""), () -> show(2));
+        assertTrue(show(3).contains("\"carried_because\":\"withheld\",\"withheld_for\":[{\"cause\":\"later_debit\",\"amount\":80"), () -> show(3));
+    }
+
+    /** Closes the date, reconciles it with some claims, and returns its payouts. */
+    private Map<Integer, Long> night(final Claim... claims) throws IOException {
+        final LocalDate date = shop.cut();
+        report(shop.channel, claims);
+        shop.settlement().run(date);
+        shop.statements(date);
+        return shop.payouts(date);
+    }
+
+    private void report(final long channel, final Claim... claims) {
+        confirmations().report(channel, Acquirer.FIRST_DAY, shop.today, List.of(claims), _ -> true);
+    }
+
+    private void confirmOthers() throws IOException {
+        confirmations().confirm(ids -> ids.accept(new long[] {shop.account(1), shop.account(2)}), DAYS);
+    }
+
+    private Confirmations confirmations() {
+        return new Confirmations(books, 156, List.of(shop.plan()), shop.today);
+    }
+
+    private Claim claim(final int merchant, final long amount, final Claim.Cause cause, final LocalDate since) {
+        return new Claim(shop.account(merchant), amount, cause, since, Claim.NONE, shop.channel, UUID.randomUUID(), -amount, since);
+    }
+
+    private long source(final int number, final int code) {
+        shop.send(Command.openAccount(shop.control + 10 + number).ledger(156).code(code));
+        return shop.control + 10 + number;
+    }
+
+    private UUID transfer(final long payer, final int merchant, final long amount) {
+        return shop.send(move(payer, shop.account(merchant), amount)).id();
+    }
+
+    private static Command move(final long from, final long to, final long amount) {
+        return Acquirer.identified(Command.transfer()).debitAccountId(from).creditAccountId(to).amount(amount).ledger(156).code(1);
+    }
+
+    private Account account(final int merchant) {
+        return books.accounts(shop.account(merchant)).getFirst();
+    }
+
+    private long unconfirmed(final int merchant) {
+        return account(merchant).unconfirmed();
+    }
+
+    /** The merchant's payout of the last closed date, as JSON. */
+    private String show(final int merchant) {
+        return new PayoutBooks(books, null).show(new PayoutNumber(shop.today.minusDays(1), shop.account(merchant), false));
+    }
+
+    private String money(final int merchant) {
+        final JsonBytes json = new JsonBytes(1_024).startObject();
+        new PayoutView(new PayoutBooks(books, null), json).writeMoney(shop.account(merchant), shop.today);
+        return json.toString();
+    }
+}
