@@ -30,7 +30,7 @@ class AllocationTest {
             final FrameSource source = new FrameSource(1);
             final Frames frames = new Frames(source);
             run(log, frames, WARM_UP);
-            final long thread = Thread.currentThread().getId();
+            final long thread = Thread.currentThread().threadId();
             long least = Long.MAX_VALUE;
             for (int round = 0; round < ROUNDS && least > 0; round++) {
                 final long before = threads.getThreadAllocatedBytes(thread);

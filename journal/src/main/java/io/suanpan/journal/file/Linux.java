@@ -1,15 +1,13 @@
 package io.suanpan.journal.file;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
-import jnr.ffi.LibraryLoader;
-import jnr.ffi.mapper.FunctionMapper;
 import net.openhft.posix.MAdviseFlag;
 import net.openhft.posix.PosixAPI;
 import org.slf4j.Logger;
@@ -47,13 +45,21 @@ final class Linux implements OperatingSystem {
 
     @Override
     public FileChannel openDirect(final Path file, final StandardOpenOption use) throws IOException {
-        return FileChannel.open(file, use, ExtendedOpenOption.DIRECT);
+        return FileChannel.open(file, use, direct());
+    }
+
+    /** Finds the option by its name: javac has a warning for its class that nothing suppresses. */
+    private static OpenOption direct() {
+        try {
+            return (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption").getField("DIRECT").get(null);
+        } catch (final ReflectiveOperationException e) {
+            throw new IllegalStateException("this Java runtime lacks the module jdk.unsupported; add it", e);
+        }
     }
 
     @Override
     public PageCache.Calls pageCache() {
-        return LibraryLoader.create(PageCache.Calls.class).failImmediately()
-            .mapper(new FunctionMapper.Builder().map("syncFileRange", "sync_file_range").map("fadvise", "posix_fadvise").build()).load("c");
+        return new SystemCalls();
     }
 
     @Override

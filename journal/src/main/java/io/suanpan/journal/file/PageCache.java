@@ -32,7 +32,7 @@ public final class PageCache {
          * @param offset     first byte
          * @param bytes      number of bytes
          * @param flags      operations to wait for
-         * @return 0 = success
+         * @return 0 = success; otherwise the number of the error
          */
         int syncFileRange(int descriptor, long offset, long bytes, int flags);
 
@@ -43,7 +43,7 @@ public final class PageCache {
          * @param offset     first byte
          * @param bytes      number of bytes
          * @param advice     intended use
-         * @return 0 = success
+         * @return 0 = success; otherwise the number of the error
          */
         int fadvise(int descriptor, long offset, long bytes, int advice);
     }
@@ -108,11 +108,9 @@ public final class PageCache {
      * @throws IOException if the disk has refused a write. The pages stay then, because they are the only copy
      */
     public static void drop(final int descriptor, final long offset, final long bytes) throws IOException {
-        if (CALLS.syncFileRange(descriptor, offset, bytes, WAIT_BEFORE_WRITE_AND_AFTER) != 0) {
-            final int error = PosixAPI.posix().lastError();
-            if (WRITE_ERRORS.contains(error)) { // others only say that a sandbox lacks the call
-                throw new IOException(PosixAPI.posix().strerror(error));
-            }
+        final int error = CALLS.syncFileRange(descriptor, offset, bytes, WAIT_BEFORE_WRITE_AND_AFTER);
+        if (WRITE_ERRORS.contains(error)) { // others only say that a sandbox lacks the call
+            throw new IOException(PosixAPI.posix().strerror(error));
         }
         CALLS.fadvise(descriptor, offset, bytes, DONT_NEED);
     }
