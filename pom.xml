@@ -45,7 +45,6 @@
         <!-- Time of all files in jars, package and image, so that two builds of one commit are equal. -->
         <project.build.outputTimestamp>2026-12-01T00:00:00Z</project.build.outputTimestamp>
         <house>${maven.multiModuleProjectDirectory}</house>
-        <jvm.flags>"@${house}/config/jvm.flags"</jvm.flags>
         <test.heap>-Xms512m -Xmx4g -Xmn96m</test.heap>
         <!-- Compilers of the tests' JVMs. The quick one is best for short tests. Where tests calculate for long, the hottest methods are
              worth optimising; without escape analysis, each allocation stays visible. -->
@@ -79,12 +78,14 @@
         <fastexcel.version>0.20.4</fastexcel.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <j8583.version>3.0.1</j8583.version>
+        <!-- Jackson 3 is another library, whose errors are unchecked. The readers of commands and of files rely on checked ones. -->
         <jackson.version>2.23.1</jackson.version>
         <jazzer.version>0.30.0</jazzer.version>
         <jcstress.version>0.16</jcstress.version>
         <jline.version>4.7.1</jline.version>
         <jmh.version>1.37</jmh.version>
         <jnr-ffi.version>2.3.7</jnr-ffi.version>
+        <!-- The project has fixed JUnit 5, which the test kit offers to its users. -->
         <junit.version>5.14.4</junit.version>
         <kafka.version>4.4.0</kafka.version>
         <lincheck.version>3.7</lincheck.version>
@@ -284,7 +285,7 @@
             </dependency>
 
             <dependency>
-                <!-- Chronicle brings it; we call two more system calls through it. -->
+                <!-- Chronicle brings an older version. -->
                 <groupId>com.github.jnr</groupId>
                 <artifactId>jnr-ffi</artifactId>
                 <version>${jnr-ffi.version}</version>
@@ -559,7 +560,7 @@
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>3.7.0</version>
                     <configuration>
-                        <argLine>${jvm.flags} "@${house}/config/jvm-tests.flags" ${test.heap} ${test.jit}</argLine>
+                        <argLine>"@${house}/config/jvm.flags" "@${house}/config/jvm-tests.flags" ${test.heap} ${test.jit}</argLine>
                         <trimStackTrace>false</trimStackTrace>
                         <reportsDirectory>${project.build.directory}/${test.reports}</reportsDirectory>
                         <forkCount>${test.forks}</forkCount>
@@ -677,12 +678,6 @@
                     </dependencies>
                     <configuration>
                         <rules>
-                            <requireMavenVersion>
-                                <version>[3.10,)</version>
-                            </requireMavenVersion>
-                            <requireJavaVersion>
-                                <version>[25,)</version>
-                            </requireJavaVersion>
                             <requirePluginVersions>
                                 <!-- Bound by the super POM and by our own reactor only; never run in a build. -->
                                 <unCheckedPluginList>org.apache.maven.plugins:maven-site-plugin</unCheckedPluginList>
@@ -727,7 +722,7 @@
                         <overrideUrl>file://${house}/config/licences.properties</overrideUrl>
                         <!-- Canonical name | names that poms use for it. -->
                         <licenseMerges>
-                            <licenseMerge>Apache-2.0|Apache License v2.0|Apache License, Version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
+                            <licenseMerge>Apache-2.0|Apache License v2.0|Apache License, Version 2.0|Apache License, version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
                             <licenseMerge>BSD|BSD 2-Clause License|BSD-2-Clause|BSD-3-Clause|The BSD License</licenseMerge>
                             <licenseMerge>CC0-1.0|Public Domain|Public domain|public domain|Public Domain, per Creative Commons CC0</licenseMerge>
                             <licenseMerge>EPL-2.0|Eclipse Public License v2.0</licenseMerge>
@@ -749,6 +744,33 @@
                 </plugin>
             </plugins>
         </pluginManagement>
+        <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-enforcer-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>tools</id>
+                        <inherited>false</inherited>
+                        <goals>
+                            <goal>enforce</goal>
+                        </goals>
+                        <configuration>
+                            <rules combine.self="override">
+                                <requireMavenVersion>
+                                    <version>[3.10,)</version>
+                                    <message>Suanpan needs Maven 3.10 or later. Write ./mvnw for mvn.</message>
+                                </requireMavenVersion>
+                                <requireJavaVersion>
+                                    <version>[${java.release},)</version>
+                                    <message>Suanpan needs JDK ${java.release} or later. Name its home in JAVA_HOME.</message>
+                                </requireJavaVersion>
+                            </rules>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
     </build>
 
     <profiles>
@@ -791,8 +813,8 @@
         <profile>
             <id>gates</id>
             <properties>
-                <!-- Regular expression for the names of the files that Error Prone reads, without ".java". -->
-                <gates.names>.*</gates.names>
+                <!-- Regular expression for the names of the files that Error Prone skips, without ".java". -->
+                <gates.skipped/>
             </properties>
             <build>
                 <plugins>
@@ -832,8 +854,16 @@
                                 <arg>-Xep:InlineMeSuggester:OFF</arg>
                                 <arg>-Xep:EnumOrdinal:OFF</arg>
                                 <arg>-Xep:ThreadPriorityCheck:OFF</arg>
+                                <!-- These only ask for another style, or for that annotation library. -->
+                                <arg>-Xep:AnnotateFormatMethod:OFF</arg>
+                                <arg>-Xep:BoxingComparator:OFF</arg>
+                                <arg>-Xep:ExposedPrivateType:OFF</arg>
+                                <arg>-Xep:IfChainToSwitch:OFF</arg>
+                                <arg>-Xep:InlineFormatString:OFF</arg>
+                                <arg>-Xep:RefactorSwitch:OFF</arg>
+                                <arg>-Xep:UnnamedVariable:OFF</arg>
                                 <arg>-XepDisableWarningsInGeneratedCode</arg>
-                                <arg>-XepExcludedPaths:.*/generated-(test-)?sources/.*|(?!.*/(${gates.names})\.java$).*</arg>
+                                <arg>-XepExcludedPaths:.*/generated-(test-)?sources/.*|.*/(${gates.skipped})\.java</arg>
                             </compilerArgs>
                         </configuration>
                     </plugin>
@@ -1014,15 +1044,6 @@
                     </plugin>
                 </plugins>
             </build>
-        </profile>
-        <profile>
-            <id>jdk-24-flags</id>
-            <activation>
-                <jdk>[24,)</jdk>
-            </activation>
-            <properties>
-                <jvm.flags>"@${house}/config/jvm.flags" "@${house}/config/jvm-24.flags"</jvm.flags>
-            </properties>
         </profile>
     </profiles>
 </project>

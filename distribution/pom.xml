@@ -21,7 +21,7 @@
         <package.name>suanpan-${project.version}</package.name>
         <package.gzip-level>1</package.gzip-level>
         <!-- Any image with sh, coreutils, grep, sed, glibc, libstdc++ and zlib. tar://FILE needs no registry. -->
-        <image.base>debian:12-slim</image.base>
+        <image.base>debian:13-slim</image.base>
         <image.architecture>amd64</image.architecture>
     </properties>
 
@@ -283,7 +283,7 @@
                     <plugin>
                         <groupId>com.google.cloud.tools</groupId>
                         <artifactId>jib-maven-plugin</artifactId>
-                        <version>3.5.2</version>
+                        <version>3.5.4</version>
                         <configuration>
                             <from>
                                 <image>${image.base}</image>

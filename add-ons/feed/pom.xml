@@ -18,7 +18,7 @@
         <test.default-forks>2</test.default-forks>
     </properties>
 
-    <!-- The libraries of the broker and of the schema's validator disagree about these. -->
+    <!-- The libraries of the broker and of the schema's validator disagree about these. Kafka's broker needs Scala 2.13. -->
     <dependencyManagement>
         <dependencies>
             <dependency>
@@ -155,7 +155,7 @@
         <dependency>
             <groupId>com.networknt</groupId>
             <artifactId>json-schema-validator</artifactId>
-            <version>2.0.8</version>
+            <version>3.0.9</version>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -6,7 +6,7 @@
     <parent>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-starter-parent</artifactId>
-        <version>3.5.16</version>
+        <version>4.2.1</version>
         <relativePath/>
     </parent>
 
@@ -15,10 +15,14 @@
     <version>1.0</version>
     <name>Shop with an embedded Suanpan node</name>
 
+    <properties>
+        <java.version>25</java.version>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>org.springframework.boot</groupId>
-            <artifactId>spring-boot-starter-web</artifactId>
+            <artifactId>spring-boot-starter-webmvc</artifactId>
         </dependency>
         <dependency>
             <groupId>io.suanpan</groupId>
@@ -82,7 +86,7 @@
                 <dependency>
                     <groupId>org.rocksdb</groupId>
                     <artifactId>rocksdbjni</artifactId>
-                    <version>11.8.1</version>
+                    <version>11.14.0</version>
                     <classifier>linux64</classifier>
                 </dependency>
             </dependencies>

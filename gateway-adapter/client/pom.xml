@@ -22,6 +22,10 @@
                     <!-- Gateways still run on it. The tests do not. -->
                     <release>8</release>
                     <testRelease>${java.release}</testRelease>
+                    <compilerArgs combine.children="append">
+                        <!-- Silences javac's note that release 8 is obsolete. -->
+                        <arg>-Xlint:-options</arg>
+                    </compilerArgs>
                 </configuration>
             </plugin>
         </plugins>

@@ -14,6 +14,7 @@
     <description>Apache Seata as the coordinator of wallet calls and of payments between clusters, for Java 8 and later.</description>
 
     <properties>
+        <!-- The last coordinator on Maven Central. It dictates the versions of the libraries that are copied with it. -->
         <coordinator.version>2.0.0</coordinator.version>
     </properties>
 
@@ -22,11 +23,11 @@
             <groupId>io.suanpan</groupId>
             <artifactId>suanpan-client</artifactId>
         </dependency>
-        <!-- An application brings its own Seata, and Spring Boot if it uses it. -->
+        <!-- An application brings its own Seata, and Spring Boot if it uses it: 2.7 is the oldest line that gateways have. -->
         <dependency>
             <groupId>org.apache.seata</groupId>
             <artifactId>seata-all</artifactId>
-            <version>2.6.0</version>
+            <version>2.7.0</version>
             <scope>provided</scope>
             <exclusions>
                 <exclusion>
@@ -59,6 +60,10 @@
                     <!-- Gateways still run on it. The tests do not. -->
                     <release>8</release>
                     <testRelease>${java.release}</testRelease>
+                    <compilerArgs combine.children="append">
+                        <!-- Silences javac's note that release 8 is obsolete. -->
+                        <arg>-Xlint:-options</arg>
+                    </compilerArgs>
                 </configuration>
             </plugin>
         </plugins>
@@ -123,7 +128,7 @@
                 <dependency>
                     <groupId>org.mariadb.jdbc</groupId>
                     <artifactId>mariadb-java-client</artifactId>
-                    <version>3.5.11</version>
+                    <version>4.0.0</version>
                     <scope>test</scope>
                 </dependency>
                 <!-- Libraries that Seata's client needs beside those of the node. -->
@@ -154,13 +159,13 @@
                 <dependency>
                     <groupId>com.alibaba</groupId>
                     <artifactId>fastjson</artifactId>
-                    <version>1.2.83</version>
+                    <version>2.0.67</version>
                     <scope>test</scope>
                 </dependency>
                 <dependency>
                     <groupId>com.alibaba</groupId>
                     <artifactId>druid</artifactId>
-                    <version>1.2.25</version>
+                    <version>1.2.28</version>
                     <scope>test</scope>
                     <exclusions>
                         <exclusion>
@@ -172,7 +177,7 @@
                 <dependency>
                     <groupId>org.apache.commons</groupId>
                     <artifactId>commons-lang3</artifactId>
-                    <version>3.18.0</version>
+                    <version>3.22.0</version>
                     <scope>test</scope>
                 </dependency>
                 <dependency>
@@ -184,7 +189,7 @@
                 <dependency>
                     <groupId>com.google.guava</groupId>
                     <artifactId>guava</artifactId>
-                    <version>32.1.3-jre</version>
+                    <version>33.8.0-jre</version>
                     <scope>test</scope>
                     <exclusions>
                         <exclusion>
@@ -196,13 +201,13 @@
                 <dependency>
                     <groupId>com.google.guava</groupId>
                     <artifactId>failureaccess</artifactId>
-                    <version>1.0.1</version>
+                    <version>1.0.3</version>
                     <scope>test</scope>
                 </dependency>
                 <dependency>
                     <groupId>com.github.ben-manes.caffeine</groupId>
                     <artifactId>caffeine</artifactId>
-                    <version>2.9.3</version>
+                    <version>3.3.1</version>
                     <scope>test</scope>
                     <exclusions>
                         <exclusion>
@@ -277,7 +282,7 @@
                                         <artifactItem>
                                             <groupId>net.bytebuddy</groupId>
                                             <artifactId>byte-buddy</artifactId>
-                                            <version>1.14.15</version>
+                                            <version>1.18.18</version>
                                         </artifactItem>
                                         <artifactItem>
                                             <groupId>com.alipay.sofa</groupId>

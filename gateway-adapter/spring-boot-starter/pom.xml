@@ -55,7 +55,7 @@
         <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-health</artifactId>
-            <version>4.2.0</version>
+            <version>4.2.1</version>
             <scope>provided</scope>
             <exclusions>
                 <exclusion>
@@ -67,6 +67,7 @@
         <dependency>
             <groupId>io.micrometer</groupId>
             <artifactId>micrometer-core</artifactId>
+            <!-- That of Spring Boot 2.7. -->
             <version>1.9.17</version>
             <scope>provided</scope>
         </dependency>
@@ -74,7 +75,7 @@
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-annotations</artifactId>
-            <version>2.21</version>
+            <version>2.23</version>
             <scope>provided</scope>
         </dependency>
         <dependency>
@@ -94,6 +95,10 @@
                     <!-- Gateways still run on it. The tests do not. -->
                     <release>8</release>
                     <testRelease>${java.release}</testRelease>
+                    <compilerArgs combine.children="append">
+                        <!-- Silences javac's note that release 8 is obsolete. -->
+                        <arg>-Xlint:-options</arg>
+                    </compilerArgs>
                 </configuration>
             </plugin>
             <plugin>
@@ -154,7 +159,7 @@
                 <dependency>
                     <groupId>com.h2database</groupId>
                     <artifactId>h2</artifactId>
-                    <version>2.3.232</version>
+                    <version>2.6.260</version>
                     <scope>test</scope>
                 </dependency>
                 <dependency>
@@ -165,13 +170,13 @@
                 <dependency>
                     <groupId>org.mariadb.jdbc</groupId>
                     <artifactId>mariadb-java-client</artifactId>
-                    <version>3.5.11</version>
+                    <version>4.0.0</version>
                     <scope>test</scope>
                 </dependency>
                 <dependency>
                     <groupId>com.zaxxer</groupId>
                     <artifactId>HikariCP</artifactId>
-                    <version>6.3.3</version>
+                    <version>7.1.0</version>
                     <scope>test</scope>
                 </dependency>
                 <dependency>

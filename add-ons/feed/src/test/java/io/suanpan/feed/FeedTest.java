@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.luben.zstd.ZstdInputStream;
+import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
@@ -141,11 +142,11 @@ class FeedTest {
     private static void requireSchema(final List<JsonNode> events) throws IOException {
         final ObjectNode strict = (ObjectNode) Events.parse(Files.readString(SCHEMA));
         List.of("", "/$defs/leg", "/$defs/account").forEach(part -> ((ObjectNode) strict.at(part)).put("unevaluatedProperties", false));
-        final Schema schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(strict);
+        final Schema schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(strict.toString());
         final Set<String> shapes = new HashSet<>();
         Stream.concat(events.stream(), Stream.of(Events.parse(Events.block("json"))))
             .filter(event -> shapes.add(event.toString().replaceAll("\\d+|[0-9a-f-]{20,}", "0")))
-            .forEach(event -> assertEquals(List.of(), schema.validate(event), event::toString));
+            .forEach(event -> assertEquals(List.of(), schema.validate(event.toString(), InputFormat.JSON), event::toString));
         final Set<String> types = new TreeSet<>();
         strict.at("/properties/type/examples").forEach(type -> types.add(type.asText()));
         types.remove("attempt_used"); // only the journals of older rules have it

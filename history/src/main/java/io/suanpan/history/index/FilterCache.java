@@ -41,9 +41,7 @@ public final class FilterCache {
 
     /** Memory of the machine or container that this process leaves to the page cache and to these copies. */
     public static long machineBytes() {
-        // The launcher names the limit of a container that Java does not see.
-        final long total = Math.min(Long.getLong("suanpan.memory", Long.MAX_VALUE),
-            ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize());
+        final long total = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
         final long left = Math.max(0, total - Runtime.getRuntime().totalMemory());
         return Math.max(left / 2, left - NODE_BYTES);
     }
