@@ -102,6 +102,7 @@ public final class Suanpan implements AutoCloseable {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // an exception cannot suppress itself
     private static void close(final AutoCloseable part, final Throwable cause) {
         try {
             if (part != null) {

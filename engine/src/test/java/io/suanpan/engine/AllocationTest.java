@@ -111,8 +111,8 @@ class AllocationTest {
 
     /** Bytes that the calling thread (first) and each stage thread allocated for so many commands. */
     private long[] measure(final Suanpan suanpan, final int commands) {
-        final long self = Thread.currentThread().getId();
-        final long[] stages = Await.stageThreads().stream().mapToLong(Thread::getId).sorted().toArray();
+        final long self = Thread.currentThread().threadId();
+        final long[] stages = Await.stageThreads().stream().mapToLong(Thread::threadId).sorted().toArray();
         final long[] ids = new long[stages.length + 1];
         ids[0] = self;
         System.arraycopy(stages, 0, ids, 1, stages.length);

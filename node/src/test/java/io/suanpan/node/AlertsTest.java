@@ -220,7 +220,6 @@ class AlertsTest {
 
     private void requireJsonLog() throws IOException {
         final List<String> lines = Files.readAllLines(home.resolve("standby.log"));
-        lines.removeIf(line -> line.startsWith("WARNING: ")); // of newer JVMs
         lines.forEach(line -> assertTrue(FlatJson.of(line).keySet().containsAll(Set.of("timestamp", "level", "formattedMessage")), line));
     }
 

@@ -58,7 +58,7 @@ final class Gateway {
         new Gateway(Path.of(arguments[0]), Integer.parseInt(arguments[1]), arguments[2]).run();
     }
 
-    private void run() throws ReflectiveOperationException {
+    private void run() {
         client.execute(Command.openAccount(PAYER).ledger(156).code(1));
         final List<Thread> interrupted = new ArrayList<>();
         for (int lane = 1; lane <= LANES; lane++) {
@@ -66,7 +66,7 @@ final class Gateway {
             client.execute(Command.openAccount(lane).ledger(156).code(1));
             final long found = client.execute(Account.read(lane)).creditsPosted();
             System.out.println("found " + lane + " " + found);
-            final Thread thread = start(() -> payForEver(own, found), lane == 3 || lane == 4);
+            final Thread thread = (lane == 3 || lane == 4 ? Thread.ofVirtual() : Thread.ofPlatform()).start(() -> payForEver(own, found));
             if (lane <= 4) {
                 interrupted.add(thread);
             }
@@ -79,15 +79,6 @@ final class Gateway {
             }
         }
         throw new IllegalStateException("the node has stopped", node.engine().status().fault());
-    }
-
-    private static Thread start(final Runnable work, final boolean isVirtual) throws ReflectiveOperationException {
-        if (isVirtual && Runtime.version().feature() >= 21) {
-            return (Thread) Thread.class.getMethod("startVirtualThread", Runnable.class).invoke(null, work);
-        }
-        final Thread thread = new Thread(work);
-        thread.start();
-        return thread;
     }
 
     private void payForEver(final int lane, final long found) {

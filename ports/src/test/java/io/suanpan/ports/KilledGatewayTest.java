@@ -2,7 +2,6 @@ package io.suanpan.ports;
 
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.suanpan.engine.process.ChildJvm;
 import io.suanpan.engine.process.FreePorts;
@@ -16,9 +15,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Stress test: interrupted callers, virtual threads, futures, both ports and snapshots share an embedded node, whose process is killed.
@@ -26,20 +24,16 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag(Campaign.LONG)
 class KilledGatewayTest {
-    private static final int KILLS = 4;
+    private static final int KILLS = 8;
 
     private final long[] acknowledged = new long[Gateway.LANES + 1];
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void shouldPayEachOrderOnce(final boolean hasVirtualThreads, @TempDir final Path data) throws IOException, InterruptedException {
-        final String jdk = hasVirtualThreads ? System.getenv("NEWER_JDK") : System.getProperty("java.home");
-        assumeTrue(jdk != null, "NEWER_JDK names no JDK");
+    @Test
+    void shouldPayEachOrderOnce(@TempDir final Path data) throws IOException, InterruptedException {
         final Random random = new Random(Seeds.next(KilledGatewayTest.class));
         for (int kill = 0; kill < KILLS; kill++) {
             final ProcessBuilder builder = ChildJvm.of(List.of("-Xmx512m"), Gateway.class, data.toString(), "" + FreePorts.take(2),
-                "node.durability = " + (kill == 2 ? "disk" : "process"));
-            builder.command().set(0, Path.of(jdk, "bin", "java").toString());
+                "node.durability = " + (kill % 4 == 2 ? "disk" : "process"));
             final Process gateway = builder.start();
             try (BufferedReader lines = gateway.inputReader(StandardCharsets.UTF_8)) {
                 follow(lines, 200 + random.nextInt(600));

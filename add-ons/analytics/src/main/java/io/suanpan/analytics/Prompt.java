@@ -30,15 +30,11 @@ final class Prompt {
         this.err = err;
     }
 
-    /** Whether standard input and output are a terminal. Newer JDKs have a console also without one. */
-    @SuppressWarnings("SystemConsoleNull") // JDK 17 has no other way
+    /** Whether standard input and output are a terminal. */
+    @SuppressWarnings("SystemConsoleNull") // since Java 25, it is null again without a terminal
     static boolean isPossible() {
         final Console console = System.console();
-        try {
-            return console != null && (boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (final ReflectiveOperationException e) {
-            return true;
-        }
+        return console != null && console.isTerminal();
     }
 
     void run() throws IOException, SQLException {

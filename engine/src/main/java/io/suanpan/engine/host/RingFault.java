@@ -26,6 +26,7 @@ public final class RingFault extends RuntimeException {
     }
 
     /** Adds a later exception to a fault as suppressed. It may be the fault itself, which cannot suppress itself. */
+    @SuppressWarnings("ReferenceEquality") // only the same object is refused
     public static void suppress(final Throwable fault, final Throwable later) {
         if (later != fault) {
             fault.addSuppressed(later);

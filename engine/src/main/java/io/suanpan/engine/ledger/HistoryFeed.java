@@ -123,6 +123,7 @@ final class HistoryFeed {
     }
 
     /** Passes on the records since the last call. No chain may be open. */
+    @SuppressWarnings("ReferenceEquality") // a growth makes a new array
     void run() {
         if (records.inserted() - written > records.ringRows()) {
             throw new IllegalStateException("history: record " + (written + 1) + " has left memory before it was written");

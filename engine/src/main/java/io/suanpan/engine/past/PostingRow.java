@@ -123,7 +123,6 @@ public final class PostingRow {
 
     /** The row in the statement of one of its accounts. A hold is open, and nothing is refunded. */
     public byte[] statementRow(final long account) {
-        // No loop of VarHandle stores into a new array: compiled by JDK 17.0.15, that is suspected of losing the last word.
         frameWords.put(FRAME_ID / Long.BYTES, words, 0, TIMESTAMP + 1).put(FRAME_SEQUENCE / Long.BYTES, words[SEQUENCE])
             .put(ResultFrame.BYTES / Long.BYTES, words, BALANCES + (words[DEBIT] == account ? 0 : SIDE_WORDS), SIDE_WORDS);
         frame[OrderFrames.ROW_ROLE] = (byte) words[ROLE];

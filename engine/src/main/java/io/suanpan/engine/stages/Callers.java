@@ -4,9 +4,6 @@ import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.host.StackRoom;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 
 /** Decides which threads of an application may run the stage, and for which batches. Thread-safe; allocates nothing. */
 final class Callers {
@@ -14,34 +11,15 @@ final class Callers {
     private static final int SHORT = Operation.BOOKINGS | Operations.bit(Operation.REFERENCE.number())
         | Operations.bit(Operation.LOOKUP_ACCOUNT.number()) | Operations.bit(Operation.LOOKUP_TRANSFER.number())
         | Operations.bit(Operation.LOOKUP_ORDER.number());
-    private static final MethodHandle IS_VIRTUAL = isVirtualMethod();
 
     private Callers() {}
 
     /** Initialises this class. If that failed on a caller's full stack, it would fail for ever. */
-    static void load() {
-        isVirtual();
-    }
+    static void load() {}
 
     /** Returns true if the calling thread may apply a batch. A virtual thread may not: it could lose its carrier during its turn. */
     static boolean mayApply(final CommandBatch batch) {
-        return batch.count() <= SharedThread.MOST_FRAMES && (batch.operations() & ~SHORT) == 0 && !isVirtual()
-            && StackRoom.sufficesToApply();
-    }
-
-    private static boolean isVirtual() {
-        try {
-            return (boolean) IS_VIRTUAL.invokeExact(Thread.currentThread());
-        } catch (final Throwable e) { // only a full stack can throw here
-            return true;
-        }
-    }
-
-    private static MethodHandle isVirtualMethod() {
-        try {
-            return MethodHandles.publicLookup().findVirtual(Thread.class, "isVirtual", MethodType.methodType(boolean.class));
-        } catch (final ReflectiveOperationException e) { // Java 17 has no virtual threads
-            return MethodHandles.dropArguments(MethodHandles.constant(boolean.class, false), 0, Thread.class);
-        }
+        return batch.count() <= SharedThread.MOST_FRAMES && (batch.operations() & ~SHORT) == 0
+            && !Thread.currentThread().isVirtual() && StackRoom.sufficesToApply();
     }
 }

@@ -31,6 +31,7 @@ class StageThread {
         thread.start();
     }
 
+    @SuppressWarnings("ReferenceEquality") // a stage is one object
     boolean runs(final Stage candidate) {
         return stage == candidate;
     }

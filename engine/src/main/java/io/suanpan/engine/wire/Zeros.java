@@ -3,7 +3,7 @@ package io.suanpan.engine.wire;
 import io.suanpan.engine.command.RowMemory;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Clears frames and rows. {@code setMemory} is a native call on JDK 17, which waits for all earlier writes; a copy does not. */
+/** Clears frames and rows with one copy. Allocates nothing. */
 public final class Zeros {
     private static final byte[] ROW = new byte[RowMemory.ROW_BYTES];
 

@@ -290,7 +290,7 @@ class LocalReadsTest {
     void shouldAllocateNothingWhereItReads() {
         fill();
         final ThreadMXBean memory = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        final long self = Thread.currentThread().getId();
+        final long self = Thread.currentThread().threadId();
         long allocated = 1;
         for (int attempt = 0; attempt < 2_000 && (attempt < 500 || allocated != 0); attempt++) {
             ask(LOOKUP, page(5), Command.of(Operation.TRIAL_BALANCE).build(), Command.of(Operation.LOOKUP_TRANSFER).id(7).build());

@@ -136,6 +136,7 @@ public abstract class HouseRules {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // a copy is equal, but not the same
     private static void requireSeparate(final Context<?> context, final Context<?> concluded) throws IllegalAccessException {
         for (final Field field : Stream.<Class<?>>iterate(context.getClass(), type -> type != Context.class, Class::getSuperclass)
             .flatMap(type -> Stream.of(type.getDeclaredFields())).toList()) {

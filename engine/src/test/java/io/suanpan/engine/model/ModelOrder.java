@@ -536,7 +536,7 @@ final class ModelOrder {
 
     List<OrderEvent> expiries() {
         if (!hasExpired()) {
-            return expiries;
+            return List.copyOf(expiries);
         }
         final int timeoutS = first.kind() == Operation.HOLD ? first.content().timeoutS() : 0;
         final long dueNs = raisedDueNs != 0 ? raisedDueNs : ModelHold.dueNs(first.timestamp() + holds.size() - 1, timeoutS);

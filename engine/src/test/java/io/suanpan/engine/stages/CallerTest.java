@@ -16,6 +16,7 @@ import io.suanpan.engine.ring.StubLog;
 import io.suanpan.engine.ring.ThreadingMode;
 import io.suanpan.engine.ring.Ticket;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -124,6 +125,11 @@ class CallerTest {
         assertTrue(Callers.mayApply(new Traced().batch()));
         assertFalse(Callers.mayApply(checkpoint));
         assertFalse(Callers.mayApply(Batches.transfers(CommandBatch.onHeap(many), 1, many)));
+    }
+
+    @Test
+    void shouldLeaveTheWorkOfAVirtualThreadToTheRing() {
+        assertFalse(CompletableFuture.supplyAsync(() -> Callers.mayApply(new Traced().batch()), Thread::startVirtualThread).join());
     }
 
     @Test

@@ -42,6 +42,7 @@ class DoorbellTest {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality") // a blocker is one object
     void shouldLookOnceMoreBeforeItSleeps() {
         final Doorbell bell = new Doorbell(3, 2);
         final AtomicInteger looks = new AtomicInteger();
@@ -179,6 +180,6 @@ class DoorbellTest {
     }
 
     private static long cpuNs(final RingRig rig) {
-        return rig.threads().stream().mapToLong(thread -> THREADS.getThreadCpuTime(thread.getId())).sum();
+        return rig.threads().stream().mapToLong(thread -> THREADS.getThreadCpuTime(thread.threadId())).sum();
     }
 }

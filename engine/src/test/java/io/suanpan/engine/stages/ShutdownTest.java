@@ -139,6 +139,7 @@ class ShutdownTest {
 
     @ParameterizedTest
     @EnumSource
+    @SuppressWarnings("ReferenceEquality") // a ticket has the very exception
     void shouldAnswerAllThatRacesWithAFault(final ThreadingMode mode) {
         final long seed = Seeds.next(ShutdownTest.class);
         for (int round = 0; round < ROUNDS; round++) {

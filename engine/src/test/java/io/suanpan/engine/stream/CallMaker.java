@@ -67,7 +67,7 @@ final class CallMaker {
             follow(name, run.get(run.size() - 1), run);
         }
         sent.addAll(run);
-        return run;
+        return List.copyOf(run);
     }
 
     OrderCall authorization(final String number) {

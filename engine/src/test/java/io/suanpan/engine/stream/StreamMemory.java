@@ -116,6 +116,7 @@ final class StreamMemory {
     }
 
     /** Late ones more often than early ones. */
+    @SuppressWarnings("DistinctVarargsChecker") // two draws
     private <T> T oneOf(final List<T> list) {
         return list.get(list.size() - 1 - Math.min(random.nextInt(list.size()), random.nextInt(list.size())));
     }

@@ -78,7 +78,7 @@ class EmbeddedConfiguration {
                     throw new IllegalStateException(name + ": cannot be combined with " + DIRECTORY + "; leave one of them empty");
                 });
             if (!ClassUtils.isPresent(NODE_CLASS, context.getClassLoader())) {
-                throw new IllegalStateException(DIRECTORY + ": needs Java 17, and the dependency io.suanpan:suanpan-standalone");
+                throw new IllegalStateException(DIRECTORY + ": needs Java 25, and the dependency io.suanpan:suanpan-standalone");
             }
             return true;
         }

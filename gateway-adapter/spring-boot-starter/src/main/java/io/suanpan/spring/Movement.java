@@ -258,6 +258,7 @@ final class Movement {
         return lines.toString();
     }
 
+    @SuppressWarnings("JdkObsolete") // Java 8 has no method that takes a Charset
     static String convert(final String text, final boolean encodes) {
         try {
             return encodes ? URLEncoder.encode(text, "UTF-8") : URLDecoder.decode(text, "UTF-8");

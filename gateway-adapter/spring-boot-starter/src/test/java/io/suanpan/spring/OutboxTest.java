@@ -471,6 +471,7 @@ class OutboxTest extends WalletFixture {
 
     /** A proxy sends reads without a lock to a replica, which does not have the row yet. */
     @Test
+    @SuppressWarnings("ReferenceEquality") // this is the equals of the proxy
     void shouldNotReleaseACommittedCallThatAReplicaLacks() {
         final DataSource proxy = new DelegatingDataSource(pool) {
             @Override

@@ -46,7 +46,7 @@ class SingleCallTest {
             port.set(Thread.currentThread());
             return engine.submit(batch, handler);
         }, new TcpContext())) {
-            final long id = port.get().getId();
+            final long id = port.get().threadId();
             long least = Long.MAX_VALUE;
             for (int round = 0; round < 10; round++) {
                 final long before = threads.getThreadAllocatedBytes(id);

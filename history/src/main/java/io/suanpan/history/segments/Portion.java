@@ -98,6 +98,7 @@ public final class Portion {
             balancesAt = newBalancesAt;
         }
 
+        @SuppressWarnings("ReferenceEquality") // rows continue only within one array
         boolean endsAt(final long[] nextWords, final int nextAt, final long[] nextBalances, final int nextBalancesAt) {
             return nextWords == words && nextAt == at + rows * ROW && nextBalances == balances
                 && nextBalancesAt == balancesAt + rows * BALANCES;

@@ -20,29 +20,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Drill of a standalone node, and replays of its journal with other compilers, JDKs and processors. */
+/** Drill of a standalone node, and replays of its journal with other compilers and processors. */
 @Tag(Campaign.LONG)
 class StandaloneDrillTest {
     private static final Path QEMU = Path.of("/usr/bin/qemu-x86_64");
+    private static final Path JDK = Path.of(System.getProperty("java.home"));
 
     @TempDir
     private static Path home;
     private static Drill drill;
     private static LaunchedNode node;
-
-    /** The JDK of the tests, and the one in the variable {@code NEWER_JDK}. */
-    enum Jdk {
-        OWN, NEWER;
-
-        Path home() {
-            final String named = this == OWN ? System.getProperty("java.home") : System.getenv("NEWER_JDK");
-            assumeTrue(named != null, "NEWER_JDK names no JDK");
-            return Path.of(named);
-        }
-    }
 
     /** The first start after a kill replays the whole journal; the second begins at a snapshot. */
     @BeforeAll
@@ -71,32 +60,28 @@ class StandaloneDrillTest {
         drill.judge();
     }
 
-    static List<Arguments> compilers() {
-        return Campaign.inTurn(List.of(Arguments.of(Jdk.OWN, 1), Arguments.of(Jdk.NEWER, 1), Arguments.of(Jdk.NEWER, 4)));
-    }
-
-    @ParameterizedTest
-    @MethodSource("compilers")
-    void shouldReplayWithCompilersUpToATier(final Jdk jdk, final int tier) throws IOException, InterruptedException {
-        replay(jdk.home(), "-XX:TieredStopAtLevel=" + tier);
+    /** The node has run the code of the optimising compiler. */
+    @Test
+    void shouldReplayWithTheQuickCompilerAlone() throws IOException, InterruptedException {
+        replay(JDK, "-XX:TieredStopAtLevel=1");
     }
 
     /** Haswell has AVX2 and Nehalem has not. Neither has instructions for SHA, so the JVM has other code for the hash on each. */
-    static List<Arguments> processors() {
-        return Campaign.inTurn(List.of(Arguments.of(Jdk.OWN, "Haswell"), Arguments.of(Jdk.NEWER, "Nehalem")));
+    static List<String> processors() {
+        return Campaign.inTurn(List.of("Haswell", "Nehalem"));
     }
 
     @ParameterizedTest
     @MethodSource("processors")
     @Timeout(value = Drill.TIMEOUT_MINUTES, unit = TimeUnit.MINUTES)
-    void shouldReplayOnAnEmulatedProcessor(final Jdk jdk, final String processor) throws IOException, InterruptedException {
+    void shouldReplayOnAnEmulatedProcessor(final String processor) throws IOException, InterruptedException {
         assumeTrue(Files.isExecutable(QEMU) && System.getProperty("os.arch").equals("amd64"), "needs qemu-user, and a JDK for x86-64");
-        System.out.println("replay on " + processor + " with " + jdk.home());
+        System.out.println("replay on " + processor);
         final Path emulated = home.resolve(processor);
         final Path java = Files.writeString(Files.createDirectories(emulated.resolve("bin")).resolve("java"),
-            "#!/bin/sh\nexec " + QEMU + " -cpu " + processor + ",check=off '" + jdk.home().resolve("bin/java") + "' \"$@\"\n");
+            "#!/bin/sh\nexec " + QEMU + " -cpu " + processor + ",check=off '" + JDK.resolve("bin/java") + "' \"$@\"\n");
         assertTrue(java.toFile().setExecutable(true));
-        Files.copy(jdk.home().resolve("release"), emulated.resolve("release"));
+        Files.copy(JDK.resolve("release"), emulated.resolve("release"));
         final Path compiled = emulated.resolve("compiled");
 
         replay(emulated, "-Xmx512m -XX:+UseSerialGC -Xlog:jit+compilation=debug:file=" + compiled);

@@ -205,7 +205,7 @@ class AnyOrderTest {
                 }
             }
         }
-        return next;
+        return List.copyOf(next);
     }
 
     /** A change from one member can be taken back while the second votes and is cut off. The next change demands a new seed for it. */

@@ -95,7 +95,7 @@ class ClusterClientThreadsTest {
             Await.until("connected", () -> client.status().state() == ClientState.CONNECTED);
             run(client, 100_000);
             final long agent = Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().equals("suanpan-cluster-client")).findFirst().orElseThrow().getId();
+                .filter(thread -> thread.getName().equals("suanpan-cluster-client")).findFirst().orElseThrow().threadId();
             long allocated = -1;
             for (int attempt = 0; attempt < ATTEMPTS && allocated != 0; attempt++) {
                 final long before = THREADS.getThreadAllocatedBytes(agent);

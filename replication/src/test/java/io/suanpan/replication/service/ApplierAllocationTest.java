@@ -73,7 +73,7 @@ class ApplierAllocationTest {
     }
 
     private long lap() {
-        final long self = Thread.currentThread().getId();
+        final long self = Thread.currentThread().threadId();
         final long before = THREADS.getThreadAllocatedBytes(self);
         for (int i = 0; i < MESSAGES; i++) {
             final UnsafeBuffer message = messages.get(i);

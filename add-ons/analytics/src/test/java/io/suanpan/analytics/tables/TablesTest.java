@@ -111,7 +111,7 @@ class TablesTest {
         final List<Result> results = journal.write(entry);
         for (int i = 0; i < results.size(); i++) {
             if (results.get(i).operation() == Operation.DAY_CUT) {
-                final int day = closed.remove(0);
+                final int day = closed.removeFirst();
                 results.subList(i + 1, i + 1 + OrderStream.ACCOUNTS).stream().map(result -> result.account().balances())
                     .forEach(account -> closings.add(List.of(day, account.accountId(), account.debitsPending(), account.debitsPosted(),
                         account.creditsPending(), account.creditsPosted()).toString()));

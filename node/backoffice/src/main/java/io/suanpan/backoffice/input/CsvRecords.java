@@ -5,6 +5,7 @@ import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
 import de.siegmar.fastcsv.reader.CsvRecordHandler;
+import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.Reader;
@@ -49,7 +50,7 @@ public final class CsvRecords implements Closeable {
             .maxFieldSize(InputLimits.CELL_CHARACTERS).maxRecordSize(InputLimits.LINE_CHARACTERS));
         final Ended ended = new Ended(text.reader());
         return new CsvRecords(text.name(), ended, CsvReader.builder().fieldSeparator(separator).quoteCharacter(quote)
-            .commentStrategy(comments).allowExtraFields(true).allowMissingFields(true).allowExtraCharsAfterClosingQuote(false)
+            .commentStrategy(comments).extraFieldStrategy(FieldMismatchStrategy.IGNORE).missingFieldStrategy(FieldMismatchStrategy.IGNORE)
             .trimWhitespacesAroundQuotes(true).maxBufferSize(2 * InputLimits.LINE_CHARACTERS).build(handler, ended));
     }
 

@@ -28,6 +28,7 @@ final class FixedRows extends RowText {
     }
 
     @Override
+    @SuppressWarnings("MixedMutabilityReturnType") // no caller changes a row
     List<String> nextRow() throws IOException {
         final String line = lines.readLine();
         if (line == null) {

@@ -55,12 +55,13 @@ class InputFileTest {
         final String text = "order,memo\n" + "A1,tea\n".repeat(Unpacked.BUFFER_BYTES / 4) + "A2,Café Müller\n";
         final List<String> rows = rows(bytes(text));
         assertEquals("A2 Café Müller", rows.get(rows.size() - 1));
-        assertEquals(rows, rows(text.getBytes(stated), stated));
+        assertEquals(rows, rows(text.getBytes(Charset.forName(stated)), stated));
         for (final String marked : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
-            assertEquals(rows, rows(("\uFEFF" + text).getBytes(marked), stated));
+            assertEquals(rows, rows(("\uFEFF" + text).getBytes(Charset.forName(marked)), stated));
         }
         if (!stated.equals("UTF-8")) {
-            final String message = assertThrows(BadInputException.class, () -> rows(text.getBytes(stated), "UTF-8")).getMessage();
+            final String message = assertThrows(BadInputException.class, () -> rows(text.getBytes(Charset.forName(stated)), "UTF-8"))
+                .getMessage();
             assertTrue(message.contains("UTF-8") && message.contains("state its charset with --charset"), message);
         }
     }

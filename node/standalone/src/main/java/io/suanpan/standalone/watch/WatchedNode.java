@@ -12,6 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Running node of any role, with all that watches over it. One thread must open it, {@link #look} at it, and close it. */
+@SuppressWarnings("this-escape") // ExpiryWatch only keeps the node, and status() is that of the base class
 public abstract class WatchedNode extends Node implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WatchedNode.class);
     private static final String WARMING = "it is warming up; the first command ends that";
