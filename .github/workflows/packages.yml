@@ -20,7 +20,10 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
       - run: ./mvnw -B verify -Prelease
       - name: Collect the packages, which must have the version of the tag
         run: |

@@ -20,10 +20,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - {java: 17, goals: verify}
-          - {java: 25, goals: verify}
-          - {java: 17, goals: verify -Pgates -DskipTests}
+        goals: [verify, verify -Pgates -DskipTests]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -32,6 +29,6 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
       - run: ./mvnw -B ${{ matrix.goals }}
