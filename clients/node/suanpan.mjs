@@ -1,4 +1,4 @@
-// Client of Suanpan, a ledger for payments. It needs Node.js 18 or later, and no package. Its types are in suanpan.d.mts.
+// Client of Suanpan, a ledger for payments. It needs Node.js 26 or later, and no package. Its types are in suanpan.d.mts.
 
 import dns from "node:dns";
 import http from "node:http";
