@@ -29,7 +29,7 @@ const FINAL = new Set(`accounts_must_be_different accounts_must_have_the_same_le
     payer_must_be_named refund_failed rule_not_found scope_must_be_lowercase timeout_reserved_for_hold
     transfer_must_have_the_same_ledger_as_accounts`.split(/\s+/));
 const TEXTS = new Set(`name number order_number owner reference rule scope`.split(/\s+/));
-const WITH_ID = new Set(`capture entry hold increment pay refund release reverse transfer`.split(/\s+/));
+const WITH_ID = new Set(`capture confirm entry hold increment pay refund release reverse transfer unconfirm`.split(/\s+/));
 const ON_ORDER = new Set(`cancel_order capture_order close_dispute dispute_order fail_cancellation fail_capture fail_order fail_refund
     lookup_order pay_order raise_order refund_order reverse_order`.split(/\s+/));
 const WITH_ATTEMPTS = new Set(`capture capture_order dispute_order hold increment pay pay_order raise_order refund refund_order release
@@ -500,6 +500,8 @@ export class Client {
     failCapture(members) { return this.execute("fail_capture", members); }
     failCancellation(members) { return this.execute("fail_cancellation", members); }
     reverseOrder(members) { return this.execute("reverse_order", members); }
+    confirm(members) { return this.execute("confirm", members); }
+    unconfirm(members) { return this.execute("unconfirm", members); }
     // End of the generated part
 
     /**

@@ -286,6 +286,8 @@
         <field name="creditCreditsPosted" id="20" type="int64" offset="136"/>
         <field name="reversed" id="21" type="uint8" offset="144" description="Reversed: what a reverse undid; 0 for all else"/>
         <field name="bound" id="43" type="uint8" offset="145" description="Of out_of_bounds: the Bound that was passed, from 1; 0: none is named"/>
+        <field name="debitUnconfirmed" id="44" type="uint8" offset="146" description="0: the account needs no confirmation; 1: its unconfirmed balance is creditsPosted - debitsPosted - debitsPending - available; 2: only lookup_account tells it"/>
+        <field name="creditUnconfirmed" id="45" type="uint8" offset="147"/>
         <field name="legPosition" id="42" type="int32" offset="148" description="Number of the first row with legs"/>
         <field name="debitAvailable" id="23" type="int64" offset="152" description="What the guard of the debited account still allows; -2^63: it has none"/>
         <field name="creditAvailable" id="24" type="int64" offset="160"/>
@@ -315,6 +317,7 @@
         <field name="recordTimestamp" id="20" type="int64" offset="120" description="When the account was opened"/>
         <field name="recordSequence" id="21" type="int64" offset="128"/>
         <field name="available" id="22" type="int64" offset="136" description="What the guard still allows; -2^63: the account has none"/>
+        <field name="unconfirmed" id="24" type="int64" offset="144"/>
     </sbe:message>
 
     <sbe:message name="TransferResult" id="103" blockLength="168" description="Answer of lookup_transfer">
@@ -494,6 +497,11 @@
         <field name="debitsPosted" id="2" type="int64" offset="8"/>
         <field name="creditsPending" id="3" type="int64" offset="16"/>
         <field name="creditsPosted" id="4" type="int64" offset="24"/>
+    </sbe:message>
+
+    <sbe:message name="UnconfirmedRow" id="113" blockLength="24" description="Of the statement's account, in fields that the TransferResult of a row does not need. Mark 64: the account needs confirmation">
+        <field name="unconfirmed" id="1" type="int64" offset="8" description="After the transfer"/>
+        <field name="change" id="2" type="int64" offset="16"/>
     </sbe:message>
 
     <sbe:message name="TrialBalanceRow" id="112" blockLength="168" description="Row of trial_balance: sums of all accounts of a ledger and code, 128 bits each">

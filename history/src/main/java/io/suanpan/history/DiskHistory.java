@@ -148,14 +148,17 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
-    public void append(final long ordinal, final int count, final long[] words, final int at, final long[] balances, final int balancesAt) {
+    public void append(
+        final long ordinal, final int count, final long[] words, final int at, final long[] balances, final int balancesAt,
+        final long[] unconfirmed, final int unconfirmedAt) {
         if (ordinal != appended + 1) {
             throw new IllegalArgumentException("record " + ordinal + " cannot follow record " + appended + " in the history");
         }
         requireWorking();
         for (int done = 0; done < count;) {
             final int rows = Math.min(count - done, filling.room());
-            filling.add(rows, words, at + done * RecordTable.ROW, balances, balancesAt + done * RecordTable.BALANCES);
+            filling.add(rows, words, at + done * RecordTable.ROW, balances, balancesAt + done * RecordTable.BALANCES,
+                unconfirmed, unconfirmedAt + done * RecordTable.UNCONFIRMED);
             done += rows;
             appended += rows;
             if (filling.room() == 0) {

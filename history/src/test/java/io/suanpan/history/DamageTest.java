@@ -45,7 +45,7 @@ class DamageTest {
             try (DiskHistory history = open(whole)) {
                 for (long i = history.durable() + 1, end = i + ROWS / 2; i < end; i++) {
                     final long[] row = rows.next();
-                    history.append(i, 1, row, 0, row, RecordTable.ROW);
+                    history.append(i, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
                 }
             }
         }
@@ -169,13 +169,14 @@ class DamageTest {
         final HistoryContext context = new HistoryContext().directory(copy).segmentRows(40).cacheBytes(1 << 20);
         try (DiskHistory history = continued(copy)) {
             final long[] row = new long[RecordHistory.ROW];
-            history.append(ROWS + 1, 1, row(2), 0, row(2), RecordTable.ROW);
+            history.append(ROWS + 1, 1, row(2), 0, row(2), RecordTable.ROW, row(2), RecordHistory.UNCONFIRMED_AT);
             history.force();
             assertEquals(RecordHistory.LOST, history.find(1, 1, row));
             assertEquals(1, history.sift(new long[] {1, 1, 0, 0}, 1, Long.MAX_VALUE), "no id is certainly new");
             try (DiskHistory rebuilt = RebuiltHistory.begin(context)) {
                 for (int i = 0; i < ROWS; i++) {
-                    rebuilt.append(i + 1, 1, expected().get(i), 0, expected().get(i), RecordTable.ROW);
+                    rebuilt.append(i + 1, 1, expected().get(i), 0, expected().get(i), RecordTable.ROW, expected().get(i),
+                        RecordHistory.UNCONFIRMED_AT);
                 }
             }
             RebuiltHistory.finish(context);

@@ -188,8 +188,8 @@ class DerivedSearchTest {
             final long[] tombstone = row(id(1), 1);
             tombstone[RecordTable.KIND] = RecordTable.kindWord(0, 0, 0, RecordTable.TOMBSTONE, 0);
             final long[] row = row(reversal, 1);
-            history.append(1, 1, tombstone, 0, tombstone, RecordTable.ROW);
-            history.append(2, 1, row, 0, row, RecordTable.ROW);
+            history.append(1, 1, tombstone, 0, tombstone, RecordTable.ROW, tombstone, RecordHistory.UNCONFIRMED_AT);
+            history.append(2, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
             history.force();
             appendReference(history, 1);
             history.references().endEntry(1);
@@ -251,7 +251,7 @@ class DerivedSearchTest {
     private static void append(final DiskHistory history, final int from, final int to) {
         for (int order = from + 1; order <= to; order++) {
             final long[] row = row(id(order), order);
-            history.append(order, 1, row, 0, row, RecordTable.ROW);
+            history.append(order, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
         }
         history.force();
         for (int order = from + 1; order <= to; order++) {
@@ -293,7 +293,7 @@ class DerivedSearchTest {
         write("history");
         try (DiskHistory history = continued(new DiskHistory(context("history")), ORDERS / 2)) {
             final long[] row = new long[RecordHistory.ROW];
-            history.append(ORDERS / 2 + 1, 1, row, 0, row, RecordTable.ROW);
+            history.append(ORDERS / 2 + 1, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
             history.force();
             history.copy();
         }

@@ -47,11 +47,14 @@ class DiskHistoryTest {
         final int rows = 700;
         final long[] words = new SplittableRandom(1).longs((long) rows * RecordTable.ROW).toArray();
         final long[] balances = new SplittableRandom(2).longs((long) rows * RecordTable.BALANCES).toArray();
+        final long[] unconfirmed = new SplittableRandom(3).longs((long) rows * RecordTable.UNCONFIRMED).toArray();
         final long[] before = words.clone();
         try (DiskHistory history = new DiskHistory(new HistoryContext().directory(directory))) {
-            history.append(1, 100, words, 400 * RecordTable.ROW, balances, 400 * RecordTable.BALANCES);
-            history.append(101, 200, words, 500 * RecordTable.ROW, balances, 500 * RecordTable.BALANCES);
-            history.append(301, 400, words, 0, balances, 0);
+            history.append(1, 100, words, 400 * RecordTable.ROW, balances, 400 * RecordTable.BALANCES, unconfirmed,
+                400 * RecordTable.UNCONFIRMED);
+            history.append(101, 200, words, 500 * RecordTable.ROW, balances, 500 * RecordTable.BALANCES, unconfirmed,
+                500 * RecordTable.UNCONFIRMED);
+            history.append(301, 400, words, 0, balances, 0, unconfirmed, 0);
             for (int at = 0; at < words.length; at += RecordTable.ROW) {
                 words[at + RecordTable.KIND]++;
                 words[at + RecordTable.REFUNDED]++;
@@ -64,7 +67,9 @@ class DiskHistoryTest {
                 assertArrayEquals(Arrays.copyOfRange(before, place * RecordTable.ROW, (place + 1) * RecordTable.ROW),
                     Arrays.copyOf(row, RecordTable.ROW));
                 assertArrayEquals(Arrays.copyOfRange(balances, place * RecordTable.BALANCES, (place + 1) * RecordTable.BALANCES),
-                    Arrays.copyOfRange(row, RecordTable.ROW, RecordHistory.ROW));
+                    Arrays.copyOfRange(row, RecordTable.ROW, RecordHistory.UNCONFIRMED_AT));
+                assertArrayEquals(Arrays.copyOfRange(unconfirmed, place * RecordTable.UNCONFIRMED, (place + 1) * RecordTable.UNCONFIRMED),
+                    Arrays.copyOfRange(row, RecordHistory.UNCONFIRMED_AT, RecordHistory.ROW));
             }
         }
     }
@@ -305,7 +310,7 @@ class DiskHistoryTest {
         Arrays.fill(words, value);
         words[3 + RecordHistory.ID_LO] = id;
         words[3 + RecordHistory.ID_HI] = -id;
-        history.append(ordinal, 1, words, 3, words, 3 + RecordTable.ROW);
+        history.append(ordinal, 1, words, 3, words, 3 + RecordTable.ROW, words, 3 + RecordHistory.UNCONFIRMED_AT);
     }
 
     private static long find(final RecordHistory history, final long id, final long value) {

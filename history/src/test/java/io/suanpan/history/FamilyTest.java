@@ -66,7 +66,7 @@ class FamilyTest {
                 row[RecordHistory.ID_LO] = id.lo();
                 row[RecordTable.KIND] = OrderMarks.step(OrderEvent.Kind.PAYMENT);
                 rows.add(row);
-                history.append(rows.size(), 1, row, 0, row, RecordTable.ROW);
+                history.append(rows.size(), 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
             }
             history.force();
             final Map<Id128, Long> newest = new HashMap<>();

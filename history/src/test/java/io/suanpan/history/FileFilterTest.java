@@ -77,7 +77,7 @@ class FileFilterTest {
                 for (long ordinal = history.written() + 1; ordinal <= rows; ordinal++) {
                     final long[] row = new long[RecordHistory.ROW];
                     row[RecordHistory.ID_HI] = Mixing.mix(ordinal);
-                    history.append(ordinal, 1, row, 0, row, RecordTable.ROW);
+                    history.append(ordinal, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
                 }
                 history.force();
 
@@ -103,7 +103,8 @@ class FileFilterTest {
                 for (int row = 0; row < SEGMENT; row++) {
                     words[row * RecordTable.ROW + RecordHistory.ID_HI] = Mixing.mix(first + row);
                 }
-                history.append(first, SEGMENT, words, 0, new long[SEGMENT * RecordTable.BALANCES], 0);
+                history.append(first, SEGMENT, words, 0, new long[SEGMENT * RecordTable.BALANCES], 0,
+                    new long[SEGMENT * RecordTable.UNCONFIRMED], 0);
             }
         }
         try (DiskHistory history = new DiskHistory(context)) {

@@ -160,7 +160,7 @@ class HistoryBackupTest {
     private void appendUpTo(final DiskHistory history, final long last) {
         for (long ordinal = history.written() + 1; ordinal <= last; ordinal++) {
             final long[] row = rows.next();
-            history.append(ordinal, 1, row, 0, row, RecordTable.ROW);
+            history.append(ordinal, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
         }
         history.force();
     }

@@ -84,7 +84,7 @@ class HistoryKillTest {
         for (long ordinal = 1;; ordinal++) {
             final long[] row = rows.next();
             if (ordinal > start) {
-                history.append(ordinal, 1, row, 0, row, RecordTable.ROW);
+                history.append(ordinal, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
             }
             if (history.durable() > printed) {
                 printed = history.durable();

@@ -80,7 +80,7 @@ class IndexTest {
                 for (int ordinal = last - 999; ordinal <= last; ordinal++) {
                     final long[] row = new long[RecordHistory.ROW];
                     row[RecordHistory.ID_HI] = Mixing.mix(ordinal);
-                    history.append(ordinal, 1, row, 0, row, RecordTable.ROW);
+                    history.append(ordinal, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
                 }
                 history.force();
                 assertTrue(needlessPasses(history, count, last) < 100);
@@ -164,7 +164,7 @@ class IndexTest {
     private static void append(final RecordHistory history, final long ordinal, final long id) {
         final long[] row = new long[RecordHistory.ROW];
         row[RecordHistory.ID_LO] = id;
-        history.append(ordinal, 1, row, 0, row, RecordTable.ROW);
+        history.append(ordinal, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
     }
 
     private static long find(final RecordHistory history, final long id) {

@@ -147,7 +147,7 @@ class JoinedFilesTest {
     private static void append(final DiskHistory history, final List<long[]> rows) {
         long ordinal = history.durable();
         for (final long[] row : rows) {
-            history.append(++ordinal, 1, row, 0, row, RecordTable.ROW);
+            history.append(++ordinal, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
         }
         history.force();
     }

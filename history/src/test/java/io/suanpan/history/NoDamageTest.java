@@ -47,7 +47,7 @@ class NoDamageTest {
         try (DiskHistory history = open(directory.resolve("history"))) {
             for (long i = 1; i <= ROWS; i++) {
                 final long[] row = rows.next();
-                history.append(i, 1, row, 0, row, RecordTable.ROW);
+                history.append(i, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
             }
         }
     }

@@ -70,7 +70,7 @@ class NotesTest {
             row[RecordTable.ACCOUNTS] = RecordTable.pair((int) (ordinal % accounts) + 1, (int) ((ordinal + 1) % accounts) + 1);
             row[RecordTable.TIMESTAMP] = ordinal;
             row[RecordTable.LINKS] = RecordTable.pair(before, before);
-            history.append(ordinal, 1, row, 0, row, RecordTable.ROW);
+            history.append(ordinal, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
         }
         history.force();
     }

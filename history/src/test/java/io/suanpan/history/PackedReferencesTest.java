@@ -68,7 +68,8 @@ class PackedReferencesTest {
             }
             rebuilt.references().force();
             for (long ordinal = 1; ordinal <= replay.ordinal(); ordinal++) {
-                rebuilt.append(ordinal, 1, new long[RecordHistory.ROW], 0, new long[RecordHistory.ROW], RecordTable.ROW);
+                rebuilt.append(ordinal, 1, new long[RecordHistory.ROW], 0, new long[RecordHistory.ROW], RecordTable.ROW,
+                    new long[RecordHistory.ROW], RecordHistory.UNCONFIRMED_AT);
             }
         }
         RebuiltHistory.finish(context(name));
@@ -194,7 +195,7 @@ class PackedReferencesTest {
         try (DiskHistory history = new DiskHistory(context("history"))) {
             history.rules(RulesVersion.V2);
             history.references().continueAfter(0, 0);
-            history.append(1, 1, row, 0, row, RecordTable.ROW);
+            history.append(1, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
             pay(history, model);
         }
         final long released = format(false);
@@ -206,7 +207,7 @@ class PackedReferencesTest {
         assertNotEquals(released, format(true), "although no row was written");
         try (DiskHistory history = new DiskHistory(context("history"))) {
             history.rules(RulesVersion.V2);
-            history.append(2, 1, row, 0, row, RecordTable.ROW);
+            history.append(2, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
         }
         assertNotEquals(released, format(true));
     }

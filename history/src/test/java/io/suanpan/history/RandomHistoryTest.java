@@ -73,7 +73,7 @@ class RandomHistoryTest {
             }
             model.add(words);
             stored = model.size();
-            history.append(model.size(), 1, words, 0, words, RecordTable.ROW);
+            history.append(model.size(), 1, words, 0, words, RecordTable.ROW, words, RecordHistory.UNCONFIRMED_AT);
         }
         switch (random.nextInt(40)) {
             case 0 -> restart(model.size());

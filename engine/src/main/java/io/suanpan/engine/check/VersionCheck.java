@@ -1,5 +1,6 @@
 package io.suanpan.engine.check;
 
+import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.DayCuts;
@@ -65,6 +66,9 @@ public final class VersionCheck {
             || (!rules.has(RuleChange.CHANNEL_FACTS) && OrderCheck.needsFacts(operation, buffer, offset))
             || (!rules.has(RuleChange.FACTS_HAVE_ONE_MEANING) && OrderCheck.needsOneMeaning(operation, buffer, offset))) {
             return false;
+        }
+        if (operation == Operation.OPEN_ACCOUNT && (CommandFrame.flags(buffer, offset) & AccountFlags.NEEDS_CONFIRMATION) != 0) {
+            return rules.has(RuleChange.CONFIRMATIONS);
         }
         if ((operation == Operation.PAY_ORDER || operation == Operation.CAPTURE_ORDER) && Field.BY_CHANNEL.lo(buffer, offset) != 0) {
             return rules.has(RuleChange.CHANNEL_TAKES_MONEY);

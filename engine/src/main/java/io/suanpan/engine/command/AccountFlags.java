@@ -18,6 +18,8 @@ public final class AccountFlags {
     public static final int DEBIT_FROZEN = 1 << 5;
     /** The account accepts no credits. */
     public static final int CREDIT_FROZEN = 1 << 6;
+    /** All that the account gains is unconfirmed, and cannot be spent before a {@link Operation#CONFIRM}. */
+    public static final int NEEDS_CONFIRMATION = 1 << 7;
 
     private AccountFlags() {}
 }

@@ -10,6 +10,10 @@ package io.suanpan.engine.command;
  * @param creditsPosted  posted on the credit side
  * @param timestamp      timestamp of the transfer, nanoseconds since 1970
  * @param sequence       sequence of the transfer
+ * @param unconfirmed    gained and not yet confirmed
+ * @param unconfirmedChange amount by which the transfer has changed that
  */
 public record BalanceRecord(
-    Id128 transferId, long debitsPending, long debitsPosted, long creditsPending, long creditsPosted, long timestamp, long sequence) {}
+    Id128 transferId, long debitsPending, long debitsPosted, long creditsPending, long creditsPosted, long timestamp, long sequence,
+    long unconfirmed,
+    long unconfirmedChange) {}

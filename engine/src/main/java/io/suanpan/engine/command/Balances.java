@@ -9,6 +9,15 @@ package io.suanpan.engine.command;
  * @param debitsPosted   posted on the debit side
  * @param creditsPending held on the credit side
  * @param creditsPosted  posted on the credit side
+ * @param unconfirmed    gained and not yet confirmed; 0 without {@link AccountFlags#NEEDS_CONFIRMATION}. The answer to a posting does
+ *                       not show it for such an account with a credit limit, and has {@link ResultFrame#NONE}
  */
 public record Balances(
-    long accountId, long version, long debitsPending, long debitsPosted, long creditsPending, long creditsPosted) {}
+    long accountId, long version, long debitsPending, long debitsPosted, long creditsPending, long creditsPosted, long unconfirmed) {
+    /** Creates the balances of an account that has no unconfirmed money. */
+    public Balances(
+        final long accountId, final long version, final long debitsPending, final long debitsPosted, final long creditsPending,
+        final long creditsPosted) {
+        this(accountId, version, debitsPending, debitsPosted, creditsPending, creditsPosted, 0);
+    }
+}

@@ -20,6 +20,7 @@ public final class Fields {
     static final Fields OF_STEP = of().needs(Field.ORDER_NUMBER).and(Field.SCOPE).needs(Field.NUMBER);
     static final Fields OF_PARTY = of(Field.STEP_PAYER, Field.STEP_PAYEE, Field.METADATA);
     static final Fields ACCOUNTS = of(Field.DEBIT_ACCOUNT_ID, Field.CREDIT_ACCOUNT_ID);
+    static final Fields CONFIRMATION = of(Field.ID).and(ACCOUNTS).needs(Field.AMOUNT).and(CONTENT);
     static final Fields SUBJECTS = of(Field.ACCOUNT_ID, Field.LEDGER, Field.ACCOUNT_CODE, Field.TRANSFER_CODE);
     static final Fields PAGE = of(Field.ACCOUNT_ID, Field.FROM, Field.TO, Field.LIMIT, Field.REVERSED, Field.DEBITS, Field.CREDITS,
         Field.NEXT);

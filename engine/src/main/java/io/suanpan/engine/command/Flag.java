@@ -20,6 +20,8 @@ public enum Flag {
     DEBIT_FROZEN(AccountFlags.DEBIT_FROZEN, Operation.OPEN_ACCOUNT),
     /** No credits. */
     CREDIT_FROZEN(AccountFlags.CREDIT_FROZEN, Operation.OPEN_ACCOUNT),
+    /** Gains are unconfirmed. */
+    NEEDS_CONFIRMATION(AccountFlags.NEEDS_CONFIRMATION, Operation.OPEN_ACCOUNT),
     /** At most what the debit account has. */
     BALANCING_DEBIT(TransferFlags.BALANCING_DEBIT, Operation.TRANSFER, Operation.HOLD, Operation.PAY),
     /** At most what the credit account owes. */

@@ -125,7 +125,11 @@ public enum Operation {
     FAIL_CANCELLATION(43, OperationKind.BOOKING, Layout.ORDER, Fields.OF_ORDER.and(Field.FAILED_ATTEMPT, Field.METADATA)),
     /** Lowers a sale by what the channel has reversed: of its paid money, or of its reservation. */
     REVERSE_ORDER(44, OperationKind.BOOKING, Layout.ORDER,
-        Fields.OF_STEP.and(Field.REVERSED_ATTEMPT, Field.AMOUNT, Field.REVERSES_PAID).and(Fields.OF_PARTY).and(Field.INCLUDES_FEES));
+        Fields.OF_STEP.and(Field.REVERSED_ATTEMPT, Field.AMOUNT, Field.REVERSES_PAID).and(Fields.OF_PARTY).and(Field.INCLUDES_FEES)),
+    /** Makes unconfirmed money of the credit account available. The debit account is its source. Moves no money. */
+    CONFIRM(45, OperationKind.BOOKING, Layout.TRANSFER, Fields.CONFIRMATION),
+    /** Makes money of the credit account unconfirmed, and gives it the flag {@code needs_confirmation}. Moves no money. */
+    UNCONFIRM(46, OperationKind.BOOKING, Layout.TRANSFER, Fields.CONFIRMATION);
 
     /** SBE message that carries an operation. */
     public enum Layout {

@@ -42,9 +42,14 @@ public final class Operations {
         return (set & BITS[number]) != 0;
     }
 
-    /** True for a transfer, hold or pay. It names its own accounts, and the attempt before it in its own frame. */
+    /** True for a transfer, hold, pay or confirmation. It names its own accounts, and any attempt before it in its own frame. */
     public static boolean isPayment(final int number) {
         return TRAITS[number] == PAYMENT;
+    }
+
+    /** True for a confirm or unconfirm. Its record is in statements, but it has moved no money. */
+    public static boolean isConfirmation(final int number) {
+        return number == Operation.CONFIRM.number() || number == Operation.UNCONFIRM.number();
     }
 
     /** True for a capture, release or increment. */

@@ -60,7 +60,7 @@ public enum ResultCode {
     EXISTS_WITH_DIFFERENT_RULE(23, false),
     /** The order was seen before with other metadata. */
     EXISTS_WITH_DIFFERENT_METADATA(24, false),
-    /** An account can have only one of the two guards. */
+    /** An account with the guard of credits can neither have the other guard nor need confirmation. */
     FLAGS_ARE_MUTUALLY_EXCLUSIVE(30, false),
     /** The ledger is zero or missing. */
     LEDGER_MUST_NOT_BE_ZERO(31, false),
@@ -108,6 +108,8 @@ public enum ResultCode {
     OVERFLOWS_CREDITS(55, false),
     /** The expiry would exceed 2^63-1 nanoseconds. */
     OVERFLOWS_TIMEOUT(56, false),
+    /** The unconfirmed balance of the credit account would exceed 2^63-1. */
+    OVERFLOWS_UNCONFIRMED(57, false),
     /** The debit account does not have enough money. */
     EXCEEDS_CREDITS(60, true),
     /** The credit account would receive more than its guard allows. */
@@ -116,6 +118,8 @@ public enum ResultCode {
     EXCEEDS_VELOCITY_AMOUNT(62, true),
     /** The debit account would exceed its number of debits for this book date. */
     EXCEEDS_VELOCITY_COUNT(63, true),
+    /** The credit account has less unconfirmed money than that. Nothing was changed, and the id can be used again. */
+    EXCEEDS_UNCONFIRMED(64, false),
     /** The hold_id is zero or missing. */
     HOLD_ID_MUST_NOT_BE_ZERO(70, false),
     /** All bits of the hold_id are set. */

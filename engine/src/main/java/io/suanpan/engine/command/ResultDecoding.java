@@ -11,6 +11,7 @@ import io.suanpan.engine.sbe.PostingResultDecoder;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import io.suanpan.engine.sbe.TrialBalanceRowDecoder;
 import io.suanpan.engine.wire.OrderFrames;
+import io.suanpan.engine.wire.UnconfirmedFrames;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,19 +118,21 @@ final class ResultDecoding {
 
     private static Balances debit(final PostingResultDecoder decoder) {
         return new Balances(decoder.debitAccountId(), decoder.debitVersion(), decoder.debitDebitsPending(),
-            decoder.debitDebitsPosted(), decoder.debitCreditsPending(), decoder.debitCreditsPosted());
+            decoder.debitDebitsPosted(), decoder.debitCreditsPending(), decoder.debitCreditsPosted(),
+            UnconfirmedFrames.ofDebit(decoder));
     }
 
     private static Balances credit(final PostingResultDecoder decoder) {
         return new Balances(decoder.creditAccountId(), decoder.creditVersion(), decoder.creditDebitsPending(),
-            decoder.creditDebitsPosted(), decoder.creditCreditsPending(), decoder.creditCreditsPosted());
+            decoder.creditDebitsPosted(), decoder.creditCreditsPending(), decoder.creditCreditsPosted(),
+            UnconfirmedFrames.ofCredit(decoder));
     }
 
     private static Result account(final ResultBatch batch, final int index) {
         final AccountResultDecoder decoder = batch.account(index);
         final AccountRecord account = new AccountRecord(
             new Balances(decoder.accountId(), decoder.version(), decoder.debitsPending(), decoder.debitsPosted(),
-                decoder.creditsPending(), decoder.creditsPosted()),
+                decoder.creditsPending(), decoder.creditsPosted(), decoder.unconfirmed()),
             decoder.creditLimit(), new Id128(decoder.userData128Hi(), decoder.userData128Lo()), decoder.userData64(),
             (int) decoder.userData32(), (int) decoder.ledger(), decoder.code(), decoder.flags(),
             decoder.recordTimestamp(), decoder.recordSequence(), available(decoder.available()), decoder.key());
@@ -200,7 +203,8 @@ final class ResultDecoding {
         final TransferResultDecoder transfer = rows.transfer(index);
         final BalanceRowDecoder after = rows.balance(index);
         return new BalanceRecord(new Id128(transfer.idHi(), transfer.idLo()), after.debitsPending(), after.debitsPosted(),
-            after.creditsPending(), after.creditsPosted(), transfer.recordTimestamp(), transfer.recordSequence());
+            after.creditsPending(), after.creditsPosted(), transfer.recordTimestamp(), transfer.recordSequence(),
+            UnconfirmedFrames.after(transfer), UnconfirmedFrames.change(transfer));
     }
 
     private static TrialBalanceRecord trialBalance(final TrialBalanceRowDecoder row) {

@@ -163,7 +163,9 @@ public enum RuleChange {
     /** The channel can take a payment after our cancellation. */
     PAYMENT_AFTER_CANCELLATION(8),
     /** No new order has a UUID with capitals as its scope. */
-    LOWERCASE_UUID_SCOPES(8);
+    LOWERCASE_UUID_SCOPES(8),
+    /** An account can need confirmation, and then has an unconfirmed balance. A restricted key needs a right to change that. */
+    CONFIRMATIONS(8, Operation.CONFIRM, Operation.UNCONFIRM);
 
     private final int since;
     @SuppressWarnings("ImmutableEnumChecker") // it is immutable, but has no annotation that says so

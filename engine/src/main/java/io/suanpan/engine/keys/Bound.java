@@ -29,7 +29,9 @@ public enum Bound {
     /** It neither opens nor decides a dispute. */
     NO_DISPUTES(0),
     /** It speaks for the channel: it records disputes, failures and all other facts that can overdraw an account. */
-    CHANNEL_FACTS(0);
+    CHANNEL_FACTS(0),
+    /** It may send {@code confirm} and {@code unconfirm}. */
+    CONFIRMATIONS(0);
 
     private final long most;
 
@@ -69,6 +71,9 @@ public enum Bound {
 
     /** Change of the rules that has added it. */
     RuleChange change() {
+        if (this == CONFIRMATIONS) {
+            return RuleChange.CONFIRMATIONS;
+        }
         return compareTo(SCOPES) < 0 ? RuleChange.KEYS_AND_BOUNDS : this == SCOPES ? RuleChange.ORDER_CALLS : RuleChange.RIGHTS_FOR_FACTS;
     }
 

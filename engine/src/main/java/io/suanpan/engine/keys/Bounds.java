@@ -87,7 +87,7 @@ public final class Bounds {
             more.add(kinds[i], ends[2 * i], ends[2 * i + 1], ruleNames[i]);
         }
         switch (kind) {
-            case GUARDED_ONLY, NEEDS_SCOPE, NEEDS_RULE, NO_DISPUTES, CHANNEL_FACTS -> more.add(kind, 0, 0, null);
+            case GUARDED_ONLY, NEEDS_SCOPE, NEEDS_RULE, NO_DISPUTES, CHANNEL_FACTS, CONFIRMATIONS -> more.add(kind, 0, 0, null);
             case RULES -> more.addRule(value);
             case SCOPES -> more.addScope(value);
             default -> more.addNumbers(kind, value);

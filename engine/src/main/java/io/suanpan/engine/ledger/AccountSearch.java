@@ -21,24 +21,35 @@ public final class AccountSearch extends TableSearch {
 
     /** Index of the available balance in a row, see {@link AccountTable#available}. */
     public static final int AVAILABLE = 12;
+    /** Index of the unconfirmed balance in a row. */
+    public static final int UNCONFIRMED = 13;
 
     private static final int COPIED = AccountTable.VERSION - AccountTable.ID + 1;
 
     private final int ledger;
     private final int code;
     private final Bounds bounds;
-    private final boolean onlyInDebit;
+    private final Side side;
+
+    /** Accounts that a search finds. */
+    public enum Side {
+        /** Their balance is not zero. */
+        ANY,
+        /** Their posted debits exceed their credits. */
+        DEBIT,
+        /** They have unconfirmed money, whatever their balance is. */
+        UNCONFIRMED
+    }
 
     /**
      * Creates a search.
      *
      * @param ledger ledger of the accounts; 0 = any
-     * @param code   code of the accounts
+     * @param code   code of the accounts; 0 = any
      * @param bounds the accounts are inside them
-     * @param onlyInDebit whether their posted debits must exceed their credits
      */
-    public AccountSearch(final int ledger, final int code, final Bounds bounds, final boolean onlyInDebit) {
-        this.onlyInDebit = onlyInDebit;
+    public AccountSearch(final int ledger, final int code, final Bounds bounds, final Side side) {
+        this.side = side;
         this.bounds = bounds;
         this.ledger = ledger;
         this.code = code;
@@ -51,14 +62,20 @@ public final class AccountSearch extends TableSearch {
 
     @Override
     boolean mayBelong(final Books books, final int index) {
-        final long[] rows = books.accounts.rows;
         final int row = AccountTable.rowOf(index + 1);
         final int group = books.accounts.group(row);
-        return books.groups.code(group) == code && (ledger == 0 || books.groups.ledger(group) == ledger)
-            && (rows[row + AccountTable.DEBITS_POSTED] != rows[row + AccountTable.CREDITS_POSTED]
-                || (rows[row + AccountTable.DEBITS_PENDING] | rows[row + AccountTable.CREDITS_PENDING]) != 0)
-            && (!onlyInDebit || rows[row + AccountTable.DEBITS_POSTED] > rows[row + AccountTable.CREDITS_POSTED])
-            && books.isInside(row, bounds) && books.postings.mayEndBetween(row, from, to);
+        return (code == 0 || books.groups.code(group) == code) && (ledger == 0 || books.groups.ledger(group) == ledger)
+            && isOnSide(books.accounts, row) && books.isInside(row, bounds) && books.postings.mayEndBetween(row, from, to);
+    }
+
+    private boolean isOnSide(final AccountTable accounts, final int row) {
+        final long[] rows = accounts.rows;
+        return switch (side) {
+            case ANY -> rows[row + AccountTable.DEBITS_POSTED] != rows[row + AccountTable.CREDITS_POSTED]
+                || (rows[row + AccountTable.DEBITS_PENDING] | rows[row + AccountTable.CREDITS_PENDING]) != 0;
+            case DEBIT -> rows[row + AccountTable.DEBITS_POSTED] > rows[row + AccountTable.CREDITS_POSTED];
+            case UNCONFIRMED -> accounts.unconfirmed(row) != 0;
+        };
     }
 
     @Override
@@ -74,6 +91,7 @@ public final class AccountSearch extends TableSearch {
         target[at + LAST + Postings.DEBIT] = debit;
         target[at + LAST + Postings.CREDIT] = credit;
         target[at + AVAILABLE] = books.accounts.available(row);
+        target[at + UNCONFIRMED] = books.accounts.unconfirmed(row);
         return true;
     }
 

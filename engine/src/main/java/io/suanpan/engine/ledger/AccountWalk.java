@@ -104,6 +104,16 @@ public final class AccountWalk {
         return accounts.rows[row + AccountTable.CREDITS_POSTED];
     }
 
+    /** Gained and not yet confirmed, in minor units. */
+    public long unconfirmed() {
+        return accounts.unconfirmed(row);
+    }
+
+    /** See {@link AccountTable#available}. */
+    public long available() {
+        return accounts.available(row);
+    }
+
     /** Credit limit, in minor units. */
     public long creditLimit() {
         return accounts.creditLimit(row);
@@ -139,9 +149,9 @@ public final class AccountWalk {
         return detail(AccountTable.SEQUENCE);
     }
 
-    /** Copies the id, the version and the four balances. */
+    /** Copies the id, the version and the balances. */
     public Balances balances() {
-        return new Balances(id(), version(), debitsPending(), debitsPosted(), creditsPending(), creditsPosted());
+        return new Balances(id(), version(), debitsPending(), debitsPosted(), creditsPending(), creditsPosted(), unconfirmed());
     }
 
     private long detail(final int word) {

@@ -140,18 +140,21 @@ final class Chains {
         final UnsafeBuffer buffer = commands.buffer();
         final long firstRow = rows.next();
         books.begin();
+        books.unconfirmed.chain(true);
         for (int i = first; i <= last; i++) {
             final int offset = commands.offset(i);
             judge.expire(CommandFrame.timestamp(buffer, offset));
             final ResultCode code = open && i == last
                 ? ResultCode.LINKED_EVENT_CHAIN_OPEN : execute(commands, results, i);
             if (code != ResultCode.OK) {
+                books.unconfirmed.chain(false);
                 books.rollback();
                 rows.giveBack(firstRow);
                 fail(commands, results, first, last, onBroken(commands, results, first, open ? last - 1 : last, i, code), open);
                 return;
             }
         }
+        books.unconfirmed.chain(false);
         books.commit();
         judge.onDone(buffer, commands.offset(last));
     }

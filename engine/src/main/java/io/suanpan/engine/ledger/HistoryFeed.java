@@ -135,7 +135,8 @@ final class HistoryFeed {
         while (fed < last) {
             final int record = records.rowOf(fed + 1);
             final int count = (int) Math.min(last - fed, records.ringRows() - record);
-            history.append(fed + 1, count, records.words, records.at(record), records.balances, records.balancesAt(record));
+            history.append(fed + 1, count, records.words, records.at(record), records.balances, records.balancesAt(record),
+                records.unconfirmed, records.unconfirmedAt(record));
             fed += count;
         }
         // What leaves the newest records must be found in the history. After a growth, it must release the old ring.

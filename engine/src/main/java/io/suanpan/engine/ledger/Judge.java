@@ -23,6 +23,7 @@ import io.suanpan.engine.ledger.rules.Attempts;
 import io.suanpan.engine.ledger.rules.BareRecords;
 import io.suanpan.engine.ledger.rules.CaptureRules;
 import io.suanpan.engine.ledger.rules.Confinement;
+import io.suanpan.engine.ledger.rules.ConfirmationRules;
 import io.suanpan.engine.ledger.rules.ControlRules;
 import io.suanpan.engine.ledger.rules.FeeRuleRules;
 import io.suanpan.engine.ledger.rules.HoldRules;
@@ -100,7 +101,7 @@ final class Judge {
         confinement = new Confinement(books, idempotency, lookahead, batch);
         accountRules = new AccountRules(books);
         final VelocityRules velocityRules = new VelocityRules(books, ruling);
-        final PostingChecks checks = new PostingChecks(books.accounts, velocityRules, ruling);
+        final PostingChecks checks = new PostingChecks(books, velocityRules, ruling);
         final RecordWriter recordWriter = new RecordWriter(books, lookahead);
         releases = new Releases(books, velocityRules);
         bareRecords = new BareRecords(books, idempotency, recordWriter, ruling);
@@ -109,7 +110,7 @@ final class Judge {
             new CaptureRules(books, checks, velocityRules, recordWriter, ruling),
             new IncrementRules(books, checks, velocityRules, recordWriter, ruling), releases, recordWriter, ruling);
         final RefundRules refundRules = new RefundRules(books, idempotency, checks, recordWriter, ruling);
-        singleRules = new SingleRules(transferRules, holdRules, refundRules,
+        singleRules = new SingleRules(transferRules, new ConfirmationRules(books, lookahead, recordWriter, ruling), holdRules, refundRules,
             new ReverseRules(books, idempotency, refundRules, releases, bareRecords, recordWriter, ruling));
         orders = new Orders(books, idempotency, confinement, checks, velocityRules, releases, batch, recalls, lookahead, ruling);
         legRules = new LegRules(books, idempotency, singleRules, recordWriter, lookahead, batch, recalls, confinement, ruling,
@@ -203,6 +204,7 @@ final class Judge {
     }
 
     private boolean payNew(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
+        books.unconfirmed.onCommand();
         confinement.enter(commands, command);
         return confinement.allows(commands, command) && orders.payNew(commands, command, results, result);
     }
@@ -270,6 +272,7 @@ final class Judge {
 
     private ResultCode execute(
         final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result, final int operation) {
+        books.unconfirmed.onCommand();
         confinement.enter(commands, command);
         if (Operations.isTransferLike(operation)) {
             return executeTransferLike(commands, command, results, result, operation);
@@ -351,7 +354,7 @@ final class Judge {
             trial.onOrder(commands, command);
             ruling.begin();
         }
-        final boolean isPlain = (operation == TRANSFER || operation == HOLD)
+        final boolean isPlain = (operation == TRANSFER || operation == HOLD || Operations.isConfirmation(operation))
             && (CommandFrame.flags(commands, command) & TransferFlags.HAS_REFERENCE) == 0
             && (CommandFrame.referenceLo(commands, command) | CommandFrame.referenceHi(commands, command)) == 0;
         final ResultCode code = isPlain ? singleRules.apply(commands, command, operation) : applyAttempt(commands, command, operation);

@@ -55,6 +55,7 @@ final class LedgerState {
         tables.add(books.accounts.rowsState);
         tables.add(books.records.state);
         tables.add(books.records.balancesState);
+        books.unconfirmed.addTo(tables);
         tables.add(books.postings.notes().state);
         tables.add(books.holds.state);
         tables.add(books.velocities.state);
@@ -74,6 +75,7 @@ final class LedgerState {
         books.rules(rules(scalars));
         books.names.size(scalars);
         books.nights.size(scalars);
+        books.unconfirmed.size(scalars);
         if (scalars.getOrZero(LATE_HISTORY) != 0) {
             books.beginHistory();
         }
@@ -96,6 +98,7 @@ final class LedgerState {
         books.feeRules.note(scalars);
         books.names.note(scalars);
         books.nights.note(scalars);
+        books.unconfirmed.note(scalars);
         checkpoints.note(scalars);
         timeline.note(scalars);
         if (beganWithoutHistory && books.retention.remembersAll()) {

@@ -28,6 +28,8 @@ public final class RecordView {
             final int to = at + i * RecordHistory.ROW;
             System.arraycopy(records.words, records.at(record), rows, to, RecordTable.ROW);
             System.arraycopy(records.balances, records.balancesAt(record), rows, to + RecordTable.ROW, RecordTable.BALANCES);
+            System.arraycopy(records.unconfirmed, records.unconfirmedAt(record), rows, to + RecordHistory.UNCONFIRMED_AT,
+                RecordTable.UNCONFIRMED);
         }
         return first > ledger.memoryAfter();
     }

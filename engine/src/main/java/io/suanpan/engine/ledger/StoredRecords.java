@@ -37,11 +37,16 @@ public record StoredRecords(long after, long last, int ringRows) {
             words[0] = checksum;
             return;
         }
-        final boolean areBalances = table.equals(RecordTable.BALANCES_NAME);
-        if (!areBalances && !table.equals(RecordTable.NAME)) {
+        final int width = switch (table) {
+            case RecordTable.NAME -> RecordTable.ROW;
+            case RecordTable.BALANCES_NAME -> RecordTable.BALANCES;
+            case RecordTable.UNCONFIRMED_NAME -> RecordTable.UNCONFIRMED;
+            default -> 0;
+        };
+        if (width == 0) {
             return;
         }
-        final int width = areBalances ? RecordTable.BALANCES : RecordTable.ROW;
+        final boolean areBalances = !table.equals(RecordTable.NAME);
         final int firstRow = (int) (after % ringRows);
         for (int at = 0, row = from / width; at < count && row < ringRows; at += width, row++) {
             if ((row < firstRow ? row + ringRows : row) - firstRow >= last - after) {
@@ -67,6 +72,8 @@ public record StoredRecords(long after, long last, int ringRows) {
             final long refunded = records.words[at + RecordTable.REFUNDED];
             System.arraycopy(row, rowAt, records.words, at, RecordTable.ROW);
             System.arraycopy(row, rowAt + RecordTable.ROW, records.balances, records.balancesAt(record), RecordTable.BALANCES);
+            System.arraycopy(row, rowAt + RecordHistory.UNCONFIRMED_AT, records.unconfirmed, records.unconfirmedAt(record),
+                RecordTable.UNCONFIRMED);
             records.words[at + RecordTable.KIND] = kind;
             records.words[at + RecordTable.REFUNDED] = refunded;
         };

@@ -9,7 +9,7 @@ import io.suanpan.engine.ledger.books.Books;
  */
 public abstract class TableSearch {
     /** Words of a found row. */
-    public static final int ROW = 13;
+    public static final int ROW = 14;
     /** Index of a row's age, which is never negative: the smaller, the older. */
     public static final int AGE = 0;
     /** Index of the number that orders rows of the same age. */

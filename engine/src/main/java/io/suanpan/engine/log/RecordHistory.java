@@ -16,7 +16,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public interface RecordHistory extends AutoCloseable {
     /** Words of a row. */
-    int ROW = RecordTable.ROW + RecordTable.BALANCES;
+    int ROW = RecordTable.ROW + RecordTable.BALANCES + RecordTable.UNCONFIRMED;
+    /** Index in a row of its first word of {@link RecordTable#UNCONFIRMED}. */
+    int UNCONFIRMED_AT = RecordTable.ROW + RecordTable.BALANCES;
     /** Index of the low half of the id in a row. */
     int ID_LO = 0;
     /** Index of the high half of the id in a row. */
@@ -38,8 +40,10 @@ public interface RecordHistory extends AutoCloseable {
      * @param at         index of their first word
      * @param balances   memory of the balances after each of them
      * @param balancesAt index of the first balance
+     * @param unconfirmed memory of the unconfirmed balances after each of them
+     * @param unconfirmedAt index of the first of these
      */
-    void append(long ordinal, int count, long[] words, int at, long[] balances, int balancesAt);
+    void append(long ordinal, int count, long[] words, int at, long[] balances, int balancesAt, long[] unconfirmed, int unconfirmedAt);
 
     /**
      * Notes the start or the end of a long entry. While the ledger applies it, the disk is free and one core is busy. The ledger's

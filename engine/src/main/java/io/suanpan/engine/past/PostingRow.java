@@ -1,6 +1,7 @@
 package io.suanpan.engine.past;
 
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.Reversed;
 import io.suanpan.engine.command.RowMemory;
@@ -8,6 +9,7 @@ import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import io.suanpan.engine.wire.FrameMemory;
 import io.suanpan.engine.wire.OrderFrames;
+import io.suanpan.engine.wire.UnconfirmedFrames;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
@@ -39,7 +41,10 @@ public final class PostingRow {
     static final int ROLE = 15;
     static final int BALANCES = 16;
 
-    private static final int WORDS = BALANCES + RecordTable.BALANCES;
+    private static final int TEXTS = BALANCES + RecordTable.BALANCES;
+    /** The three texts have no words. */
+    static final int UNCONFIRMED = TEXTS + 3;
+    private static final int WORDS = UNCONFIRMED + RecordTable.UNCONFIRMED;
     private static final int SIDE_WORDS = RecordTable.BALANCES / 2;
     private static final int REFERENCE = 0;
     private static final int SCOPE = 1;
@@ -97,10 +102,25 @@ public final class PostingRow {
     /** Amount by which it changes the posted balances. */
     public long posted() {
         return switch (Operation.ofNumber((byte) words[KIND])) {
-            case HOLD, INCREMENT, RELEASE -> 0;
+            case HOLD, INCREMENT, RELEASE, CONFIRM, UNCONFIRM -> 0;
             case REVERSE -> (byte) (words[KIND] >>> Byte.SIZE) == Reversed.POSTING.number() ? words[AMOUNT] : 0;
             default -> words[AMOUNT];
         };
+    }
+
+    /** Returns true for a confirm or unconfirm, which moves no money. */
+    public boolean isConfirmation() {
+        return Operations.isConfirmation((byte) words[KIND]);
+    }
+
+    /** Unconfirmed balance of one of its accounts after it. */
+    public long unconfirmed(final long account) {
+        return words[unconfirmedAt(account)];
+    }
+
+    /** Amount by which it has changed that balance. */
+    public long unconfirmedChange(final long account) {
+        return words[unconfirmedAt(account) + 1];
     }
 
     /** Empty = none. */
@@ -124,7 +144,8 @@ public final class PostingRow {
     /** The row in the statement of one of its accounts. A hold is open, and nothing is refunded. */
     public byte[] statementRow(final long account) {
         frameWords.put(FRAME_ID / Long.BYTES, words, 0, TIMESTAMP + 1).put(FRAME_SEQUENCE / Long.BYTES, words[SEQUENCE])
-            .put(ResultFrame.BYTES / Long.BYTES, words, BALANCES + (words[DEBIT] == account ? 0 : SIDE_WORDS), SIDE_WORDS);
+            .put(ResultFrame.BYTES / Long.BYTES, words, BALANCES + (words[DEBIT] == account ? 0 : SIDE_WORDS), SIDE_WORDS)
+            .put(UnconfirmedFrames.ROW_BALANCE / Long.BYTES, words, unconfirmedAt(account), RecordTable.UNCONFIRMED / 2);
         frame[OrderFrames.ROW_ROLE] = (byte) words[ROLE];
         return frame.clone();
     }
@@ -140,17 +161,21 @@ public final class PostingRow {
         }
     }
 
+    private int unconfirmedAt(final long account) {
+        return UNCONFIRMED + (words[DEBIT] == account ? 0 : RecordTable.UNCONFIRMED / 2);
+    }
+
     private int readNext(final byte[] bytes, final int start) {
         int at = start + Integer.BYTES;
         for (int left = (int) INTS.get(bytes, start); left != 0; left &= left - 1) {
             final int field = Integer.numberOfTrailingZeros(left);
             final int size = bytes[at++] & 0xFF;
-            if (field < WORDS) {
+            if (field < TEXTS || field >= UNCONFIRMED) {
                 words[field] ^= ((long) LONGS.get(bytes, at) & (-1L >>> (Long.SIZE - (size & 15) * Byte.SIZE)))
                     << ((size >>> 4) * Byte.SIZE);
                 at += size & 15;
             } else {
-                texts[field - WORDS] = size == 0 ? "" : new String(bytes, at, size, StandardCharsets.UTF_8);
+                texts[field - TEXTS] = size == 0 ? "" : new String(bytes, at, size, StandardCharsets.UTF_8);
                 at += size;
             }
         }
@@ -169,30 +194,38 @@ public final class PostingRow {
             }
             int at = length + Integer.BYTES;
             int changed = 0;
-            for (int word = 0; word < WORDS; word++) {
-                final long bits = row.words[word] ^ last.words[word];
-                if (bits != 0) {
-                    final int skipped = Long.numberOfTrailingZeros(bits) >>> 3;
-                    final int size = Long.BYTES - (Long.numberOfLeadingZeros(bits) >>> 3) - skipped;
-                    bytes[at] = (byte) (skipped << 4 | size);
-                    LONGS.set(bytes, at + 1, bits >>> (skipped * Byte.SIZE));
-                    at += 1 + size;
-                    changed |= 1 << word;
-                    last.words[word] = row.words[word];
-                }
-            }
-            for (int text = 0; text < row.texts.length; text++) {
-                if (!row.texts[text].equals(last.texts[text])) {
-                    final byte[] utf8 = row.texts[text].getBytes(StandardCharsets.UTF_8);
-                    bytes[at] = (byte) utf8.length;
-                    System.arraycopy(utf8, 0, bytes, at + 1, utf8.length);
-                    at += 1 + utf8.length;
-                    changed |= 1 << (WORDS + text);
-                    last.texts[text] = row.texts[text];
-                }
+            for (int field = 0; field < WORDS; field++) {
+                final int end = field < TEXTS || field >= UNCONFIRMED ? putWord(row, field, at) : putText(row, field - TEXTS, at);
+                changed |= end == at ? 0 : 1 << field;
+                at = end;
             }
             INTS.set(bytes, length, changed);
             length = at;
+        }
+
+        /** Writes a word if it has changed. Returns the offset behind it. */
+        private int putWord(final PostingRow row, final int word, final int at) {
+            final long bits = row.words[word] ^ last.words[word];
+            if (bits == 0) {
+                return at;
+            }
+            final int skipped = Long.numberOfTrailingZeros(bits) >>> 3;
+            final int size = Long.BYTES - (Long.numberOfLeadingZeros(bits) >>> 3) - skipped;
+            bytes[at] = (byte) (skipped << 4 | size);
+            LONGS.set(bytes, at + 1, bits >>> (skipped * Byte.SIZE));
+            last.words[word] = row.words[word];
+            return at + 1 + size;
+        }
+
+        private int putText(final PostingRow row, final int text, final int at) {
+            if (row.texts[text].equals(last.texts[text])) {
+                return at;
+            }
+            final byte[] utf8 = row.texts[text].getBytes(StandardCharsets.UTF_8);
+            bytes[at] = (byte) utf8.length;
+            System.arraycopy(utf8, 0, bytes, at + 1, utf8.length);
+            last.texts[text] = row.texts[text];
+            return at + 1 + utf8.length;
         }
 
         /** Ends a stream with a word, and returns it. */

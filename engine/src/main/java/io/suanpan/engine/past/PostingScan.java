@@ -212,6 +212,7 @@ public final class PostingScan {
         to[PostingRow.SEQUENCE] = RecordKeys.sequence(page, at);
         to[PostingRow.ROLE] = PostingRole.of(page, at).ordinal();
         System.arraycopy(from, at + RecordTable.ROW, to, PostingRow.BALANCES, RecordTable.BALANCES);
+        System.arraycopy(from, at + RecordHistory.UNCONFIRMED_AT, to, PostingRow.UNCONFIRMED, RecordTable.UNCONFIRMED);
     }
 
     private String reference(final RecordTable table, final int at, final LongFunction<String> references) {

@@ -61,7 +61,7 @@ public final class OperatorLists {
     private final Consumer<Consumer<Ledger>> onLedger;
     private final Supplier<RecordHistory> history;
     private Bounds bounds = Bounds.NONE;
-    private boolean onlyInDebit;
+    private AccountSearch.Side side = AccountSearch.Side.ANY;
     private long sequence;
 
     /**
@@ -123,10 +123,10 @@ public final class OperatorLists {
         return this;
     }
 
-    /** Says whether the next lists have only accounts whose posted debits exceed their credits. */
+    /** Says which accounts the next lists have. */
     @Internal
-    public OperatorLists onlyInDebit(final boolean value) {
-        onlyInDebit = value;
+    public OperatorLists side(final AccountSearch.Side value) {
+        side = value;
         return this;
     }
 
@@ -201,13 +201,13 @@ public final class OperatorLists {
      * Lists accounts whose balance is not zero, in the order of their last postings.
      *
      * @param ledger unsigned; 0 = all ledgers
-     * @param code   number in the chart of accounts
+     * @param code   number in the chart of accounts; 0 = any
      * @param after  place at which the page begins
      * @param limit  most rows, from 1 to {@link #MOST_ROWS}
      * @return the page
      */
     public Accounts accounts(final int ledger, final int code, final Place after, final int limit) {
-        final List<long[]> found = search(new AccountSearch(ledger, code, bounds, onlyInDebit), row -> {
+        final List<long[]> found = search(new AccountSearch(ledger, code, bounds, side), row -> {
             if (row[AGE] >>> Integer.SIZE != 0) { // otherwise the ledger knows the age exactly
                 date(row);
             }
@@ -336,7 +336,8 @@ public final class OperatorLists {
     private static Balances balances(final long[] row) {
         final int at = AccountSearch.ID;
         return new Balances(row[at], row[at + AccountTable.VERSION], row[at + AccountTable.DEBITS_PENDING],
-            row[at + AccountTable.DEBITS_POSTED], row[at + AccountTable.CREDITS_PENDING], row[at + AccountTable.CREDITS_POSTED]);
+            row[at + AccountTable.DEBITS_POSTED], row[at + AccountTable.CREDITS_PENDING], row[at + AccountTable.CREDITS_POSTED],
+            row[AccountSearch.UNCONFIRMED]);
     }
 
     private void run(final Consumer<Ledger> read) {

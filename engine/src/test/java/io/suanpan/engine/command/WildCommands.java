@@ -44,7 +44,7 @@ public final class WildCommands {
             case PAY_ORDER, CAPTURE_ORDER, REFUND_ORDER, CANCEL_ORDER, DISPUTE_ORDER, CLOSE_DISPUTE, LOOKUP_ORDER, FAIL_ORDER, FAIL_REFUND,
                 RAISE_ORDER, FAIL_CAPTURE, FAIL_CANCELLATION, REVERSE_ORDER ->
                 throw new IllegalArgumentException("a call on an order is more than one frame");
-            case OPEN_ACCOUNT -> common(operation).id(word()).flags(random.nextInt(128)).creditLimit(word() >>> 1).build();
+            case OPEN_ACCOUNT -> common(operation).id(word()).flags(random.nextInt(256)).creditLimit(word() >>> 1).build();
             case TRANSFER -> transferLike(operation).flags(random.nextInt(256) & POSTING_FLAGS)
                 .amount(word() & Long.MAX_VALUE).timeoutS((int) word()).reference(random.nextBoolean() ? Id128.ZERO : id()).build();
             case HOLD -> transferLike(operation).flags(random.nextInt(256) & POSTING_FLAGS)
@@ -57,6 +57,7 @@ public final class WildCommands {
                 .amount(random.nextInt(4) == 0 ? CommandFrame.ALL : word() & Long.MAX_VALUE).reference(id()).build();
             case INCREMENT -> transferLike(operation).flags(random.nextInt(2))
                 .amount(word() & Long.MAX_VALUE).reference(id()).build();
+            case CONFIRM, UNCONFIRM -> transferLike(operation).flags(random.nextInt(2)).amount(word() & Long.MAX_VALUE).build();
             case REFUND -> settling(operation)
                 .amount(random.nextInt(4) == 0 ? CommandFrame.ALL : word() & Long.MAX_VALUE).build();
             case REVERSE -> settling(operation).build();

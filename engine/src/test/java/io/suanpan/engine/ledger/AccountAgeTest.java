@@ -32,7 +32,8 @@ class AccountAgeTest {
 
         @Override
         public void append(
-            final long ordinal, final int count, final long[] words, final int at, final long[] balances, final int balancesAt) {
+            final long ordinal, final int count, final long[] words, final int at, final long[] balances, final int balancesAt,
+            final long[] unconfirmed, final int unconfirmedAt) {
             for (int i = 0; i < count; i++) {
                 final long[] row = new long[ROW];
                 System.arraycopy(words, at + i * RecordTable.ROW, row, 0, RecordTable.ROW);

@@ -72,11 +72,12 @@ public final class MapHistory implements RecordHistory {
 
     /** Place of a row in the ledger's memory. */
     @SuppressWarnings("ArrayRecordComponent") // it is never compared
-    private record Source(long ordinal, long[] words, int at, long[] balances, int balancesAt) {
+    private record Source(long ordinal, long[] words, int at, long[] balances, int balancesAt, long[] unconfirmed, int unconfirmedAt) {
         long[] read() {
             final long[] row = new long[ROW];
             System.arraycopy(words, at, row, 0, RecordTable.ROW);
             System.arraycopy(balances, balancesAt, row, RecordTable.ROW, RecordTable.BALANCES);
+            System.arraycopy(unconfirmed, unconfirmedAt, row, UNCONFIRMED_AT, RecordTable.UNCONFIRMED);
             return row;
         }
     }
@@ -121,9 +122,11 @@ public final class MapHistory implements RecordHistory {
 
     @Override
     public synchronized void append(
-        final long ordinal, final int count, final long[] words, final int at, final long[] balances, final int balancesAt) {
+        final long ordinal, final int count, final long[] words, final int at, final long[] balances, final int balancesAt,
+        final long[] unconfirmed, final int unconfirmedAt) {
         for (int i = 0; i < count; i++) {
-            append(new Source(ordinal + i, words, at + i * RecordTable.ROW, balances, balancesAt + i * RecordTable.BALANCES));
+            append(new Source(ordinal + i, words, at + i * RecordTable.ROW, balances, balancesAt + i * RecordTable.BALANCES,
+                unconfirmed, unconfirmedAt + i * RecordTable.UNCONFIRMED));
         }
     }
 

@@ -177,7 +177,7 @@ record ModelRecord(
     BalanceRecord after(final ModelAccount account) {
         final Balances after = debited.accountId() == account.id() ? debited : credited;
         return new BalanceRecord(id(), after.debitsPending(), after.debitsPosted(), after.creditsPending(), after.creditsPosted(),
-            timestamp, sequence);
+            timestamp, sequence, after.unconfirmed(), 0);
     }
 
     long refundable() {

@@ -55,7 +55,7 @@ public final class BalanceAudit {
     public static BalanceRecord row(final Result posting, final long accountId) {
         final Balances after = posting.debit().accountId() == accountId ? posting.debit() : posting.credit();
         return new BalanceRecord(posting.id(), after.debitsPending(), after.debitsPosted(), after.creditsPending(),
-            after.creditsPosted(), posting.timestamp(), posting.sequence());
+            after.creditsPosted(), posting.timestamp(), posting.sequence(), after.unconfirmed(), 0);
     }
 
     private static boolean isPosting(final Result result) {

@@ -102,6 +102,11 @@ public final class Account extends Balances {
         return frame.getChar(124);
     }
 
+    /** Amount that the account has gained, and cannot spend before it is confirmed; 0 without {@link Flag#NEEDS_CONFIRMATION}. */
+    public long unconfirmed() {
+        return frame.getLong(152);
+    }
+
     /** Amount that the account can still spend; empty = nothing limits it. */
     public OptionalLong available() {
         return frame.getLong(144) == Long.MIN_VALUE ? OptionalLong.empty() : OptionalLong.of(frame.getLong(144));

@@ -111,6 +111,19 @@ public final class Command extends Request<Outcome> {
         return on(Operation.REVERSE, originalId, 0);
     }
 
+    /**
+     * Makes an amount of the credit account's unconfirmed money available. The debit account is its source, such as the channel. It has
+     * the fields of a transfer, but no reference, and moves no money.
+     */
+    public static Command confirm() {
+        return new Command(Operation.CONFIRM);
+    }
+
+    /** Makes an amount unconfirmed, with the fields of {@link #confirm}. The credit account gets {@link Flag#NEEDS_CONFIRMATION}. */
+    public static Command unconfirm() {
+        return new Command(Operation.UNCONFIRM);
+    }
+
     /** Sets the amount that an account may spend beyond what it has received. */
     public static Command setLimit(final long accountId, final long creditLimit) {
         return on(Operation.SET_LIMIT, accountId).creditLimit(creditLimit);
@@ -170,6 +183,7 @@ public final class Command extends Request<Outcome> {
      * @param value 1 to 100 bytes in UTF-8, without control characters
      */
     public Command reference(final String value) {
+        require("reference", !isConfirmation());
         key.reference(value);
         return this;
     }
@@ -188,7 +202,7 @@ public final class Command extends Request<Outcome> {
 
     /** Names the attempt before, if you choose ids yourself. No money moves unless that attempt was declined for good. */
     public Command previousId(final UUID value) {
-        require("previous_id", operation.template == Layout.OF_TRANSFER);
+        require("previous_id", operation.template == Layout.OF_TRANSFER && !isConfirmation());
         key.previousId(value);
         return this;
     }
@@ -302,6 +316,11 @@ public final class Command extends Request<Outcome> {
         return flags(Flag.CREDITS_MUST_NOT_EXCEED_DEBITS);
     }
 
+    /** Opens an account that cannot spend what it gains before a {@link #confirm}, such as a merchant's. */
+    public Command needsConfirmation() {
+        return flags(Flag.NEEDS_CONFIRMATION);
+    }
+
     private Command side(final Side side) {
         return flag((side.ordinal() + 1) * Flag.DEBIT_FROZEN.bit);
     }
@@ -318,6 +337,10 @@ public final class Command extends Request<Outcome> {
             frame.put(offset + i, (byte) (value >>> (i * Byte.SIZE)));
         }
         return this;
+    }
+
+    private boolean isConfirmation() {
+        return operation == Operation.CONFIRM || operation == Operation.UNCONFIRM;
     }
 
     private boolean hasTimeout() {

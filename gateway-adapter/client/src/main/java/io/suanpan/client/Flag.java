@@ -14,6 +14,8 @@ public enum Flag {
     DEBIT_FROZEN(Layout.OF_ACCOUNT, 5),
     /** The account accepts no credits. */
     CREDIT_FROZEN(Layout.OF_ACCOUNT, 6),
+    /** The account cannot spend what it gains before a {@link Command#confirm}, such as a merchant's. */
+    NEEDS_CONFIRMATION(Layout.OF_ACCOUNT, 7),
     /** The amount is reduced to what the debit account has. */
     BALANCING_DEBIT(Layout.OF_TRANSFER, 1),
     /** The amount is reduced to what the credit account owes. */

@@ -5,6 +5,7 @@ import io.suanpan.client.wire.Answer;
 import io.suanpan.client.wire.Layout;
 import java.nio.ByteBuffer;
 import java.util.Collections;
+import java.util.OptionalLong;
 import java.util.UUID;
 
 /**
@@ -293,6 +294,19 @@ public final class Outcome {
         return (frame().get(Layout.RESULT_MARKS) & Layout.HAS_BALANCES) == 0 ? null : new Balances(frame(), 120);
     }
 
+    /**
+     * Unconfirmed balance of the debit account after the command. Empty = the answer has no balances, or the account needs confirmation
+     * and has a credit limit; read the {@link Account} then.
+     */
+    public OptionalLong debitUnconfirmed() {
+        return unconfirmed(debitAccount(), 154, 160);
+    }
+
+    /** The same of the credit account. */
+    public OptionalLong creditUnconfirmed() {
+        return unconfirmed(creditAccount(), 155, 168);
+    }
+
     /** Object that a reversal has found: {@code hold}, {@code posting}, or {@code tombstone} for none. Empty for other commands. */
     public String reversed() {
         return status == Status.SUCCEEDED && !hasOrder() ? UNDONE[frame().get(152)] : "";
@@ -310,6 +324,14 @@ public final class Outcome {
 
     private ByteBuffer frame() {
         return Layout.wrap(result);
+    }
+
+    private OptionalLong unconfirmed(final Balances balances, final int shown, final int available) {
+        if (balances == null || result[shown] > 1) {
+            return OptionalLong.empty();
+        }
+        return OptionalLong.of(result[shown] == 0 ? 0
+            : balances.creditsPosted() - balances.debitsPosted() - balances.debitsPending() - frame().getLong(available));
     }
 
     private boolean hasOrder() {

@@ -16,6 +16,8 @@ public final class StatementRow extends Transfer {
 
     private final Balances after;
     private final int role;
+    private final long unconfirmed;
+    private final long unconfirmedChange;
 
     StatementRow(final ByteBuffer row, final String reference) {
         this(row, reference, null);
@@ -25,6 +27,8 @@ public final class StatementRow extends Transfer {
         super(row, reference, scope, Legs.NONE);
         after = new Balances(row, Layout.RESULT_BYTES);
         role = row.get(Layout.RESULT_BYTES - 1) & 0xFF;
+        unconfirmed = row.getLong(16);
+        unconfirmedChange = row.getLong(24);
     }
 
     /** Row with these bytes. The reference can be null. */
@@ -76,5 +80,15 @@ public final class StatementRow extends Transfer {
     /** Amount that was received until this row. */
     public long creditsPosted() {
         return after.creditsPosted();
+    }
+
+    /** Amount that is not yet confirmed after this row. */
+    public long unconfirmed() {
+        return unconfirmed;
+    }
+
+    /** Amount by which this row has raised {@link #unconfirmed()}; negative = it has lowered it. */
+    public long unconfirmedChange() {
+        return unconfirmedChange;
     }
 }

@@ -119,6 +119,11 @@ public class Transfer {
         return Operation.text(frame.get(128));
     }
 
+    /** Whether it is a {@code confirm} or an {@code unconfirm}. Its amount is no money that has moved. */
+    public boolean isConfirmation() {
+        return kind().equals(Operation.CONFIRM.text) || kind().equals(Operation.UNCONFIRM.text);
+    }
+
     /** Event of an order that has made the record; null = a command with an id has made it. */
     public OrderEvent.Kind step() {
         final int number = frame.getChar(126) >>> 10 & 15;

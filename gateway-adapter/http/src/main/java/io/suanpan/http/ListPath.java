@@ -1,9 +1,11 @@
 package io.suanpan.http;
 
+import io.suanpan.engine.ledger.AccountSearch.Side;
 import io.suanpan.engine.ring.OperatorLists;
 import io.suanpan.engine.ring.OperatorLists.Place;
 import io.suanpan.text.Cursor;
 import io.suanpan.text.TextFault;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -12,12 +14,12 @@ import java.util.Map;
  * @param path      path of the list
  * @param accountId account of the holds; 0 = any
  * @param ledger    ledger of the accounts, unsigned; 0 = any
- * @param code      code of the accounts
- * @param isDebit   whether their posted debits must exceed their credits
+ * @param code      code of the accounts; 0 = any
+ * @param side      kind of their balance
  * @param limit     most rows
  * @param after     place at which the page begins
  */
-record ListPath(String path, long accountId, int ledger, int code, boolean isDebit, int limit, Place after) {
+record ListPath(String path, long accountId, int ledger, int code, Side side, int limit, Place after) {
     static final String HOLDS = "/v1/holds";
     static final String ACCOUNTS = "/v1/accounts";
 
@@ -40,11 +42,12 @@ record ListPath(String path, long accountId, int ledger, int code, boolean isDeb
     static ListPath of(final String path, final Query query) throws TextFault {
         query.only(name -> NUMBERS.get(path).containsKey(name) || name.equals(NEXT) || Freshness.has(name)
             || (name.equals(SIDE) && path.equals(ACCOUNTS)));
-        if (path.equals(ACCOUNTS) && query.text(CODE) == null) {
+        final Side side = Side.valueOf(query.choice(SIDE, "any", "debit", "unconfirmed").toUpperCase(Locale.ROOT));
+        if (path.equals(ACCOUNTS) && side != Side.UNCONFIRMED && query.text(CODE) == null) {
             throw new TextFault(-1, CODE, "is missing; this list needs it");
         }
         final ListPath first = new ListPath(path, number(path, query, ACCOUNT_ID, 0), (int) number(path, query, LEDGER, 0),
-            (int) number(path, query, CODE, 0), query.choice(SIDE, "any", "debit").equals("debit"),
+            (int) number(path, query, CODE, 0), side,
             (int) Math.min(OperatorLists.MOST_ROWS, number(path, query, LIMIT, Long.MAX_VALUE)),
             Place.START);
         return query.text(NEXT) == null ? first : first.behind(query.word(NEXT));
@@ -59,7 +62,7 @@ record ListPath(String path, long accountId, int ledger, int code, boolean isDeb
         if (place == null) {
             throw new TextFault(-1, NEXT, "must be the unchanged next of an answer to the same request");
         }
-        return new ListPath(path, accountId, ledger, code, isDebit, limit, new Place(place[0], place[1]));
+        return new ListPath(path, accountId, ledger, code, side, limit, new Place(place[0], place[1]));
     }
 
     /** Writes the parameter {@code next} for the page behind a place. */
@@ -69,6 +72,6 @@ record ListPath(String path, long accountId, int ledger, int code, boolean isDeb
 
     /** All that must stay the same from page to page. */
     private String list() {
-        return path + ' ' + accountId + ' ' + ledger + ' ' + code + (isDebit ? " debit" : "");
+        return path + ' ' + accountId + ' ' + ledger + ' ' + code + (side == Side.ANY ? "" : ' ' + side.name().toLowerCase(Locale.ROOT));
     }
 }

@@ -105,7 +105,7 @@ final class Lists {
         } else if (page.path().equals(ListPath.HOLDS)) {
             sendHolds(exchange, page, lists.holds(page.accountId(), page.after(), page.limit()));
         } else {
-            final Accounts accounts = lists.onlyInDebit(page.isDebit()).accounts(page.ledger(), page.code(), page.after(), page.limit());
+            final Accounts accounts = lists.side(page.side()).accounts(page.ledger(), page.code(), page.after(), page.limit());
             send(exchange, page, body -> ListWriter.writeAccounts(accounts.accounts(), keys.texts(), body),
                 accounts.next(), accounts.sequence());
         }

@@ -45,6 +45,9 @@ public final class ListWriter {
             texts.writeTerms(Integer.toUnsignedLong(account.ledger()), Subject.ACCOUNT_CODE, account.code(), out);
             RecordFormatter.writeBalances(
                 balances.debitsPending(), balances.debitsPosted(), balances.creditsPending(), balances.creditsPosted(), out);
+            if (balances.unconfirmed() != 0) {
+                RecordFormatter.writeUnconfirmed(balances.unconfirmed(), out);
+            }
             RecordFormatter.writeAvailable(account.available(), out);
             out.name("version").unsigned(balances.version());
             if (account.movedAt() != 0) {

@@ -11,6 +11,7 @@ import io.suanpan.engine.sbe.TransferResultDecoder;
 import io.suanpan.engine.sbe.TrialBalanceRowDecoder;
 import io.suanpan.engine.wire.FrameMemory;
 import io.suanpan.engine.wire.OrderFrames;
+import io.suanpan.engine.wire.UnconfirmedFrames;
 
 /** Writes the rows of statements and trial balances, with the data of the page. Stateless. */
 final class PageWriter {
@@ -59,7 +60,7 @@ final class PageWriter {
         if (role != null && OrderFrames.step(row) != 0) {
             out.name("role").text(role);
         }
-        writeBalances(after, out);
+        writeBalances(row, after, out);
     }
 
     static void writeTransfer(final TransferResultDecoder row, final RecordTexts texts, final JsonBytes out) {
@@ -71,11 +72,15 @@ final class PageWriter {
         out.name("transfer_id").id(row.idHi(), row.idLo())
             .name("sequence").plain(row.recordSequence())
             .name("timestamp").plain(row.recordTimestamp());
-        writeBalances(after, out);
+        writeBalances(row, after, out);
     }
 
-    private static void writeBalances(final BalanceRowDecoder after, final JsonBytes out) {
+    private static void writeBalances(final TransferResultDecoder row, final BalanceRowDecoder after, final JsonBytes out) {
         RecordFormatter.writeBalances(after.debitsPending(), after.debitsPosted(), after.creditsPending(), after.creditsPosted(), out);
+        if ((row.marks() & UnconfirmedFrames.ROW_MARK) != 0) {
+            RecordFormatter.writeUnconfirmed(UnconfirmedFrames.after(row), out);
+            RecordFormatter.writeSigned("unconfirmed_change", UnconfirmedFrames.change(row), out);
+        }
     }
 
     private static void writeSums(final TrialBalanceRowDecoder row, final RecordTexts texts, final JsonBytes out) {

@@ -1,10 +1,12 @@
 package io.suanpan.text;
 
+import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.HoldStatus;
 import io.suanpan.engine.command.Names.Subject;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.Reversed;
@@ -27,6 +29,9 @@ final class RecordFormatter {
             .name("user_data_64").unsigned(account.userData64())
             .name("user_data_32").plain(account.userData32());
         writeBalances(account.debitsPending(), account.debitsPosted(), account.creditsPending(), account.creditsPosted(), out);
+        if ((account.flags() & AccountFlags.NEEDS_CONFIRMATION) != 0) {
+            writeUnconfirmed(account.unconfirmed(), out);
+        }
         out.name("credit_limit").unsigned(account.creditLimit());
         writeAvailable(account.available(), out);
         out.name("version").unsigned(account.version())
@@ -53,7 +58,7 @@ final class RecordFormatter {
             out.name("status").text(HoldStatus.ofNumber(transfer.status()).text())
                 .name("remaining").unsigned(transfer.remaining());
         }
-        if (isDone || kind == Operation.TRANSFER || kind == Operation.HOLD) {
+        if (isDone || Operations.isPayment(kind.number())) {
             out.name("debit_account_id").unsigned(transfer.debitAccountId())
                 .name("credit_account_id").unsigned(transfer.creditAccountId());
         }
@@ -105,12 +110,28 @@ final class RecordFormatter {
             .name("credits_posted").unsigned(creditsPosted);
     }
 
+    /** Writes an unconfirmed balance; null if the answer does not show it. */
+    static void writeUnconfirmed(final long unconfirmed, final JsonBytes out) {
+        if (unconfirmed == ResultFrame.NONE) {
+            out.name("unconfirmed").literal("null");
+        } else {
+            out.name("unconfirmed").unsigned(unconfirmed);
+        }
+    }
+
+    /** Writes an amount that can be negative. */
+    static void writeSigned(final String name, final long amount, final JsonBytes out) {
+        if (amount >= 0) {
+            out.name(name).unsigned(amount);
+        } else {
+            out.name(name).sum(BigInteger.valueOf(amount));
+        }
+    }
+
     /** Writes an available amount, if there is one. */
     static void writeAvailable(final long available, final JsonBytes out) {
-        if (available >= 0) {
-            out.name("available").unsigned(available);
-        } else if (available != ResultFrame.NONE) {
-            out.name("available").sum(BigInteger.valueOf(available));
+        if (available != ResultFrame.NONE) {
+            writeSigned("available", available, out);
         }
     }
 

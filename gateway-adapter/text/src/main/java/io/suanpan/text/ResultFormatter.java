@@ -20,6 +20,7 @@ import io.suanpan.engine.sbe.OrderResultDecoder;
 import io.suanpan.engine.sbe.PageResultDecoder;
 import io.suanpan.engine.sbe.PostingResultDecoder;
 import io.suanpan.engine.sbe.TransferResultDecoder;
+import io.suanpan.engine.wire.UnconfirmedFrames;
 import java.util.function.IntUnaryOperator;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -227,12 +228,18 @@ public final class ResultFormatter {
             .name("version").unsigned(result.debitVersion());
         RecordFormatter.writeBalances(result.debitDebitsPending(), result.debitDebitsPosted(),
             result.debitCreditsPending(), result.debitCreditsPosted(), out);
+        if (result.debitUnconfirmed() != UnconfirmedFrames.NO_FLAG) {
+            RecordFormatter.writeUnconfirmed(UnconfirmedFrames.ofDebit(result), out);
+        }
         RecordFormatter.writeAvailable(result.debitAvailable(), out);
         out.endObject().name("credit_account").startObject()
             .name("id").unsigned(result.creditAccountId())
             .name("version").unsigned(result.creditVersion());
         RecordFormatter.writeBalances(result.creditDebitsPending(), result.creditDebitsPosted(),
             result.creditCreditsPending(), result.creditCreditsPosted(), out);
+        if (result.creditUnconfirmed() != UnconfirmedFrames.NO_FLAG) {
+            RecordFormatter.writeUnconfirmed(UnconfirmedFrames.ofCredit(result), out);
+        }
         RecordFormatter.writeAvailable(result.creditAvailable(), out);
         out.endObject();
     }

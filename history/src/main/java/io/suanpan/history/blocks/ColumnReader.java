@@ -43,6 +43,9 @@ public final class ColumnReader {
 
     /** Value of a row in the current column. */
     public int value(final int row) {
+        if (bits == 0) { // no padding follows a column that is a part of the padding
+            return base + row * step;
+        }
         return base + row * step + ((int) (from(row * bits) & ((1L << bits) - 1)) << shift);
     }
 
@@ -75,7 +78,7 @@ public final class ColumnReader {
                 continue;
             }
             for (int row = 0; row < rows; row++) {
-                words[places[row] + word] = Integer.toUnsignedLong(bits == 0 ? base + row * step : value(row));
+                words[places[row] + word] = Integer.toUnsignedLong(value(row));
             }
             next();
             for (int row = 0; row < rows && (bits | base | step) != 0; row++) {

@@ -12,7 +12,7 @@ import java.util.Arrays;
  * how far each value lies above a straight line, in as few bits as the largest distance needs. So constants and counters
  * take no bits.
  *
- * <p>Layout, little-endian: the number of rows (4 bytes); the columns, the low half of a word first; 8 bytes of padding, so that
+ * <p>Layout, little-endian: the number of rows (4 bytes); the columns, the low half of a word first; 8 zero bytes, so that
  * every value can be read as a whole word. A column begins with a byte that has its number of bits and two flags. Then follow
  * the line's base and its step (4 bytes each, only if the flag is set), and the values, up to a whole byte. A row's value is base
  * + row × step + its bits, modulo 2^32.

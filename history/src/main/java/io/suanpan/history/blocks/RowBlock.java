@@ -8,6 +8,7 @@ import static io.suanpan.engine.ledger.books.RecordTable.REFERENCE_HI;
 import static io.suanpan.engine.ledger.books.RecordTable.ROW;
 import static io.suanpan.engine.ledger.books.RecordTable.SEQUENCE;
 import static io.suanpan.engine.ledger.books.RecordTable.TIMESTAMP;
+import static io.suanpan.engine.ledger.books.RecordTable.UNCONFIRMED;
 import static io.suanpan.engine.ledger.books.RecordTable.USER_DATA_128_HI;
 import static io.suanpan.engine.ledger.books.RecordTable.USER_DATA_128_LO;
 import static io.suanpan.engine.ledger.books.RecordTable.USER_DATA_64;
@@ -39,7 +40,9 @@ public final class RowBlock {
     private static final int TABLES = MOST_LEGS + 1;
     private static final int ROWS_A_BYTE = Byte.SIZE / TABLE_BITS;
     private static final int MAP = Integer.BYTES * (1 + TABLES);
-    private static final int WIDTH = ROW + BALANCES;
+    /** First of the words with unconfirmed balances. A table in which they are all 0 has no columns for them. */
+    private static final int OPTIONAL = ROW + BALANCES;
+    private static final int WIDTH = OPTIONAL + UNCONFIRMED;
     /** First of the four balances of the credited account. Those of the debited one begin at {@code ROW}. */
     private static final int CREDITED = ROW + BALANCES / 2;
     /** Fewer later legs save less than their tables cost. */
@@ -47,7 +50,7 @@ public final class RowBlock {
 
     private final ByteBuffer block;
     private final Columns columns;
-    private final RowColumns rowColumns = new RowColumns(MOST_ROWS, WIDTH);
+    private final RowColumns rowColumns = new RowColumns(MOST_ROWS, WIDTH, OPTIONAL);
     private final byte[] tables = new byte[MOST_ROWS];
     /** For each table: its rows, and how many they are. */
     private final long[][] gathered = new long[TABLES][MOST_ROWS * WIDTH];
@@ -212,6 +215,7 @@ public final class RowBlock {
     /** Adds the words of a first leg to those of a later one, or subtracts them. Loops would cost more than their few steps. */
     private static void addFirst(final int sign, final long[] leg, final int at, final long[] first, final int firstAt) {
         leg[at + ACCOUNTS] += sign * (first[firstAt + ACCOUNTS] >>> Integer.SIZE);
+        leg[at + OPTIONAL] += sign * first[firstAt + OPTIONAL + UNCONFIRMED / 2];
         leg[at + ROW + 3] += sign * first[firstAt + CREDITED + 3];
         leg[at + ROW + 2] += sign * first[firstAt + CREDITED + 2];
         leg[at + ROW + 1] += sign * first[firstAt + CREDITED + 1];

@@ -5,6 +5,8 @@ import java.util.Arrays;
 /** Turns rows of words into {@link Columns}. Most words are equal in all rows, so it copies only the others. One thread. */
 final class RowColumns {
     private final int width;
+    /** Words that every table has. The others are left out if all are 0: the padding of a table reads as four such words. */
+    private final int leastWidth;
     /** For each word: its value in the first row, and the bits in which other rows differ. */
     private final long[] firsts;
     private final long[] differences;
@@ -12,8 +14,9 @@ final class RowColumns {
     private final int[][] lows;
     private final int[][] highs;
 
-    RowColumns(final int mostRows, final int width) {
+    RowColumns(final int mostRows, final int width, final int leastWidth) {
         this.width = width;
+        this.leastWidth = leastWidth;
         firsts = new long[width];
         differences = new long[width];
         lows = new int[width][mostRows];
@@ -31,7 +34,11 @@ final class RowColumns {
         for (int at = nextChange(words, 0, rows); at >= 0; at = nextChange(words, at, rows)) {
             takeOut(words, at % width, rows);
         }
-        for (int word = 0; word < width; word++) {
+        long optional = 0;
+        for (int word = leastWidth; word < width; word++) {
+            optional |= firsts[word] | differences[word];
+        }
+        for (int word = 0; word < (optional == 0 ? leastWidth : width); word++) {
             addHalf(columns, lows[word], (int) firsts[word], (int) differences[word], false);
             addHalf(columns, highs[word], (int) (firsts[word] >>> Integer.SIZE), (int) (differences[word] >>> Integer.SIZE),
                 word == keyWord);

@@ -4,6 +4,7 @@ import static io.suanpan.engine.ledger.books.RecordTable.BALANCES;
 import static io.suanpan.engine.ledger.books.RecordTable.KIND;
 import static io.suanpan.engine.ledger.books.RecordTable.REFUNDED;
 import static io.suanpan.engine.ledger.books.RecordTable.ROW;
+import static io.suanpan.engine.ledger.books.RecordTable.UNCONFIRMED;
 
 import io.suanpan.engine.ledger.books.OrderMarks;
 import io.suanpan.engine.ledger.books.RecordTable;
@@ -21,6 +22,8 @@ public final class RowView {
     private int at;
     private long[] balances;
     private int balancesAt;
+    private long[] unconfirmed;
+    private int unconfirmedAt;
     private long[] saved;
     private int savedAt;
 
@@ -37,6 +40,13 @@ public final class RowView {
         at = newAt;
         balances = newBalances;
         balancesAt = newBalancesAt;
+        return this;
+    }
+
+    /** Sets the memory of their unconfirmed balances. */
+    public RowView unconfirmed(final long[] newUnconfirmed, final int newUnconfirmedAt) {
+        unconfirmed = newUnconfirmed;
+        unconfirmedAt = newUnconfirmedAt;
         return this;
     }
 
@@ -69,6 +79,7 @@ public final class RowView {
     public void copy(final int row, final long[] target, final int targetAt) {
         System.arraycopy(words, at + row * ROW, target, targetAt, ROW);
         System.arraycopy(balances, balancesAt + row * BALANCES, target, targetAt + ROW, BALANCES);
+        System.arraycopy(unconfirmed, unconfirmedAt + row * UNCONFIRMED, target, targetAt + ROW + BALANCES, UNCONFIRMED);
         target[targetAt + KIND] = saved[savedAt + row * SAVED];
         target[targetAt + REFUNDED] = saved[savedAt + row * SAVED + 1];
     }

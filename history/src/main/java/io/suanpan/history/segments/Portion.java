@@ -2,6 +2,7 @@ package io.suanpan.history.segments;
 
 import static io.suanpan.engine.ledger.books.RecordTable.BALANCES;
 import static io.suanpan.engine.ledger.books.RecordTable.ROW;
+import static io.suanpan.engine.ledger.books.RecordTable.UNCONFIRMED;
 import static io.suanpan.history.blocks.RowView.SAVED;
 
 import io.suanpan.history.blocks.RowView;
@@ -38,12 +39,15 @@ public final class Portion {
     }
 
     /** Adds rows that follow each other in memory. */
-    public void add(final int count, final long[] words, final int at, final long[] balances, final int balancesAt) {
-        if (used == 0 || !ranges.get(used - 1).endsAt(words, at, balances, balancesAt)) {
+    public void add(
+        final int count, final long[] words, final int at, final long[] balances, final int balancesAt, final long[] unconfirmed,
+        final int unconfirmedAt) {
+        if (used == 0 || !ranges.get(used - 1).endsAt(words, at, balances, balancesAt)) { // a record has one place in all three
             if (used == ranges.size()) {
                 ranges.add(new Range());
             }
-            ranges.get(used++).begin(rows, words, at, balances, balancesAt);
+            ranges.get(used).begin(rows, words, at, balances, balancesAt);
+            ranges.get(used++).unconfirmed(unconfirmed, unconfirmedAt);
         }
         for (int i = 0; i < count; i++) {
             RowView.save(words, at + i * ROW, saved, (rows + i) * SAVED);
@@ -52,20 +56,22 @@ public final class Portion {
         rows += count;
     }
 
-    /** Shows some rows in a view. If they do not follow each other in memory, it copies them to two arrays first. */
-    void show(final int first, final int count, final RowView view, final long[] words, final long[] balances) {
-        view.saved(saved, first * SAVED).wrap(count, words, 0, balances, 0);
+    /** Shows some rows in a view. If they do not follow each other in memory, it copies them to three arrays first. */
+    void show(final int first, final int count, final RowView view, final long[] words, final long[] balances, final long[] unconfirmed) {
+        view.saved(saved, first * SAVED).wrap(count, words, 0, balances, 0).unconfirmed(unconfirmed, 0);
         for (int i = 0; i < used; i++) {
             final Range range = ranges.get(i);
             final int from = Math.max(first, range.first);
             final int shared = Math.min(first + count, range.first + range.rows) - from;
             final int at = range.at + (from - range.first) * ROW;
             final int balancesAt = range.balancesAt + (from - range.first) * BALANCES;
+            final int unconfirmedAt = range.unconfirmedAt + (from - range.first) * UNCONFIRMED;
             if (shared == count) {
-                view.wrap(count, range.words, at, range.balances, balancesAt);
+                view.wrap(count, range.words, at, range.balances, balancesAt).unconfirmed(range.unconfirmed, unconfirmedAt);
             } else if (shared > 0) {
                 System.arraycopy(range.words, at, words, (from - first) * ROW, shared * ROW);
                 System.arraycopy(range.balances, balancesAt, balances, (from - first) * BALANCES, shared * BALANCES);
+                System.arraycopy(range.unconfirmed, unconfirmedAt, unconfirmed, (from - first) * UNCONFIRMED, shared * UNCONFIRMED);
             }
         }
     }
@@ -74,6 +80,7 @@ public final class Portion {
     public void clear() {
         while (used > 0) {
             ranges.get(--used).begin(0, null, 0, null, 0);
+            ranges.get(used).unconfirmed(null, 0);
         }
         rows = 0;
         isAwaited = false;
@@ -88,6 +95,8 @@ public final class Portion {
         private int at;
         private long[] balances;
         private int balancesAt;
+        private long[] unconfirmed;
+        private int unconfirmedAt;
 
         void begin(final int place, final long[] newWords, final int newAt, final long[] newBalances, final int newBalancesAt) {
             first = place;
@@ -96,6 +105,11 @@ public final class Portion {
             at = newAt;
             balances = newBalances;
             balancesAt = newBalancesAt;
+        }
+
+        void unconfirmed(final long[] newUnconfirmed, final int newUnconfirmedAt) {
+            unconfirmed = newUnconfirmed;
+            unconfirmedAt = newUnconfirmedAt;
         }
 
         @SuppressWarnings("ReferenceEquality") // rows continue only within one array

@@ -29,6 +29,7 @@ public final class SegmentWriter implements AutoCloseable {
     private final RowView rows = new RowView();
     private final long[] words = new long[BLOCK * ROW];
     private final long[] balances = new long[BLOCK * BALANCES];
+    private final long[] unconfirmed = new long[BLOCK * RecordTable.UNCONFIRMED];
 
     private final FreshRows fresh;
     private final RunKeys keys;
@@ -63,7 +64,7 @@ public final class SegmentWriter implements AutoCloseable {
     public void add(final Portion portion, final RowBlock block, final boolean withLegs) throws RocksDBException {
         for (int i = 0; i < portion.rows; i += BLOCK) {
             final int count = Math.min(BLOCK, portion.rows - i);
-            portion.show(i, count, rows, words, balances);
+            portion.show(i, count, rows, words, balances, unconfirmed);
             final ByteBuffer packed = block.pack(rows, withLegs); // first: it hides the wait for the memory best
             newestNs = rows.word(count - 1, rows.isAgain(count - 1) ? RecordTable.LINKS : RecordTable.TIMESTAMP);
             takeKeys(packed, portion.after + i);

@@ -78,7 +78,7 @@ class ColumnsTest {
     private static ByteBuffer pack(final long[] words, final int width, final int keyWord) {
         final int rows = words.length / width;
         final ByteBuffer block = ByteBuffer.allocate(Columns.mostBytes(rows, width)).order(ByteOrder.LITTLE_ENDIAN);
-        return new RowColumns(rows, width).addTo(new Columns(block, rows, width).begin(rows), words.clone(), rows, keyWord).finish();
+        return new RowColumns(rows, width, width).addTo(new Columns(block, rows, width).begin(rows), words.clone(), rows, keyWord).finish();
     }
 
     private static long[] unpack(final ByteBuffer block, final int width) {

@@ -6,6 +6,7 @@ import static io.suanpan.engine.ledger.books.RecordTable.ID_LO;
 import static io.suanpan.engine.ledger.books.RecordTable.KIND;
 import static io.suanpan.engine.ledger.books.RecordTable.REFUNDED;
 import static io.suanpan.engine.ledger.books.RecordTable.ROW;
+import static io.suanpan.engine.ledger.books.RecordTable.UNCONFIRMED;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -37,20 +38,25 @@ final class RowBlockTest {
             final long mask = round % 3 == 0 ? -1 : random.nextLong() << random.nextInt(Long.SIZE) >>> random.nextInt(Long.SIZE);
             final long[] words = random.longs(ROWS * ROW).map(word -> word & mask).toArray();
             final long[] balances = random.longs(ROWS * BALANCES).map(word -> word & mask).toArray();
+            // Without unconfirmed balances, a table is that of the releases, and ends where its reader expects four more words.
+            final long[] unconfirmed = round % 5 < 2 ? new long[ROWS * UNCONFIRMED]
+                : random.longs(ROWS * UNCONFIRMED).map(word -> word & mask).toArray();
             final int mostLegs = 1 + round % 7;
             giveIds(words, random, () -> 1 + random.nextInt(mostLegs));
             words[random.nextInt(rows) * ROW + random.nextInt(2)] ^= 1; // nearly the id of a leg
 
-            final ByteBuffer packed = pack(words, balances, rows, true);
+            final ByteBuffer packed = pack(words, balances, unconfirmed, rows, true);
             final ByteBuffer stored = ByteBuffer.allocate(packed.remaining()).put(packed).order(ByteOrder.LITTLE_ENDIAN);
 
             assertEquals(rows, RowBlock.rows(stored));
-            final long[] row = new long[ROW + BALANCES];
+            final long[] row = new long[ROW + BALANCES + UNCONFIRMED];
             for (int place = 0; place < rows; place++) {
                 RowBlock.read(stored, place, row);
                 assertArrayEquals(Arrays.copyOfRange(words, place * ROW, (place + 1) * ROW), Arrays.copyOf(row, ROW));
                 assertArrayEquals(Arrays.copyOfRange(balances, place * BALANCES, (place + 1) * BALANCES),
-                    Arrays.copyOfRange(row, ROW, row.length));
+                    Arrays.copyOfRange(row, ROW, ROW + BALANCES));
+                assertArrayEquals(Arrays.copyOfRange(unconfirmed, place * UNCONFIRMED, (place + 1) * UNCONFIRMED),
+                    Arrays.copyOfRange(row, ROW + BALANCES, row.length));
             }
         }
     }
@@ -79,8 +85,12 @@ final class RowBlockTest {
         assertEquals(0x4EB2_7652L, checksum.getValue());
     }
 
-    /** The ledger changes two words of each row after they are saved. */
     private ByteBuffer pack(final long[] words, final long[] balances, final int rows, final boolean withLegs) {
+        return pack(words, balances, new long[ROWS * UNCONFIRMED], rows, withLegs);
+    }
+
+    /** The ledger changes two words of each row after they are saved. */
+    private ByteBuffer pack(final long[] words, final long[] balances, final long[] unconfirmed, final int rows, final boolean withLegs) {
         final long[] saved = new long[rows * RowView.SAVED];
         final long[] changed = words.clone();
         for (int row = 0; row < rows; row++) {
@@ -88,7 +98,7 @@ final class RowBlockTest {
             changed[row * ROW + KIND] = random.nextLong();
             changed[row * ROW + REFUNDED] = random.nextLong();
         }
-        return packer.pack(new RowView().wrap(rows, changed, 0, balances, 0).saved(saved, 0), withLegs);
+        return packer.pack(new RowView().wrap(rows, changed, 0, balances, 0).unconfirmed(unconfirmed, 0).saved(saved, 0), withLegs);
     }
 
     private static void giveIds(final long[] words, final RandomGenerator random, final IntSupplier legs) {

@@ -92,7 +92,7 @@ class HistoryFetchTest {
                 }
                 row[RecordHistory.ID_HI] = 0;
                 row[RecordHistory.ID_LO] = ++rows;
-                history.append(rows, 1, row, 0, row, RecordTable.ROW);
+                history.append(rows, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
             }
             history.force();
             history.copy();

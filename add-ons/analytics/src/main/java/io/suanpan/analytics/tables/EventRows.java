@@ -35,7 +35,9 @@ final class EventRows {
     }
 
     void add(final BookEvent event) {
-        if (event instanceof PaymentEvent payment) {
+        if (event instanceof PaymentEvent payment && payment.isConfirmation()) {
+            addConfirmation(payment.first());
+        } else if (event instanceof PaymentEvent payment) {
             if (payment.request().chain() != chainSequence) {
                 endChain();
                 chainSequence = payment.request().chain();
@@ -70,6 +72,12 @@ final class EventRows {
         return event instanceof PaymentEvent payment ? payment.operation() != Operation.RELEASE : !(event instanceof ExpiryEvent);
     }
 
+    private void addConfirmation(final Movement movement) {
+        final Posting posting = movement.posting();
+        begin(Table.CONFIRMATIONS, movement).text(movement.kind()).number(posting.creditUnconfirmedChange())
+            .number(posting.credit().unconfirmed()).numberIf(posting.key() != 0, posting.key()).end();
+    }
+
     private void addOrderChange(final BookEvent event) {
         final OrderView view = event.order();
         final OrderRecord order = view.record();
@@ -92,7 +100,8 @@ final class EventRows {
                 begin(Table.POSTINGS, leg.movement).text(leg.movement.kind()).id(posting.id()).number(isBackwards ? made.size() - i : i + 1)
                     .id(posting.reference()).numberIf(posting.key() != 0, posting.key()).order(payment.order())
                     .role(leg.role).numberIf(leg.hasFees, leg.fees)
-                    .text(posting.order() == null ? null : posting.order().step().text()).end();
+                    .text(posting.order() == null ? null : posting.order().step().text())
+                    .number(posting.debitUnconfirmedChange()).number(posting.creditUnconfirmedChange()).end();
             }
             if (!postsMoney(leg.movement) || posting.kind() == Operation.CAPTURE) {
                 addHoldChange(leg.movement, payment.order(), payment.isCall() ? leg.role : null);

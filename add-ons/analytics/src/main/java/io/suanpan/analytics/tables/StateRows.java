@@ -9,6 +9,7 @@ import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Balances;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Names;
+import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.TrialBalanceRecord;
 import io.suanpan.engine.ledger.AccountWalk;
 import io.suanpan.engine.ledger.Ledger;
@@ -39,7 +40,8 @@ final class StateRows {
         final Map<Long, Balances> atCut = balancesBefore(later);
         final AccountWalk account = new AccountWalk(ledger);
         while (account.next() && account.sequence() < cut.sequence()) {
-            balances(Table.CLOSING_BALANCES, account, atCut.getOrDefault(account.id(), account.balances())).end();
+            final Balances closing = atCut.getOrDefault(account.id(), account.balances());
+            balances(Table.CLOSING_BALANCES, account, closing).number(closing.unconfirmed()).end();
             stage.writeIfFull();
         }
         for (final TrialBalanceRecord sums : cut.totals()) {
@@ -59,9 +61,10 @@ final class StateRows {
                 final Balances credit = movement.posting().credit();
                 before.putIfAbsent(debit.accountId(), new Balances(debit.accountId(), debit.version() - 1,
                     debit.debitsPending() - movement.pending(), debit.debitsPosted() - movement.posted(), debit.creditsPending(),
-                    debit.creditsPosted()));
+                    debit.creditsPosted(), debit.unconfirmed() - movement.posting().debitUnconfirmedChange()));
                 before.putIfAbsent(credit.accountId(), new Balances(credit.accountId(), credit.version() - 1, credit.debitsPending(),
-                    credit.debitsPosted(), credit.creditsPending() - movement.pending(), credit.creditsPosted() - movement.posted()));
+                    credit.debitsPosted(), credit.creditsPending() - movement.pending(), credit.creditsPosted() - movement.posted(),
+                    credit.unconfirmed() - movement.posting().creditUnconfirmedChange()));
             }
         }
         return before;
@@ -76,7 +79,9 @@ final class StateRows {
             balances(Table.ACCOUNTS, account, account.balances()).text(names.name()).text(names.owner()).text(guard(flags))
                 .number(account.creditLimit()).flag((flags & AccountFlags.CLOSED) != 0).flag((flags & AccountFlags.DEBIT_FROZEN) != 0)
                 .flag((flags & AccountFlags.CREDIT_FROZEN) != 0).time(account.timestamp())
-                .userData(new Id128(account.userData128Hi(), account.userData128Lo()), account.userData64(), account.userData32()).end();
+                .userData(new Id128(account.userData128Hi(), account.userData128Lo()), account.userData64(), account.userData32())
+                .flag((flags & AccountFlags.NEEDS_CONFIRMATION) != 0).number(account.unconfirmed())
+                .numberIf(account.available() != ResultFrame.NONE, account.available()).end();
         }
         for (final Names.Subject subject : Names.Subject.values()) {
             for (final Map.Entry<Long, String> name : LedgerNames.ofCodes(ledger).all(subject).entrySet()) {

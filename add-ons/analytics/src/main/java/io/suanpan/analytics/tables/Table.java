@@ -13,7 +13,7 @@ public enum Table {
     /** Each movement of posted money, once. */
     POSTINGS(Layout.BY_LEDGER_AND_DATE, "amount",
         Table.MOVEMENT + ", kind varchar, transfer_id varchar, leg bigint, reference_id varchar, key_number bigint, " + Table.ORDER
-            + ", role varchar, fees bigint, step varchar"),
+            + ", role varchar, fees bigint, step varchar, debit_unconfirmed_change bigint, credit_unconfirmed_change bigint"),
     /** Each payment that has posted money, with its fees. */
     PAYMENTS(Layout.BY_LEDGER_AND_DATE, "amount",
         Table.MOVEMENT + ", operation varchar, fees bigint, legs bigint, hold_id varchar, rule varchar, rule_version bigint, "
@@ -25,6 +25,9 @@ public enum Table {
     HOLD_CHANGES(Layout.BY_LEDGER_AND_DATE, "pending",
         Table.MOVEMENT + ", kind varchar, hold_id varchar, pending bigint, ends_hold boolean, timeout_s bigint, " + Table.ORDER
             + ", role varchar"),
+    /** Each confirm and unconfirm. */
+    CONFIRMATIONS(Layout.BY_LEDGER_AND_DATE, "unconfirmed_change",
+        Table.MOVEMENT + ", kind varchar, unconfirmed_change bigint, unconfirmed bigint, key_number bigint"),
     /** Each declined payment. */
     DECLINES(Layout.BY_LEDGER_AND_DATE, "amount",
         Table.MOVEMENT + ", operation varchar, reason varchar, leg bigint, available bigint, reference_id varchar, " + Table.ORDER),
@@ -34,7 +37,7 @@ public enum Table {
         + "payee bigint, amount bigint, reserved bigint, captured bigint, fee bigint, net bigint, refunded bigint, fee_refunded bigint, "
         + "disputed bigint, charged_back bigint"),
     /** Each account at the close of each book date. */
-    CLOSING_BALANCES(Layout.BY_LEDGER_AND_DATE, "debits_posted", Table.BALANCES),
+    CLOSING_BALANCES(Layout.BY_LEDGER_AND_DATE, "debits_posted", Table.BALANCES + ", unconfirmed bigint"),
     /** The ledger's own sums at each day-cut. */
     TRIAL_BALANCES(Layout.BY_LEDGER_AND_DATE, "debits_posted", "code bigint, debits_pending decimal(38,0), debits_posted decimal(38,0), "
         + "credits_pending decimal(38,0), credits_posted decimal(38,0)"),
@@ -46,7 +49,8 @@ public enum Table {
         + "closing_time timestamptz, closing_timestamp bigint"),
     /** Each account as it is now. */
     ACCOUNTS(Layout.WHOLE, null, "ledger bigint, " + Table.BALANCES + ", name varchar, owner varchar, guard varchar, credit_limit bigint, "
-        + "closed boolean, debit_frozen boolean, credit_frozen boolean, time timestamptz, timestamp bigint, " + Table.USER_DATA),
+        + "closed boolean, debit_frozen boolean, credit_frozen boolean, time timestamptz, timestamp bigint, " + Table.USER_DATA
+        + ", needs_confirmation boolean, unconfirmed bigint, available bigint"),
     /** Names of ledgers and codes as they are now. */
     NAMES(Layout.WHOLE, null, "subject varchar, number bigint, name varchar");
 

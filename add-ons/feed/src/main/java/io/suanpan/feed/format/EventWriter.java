@@ -18,6 +18,7 @@ import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Names;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.OrderRecord;
 import io.suanpan.engine.command.OrderTerms;
 import io.suanpan.engine.command.TransferFlags;
@@ -53,7 +54,7 @@ public final class EventWriter {
     public void write(final BookEvent event, final Cursor entryEnd) {
         json.startObject().name("id").text(entryEnd.at(event).toString());
         if (event instanceof PaymentEvent payment) {
-            head("payment", event);
+            head(payment.isConfirmation() ? "confirmation" : "payment", event);
             payment(payment);
         } else if (event instanceof TombstoneEvent tombstone) {
             head("tombstone", event);
@@ -202,8 +203,8 @@ public final class EventWriter {
             json.name("ledger").plain(Integer.toUnsignedLong(posting.ledger())).name("code").plain(posting.code())
                 .name("amount").unsigned(posting.amount()).name("pending").plain(movement.pending()).name("posted")
                 .plain(movement.posted());
-            account("debit", posting.debit());
-            account("credit", posting.credit());
+            account("debit", posting.debit(), posting.debitUnconfirmedChange());
+            account("credit", posting.credit(), posting.creditUnconfirmedChange());
             json.endObject();
         }
         json.endArray();
@@ -224,7 +225,7 @@ public final class EventWriter {
             if ((movement.flags() & TransferFlags.CLOSING_CREDIT) != 0) {
                 json.name("closing_credit").bool(true);
             }
-        } else if (posting.kind() != Operation.TRANSFER) {
+        } else if (posting.kind() != Operation.TRANSFER && !Operations.isConfirmation(posting.kind().number())) {
             id("hold_id", posting.reference());
             json.name("ends_hold").bool(posting.endsHold());
             if (movement.timeoutS() != 0) {
@@ -233,10 +234,14 @@ public final class EventWriter {
         }
     }
 
-    private void account(final String side, final Balances after) {
+    private void account(final String side, final Balances after, final long unconfirmedChange) {
         json.name(side).startObject().name("account_id").unsigned(after.accountId()).name("version").unsigned(after.version())
             .name("debits_pending").unsigned(after.debitsPending()).name("debits_posted").unsigned(after.debitsPosted())
-            .name("credits_pending").unsigned(after.creditsPending()).name("credits_posted").unsigned(after.creditsPosted()).endObject();
+            .name("credits_pending").unsigned(after.creditsPending()).name("credits_posted").unsigned(after.creditsPosted());
+        if ((after.unconfirmed() | unconfirmedChange) != 0) {
+            json.name("unconfirmed").unsigned(after.unconfirmed()).name("unconfirmed_change").plain(unconfirmedChange);
+        }
+        json.endObject();
     }
 
     private void decline(final DeclineEvent decline) {

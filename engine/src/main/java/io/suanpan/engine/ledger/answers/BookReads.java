@@ -19,6 +19,7 @@ import io.suanpan.engine.ledger.books.Postings;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.rules.Confinement;
 import io.suanpan.engine.ledger.rules.NameRules;
+import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.wire.OrderFrames;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -104,12 +105,14 @@ public final class BookReads {
         statementRow(rows, offset, records, record);
         bookWriter.balances(rows, offset, records.balances,
             records.balancesAt(record) + (records.debitOrdinal(at) == account ? 0 : RecordTable.BALANCES / 2));
+        bookWriter.unconfirmed(rows, offset, account, records.unconfirmed,
+            records.unconfirmedAt(record) + (records.debitOrdinal(at) == account ? 0 : RecordTable.UNCONFIRMED / 2));
     }
 
     /**
      * Writes a row of a statement from a record of the history. The state of the record is that in memory, if it is there.
      *
-     * @param row     row of {@link io.suanpan.engine.log.RecordHistory}
+     * @param row     row of {@link RecordHistory}
      * @param account ordinal of the statement's account
      */
     public void past(final long[] row, final int account, final UnsafeBuffer rows, final int offset) {
@@ -123,6 +126,7 @@ public final class BookReads {
         }
         final boolean isDebited = (int) row[RecordTable.ACCOUNTS] == account;
         bookWriter.balances(rows, offset, row, RecordTable.ROW + (isDebited ? 0 : RecordTable.BALANCES / 2));
+        bookWriter.unconfirmed(rows, offset, account, row, RecordHistory.UNCONFIRMED_AT + (isDebited ? 0 : RecordTable.UNCONFIRMED / 2));
     }
 
     private void statementRow(final UnsafeBuffer rows, final int offset, final RecordTable records, final int record) {

@@ -5,6 +5,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.GroupTable;
 import io.suanpan.engine.ledger.books.PageSelection;
@@ -16,7 +17,9 @@ import io.suanpan.engine.sbe.PageResultEncoder;
 import io.suanpan.engine.sbe.ReferenceCommandEncoder;
 import io.suanpan.engine.sbe.TrialBalanceRowEncoder;
 import io.suanpan.engine.wire.FeeLines;
+import io.suanpan.engine.wire.UnconfirmedFrames;
 import io.suanpan.engine.wire.Zeros;
+import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Writes the results and rows of reads of the books. Writes every byte, because the memory is reused. */
@@ -104,6 +107,15 @@ public final class BookWriter {
             .debitsPosted(balances[at + 1])
             .creditsPending(balances[at + 2])
             .creditsPosted(balances[at + 3]);
+    }
+
+    /** Unconfirmed balance of an account after a transfer, and its change, inside the transfer's frame. */
+    void unconfirmed(final UnsafeBuffer rows, final int row, final int account, final long[] words, final int at) {
+        if (books.accounts.needsConfirmation(AccountTable.rowOf(account))) {
+            ResultFrame.mark(rows, row, UnconfirmedFrames.ROW_MARK);
+            rows.putLong(row + UnconfirmedFrames.ROW_BALANCE, words[at], ByteOrder.LITTLE_ENDIAN);
+            rows.putLong(row + UnconfirmedFrames.ROW_CHANGE, words[at + 1], ByteOrder.LITTLE_ENDIAN);
+        }
     }
 
     /** Sums of a group, which start at a word of the {@link GroupTable}. */

@@ -23,6 +23,7 @@ import io.suanpan.engine.sbe.PostingResultEncoder;
 import io.suanpan.engine.sbe.TransferResultEncoder;
 import io.suanpan.engine.wire.OrderFrames;
 import io.suanpan.engine.wire.ResultDraft;
+import io.suanpan.engine.wire.UnconfirmedFrames;
 import io.suanpan.engine.wire.Zeros;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -82,9 +83,19 @@ public final class ResultWriter {
             .putLong(PostingResultEncoder.creditCreditsPendingEncodingOffset(), rows[credit + AccountTable.CREDITS_PENDING])
             .putLong(PostingResultEncoder.creditCreditsPostedEncodingOffset(), rows[credit + AccountTable.CREDITS_POSTED])
             .putByte(PostingResultEncoder.reversedEncodingOffset(), ruling.reversed)
+            .putByte(PostingResultEncoder.debitUnconfirmedEncodingOffset(), showsUnconfirmed(debit))
+            .putByte(PostingResultEncoder.creditUnconfirmedEncodingOffset(), showsUnconfirmed(credit))
             .putLong(PostingResultEncoder.debitAvailableEncodingOffset(), books.accounts.available(debit))
             .putLong(PostingResultEncoder.creditAvailableEncodingOffset(), books.accounts.available(credit))
             .copyTo(results, result);
+    }
+
+    private int showsUnconfirmed(final int row) {
+        if (!books.accounts.needsConfirmation(row)) {
+            return UnconfirmedFrames.NO_FLAG;
+        }
+        final boolean follows = books.accounts.creditLimit(row) == 0 && books.accounts.available(row) != -Long.MAX_VALUE;
+        return follows ? UnconfirmedFrames.FOLLOWS : UnconfirmedFrames.NOT_SHOWN;
     }
 
     /** Adds to the decline that was written last why its id is burnt, its leg, and the figures of a declined amount. */
@@ -175,7 +186,8 @@ public final class ResultWriter {
             .key(books.accounts.key(row))
             .recordTimestamp(details[row + AccountTable.TIMESTAMP])
             .recordSequence(details[row + AccountTable.SEQUENCE])
-            .available(books.accounts.available(row));
+            .available(books.accounts.available(row))
+            .unconfirmed(books.accounts.unconfirmed(row));
     }
 
     /** A transfer that was not done: a burnt id with its command and the reason, or an id that was reversed before it came. */

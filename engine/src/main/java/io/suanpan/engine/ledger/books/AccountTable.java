@@ -72,6 +72,9 @@ public final class AccountTable {
      * them are in the processor's cache.
      */
     private long[] limits = {};
+    /** Unconfirmed balances, in the same places. Only that of an account with the flag is ever read or written. */
+    long[] unconfirmed = {};
+    StateTable unconfirmedState;
     public StateTable rowsState;
     public StateTable detailsState;
     public StateTable limitsState;
@@ -92,6 +95,7 @@ public final class AccountTable {
         rows = Arrays.copyOf(rows, PADDING + capacity * ROW);
         details = Arrays.copyOf(details, rows.length);
         limits = Arrays.copyOf(limits, capacity);
+        unconfirmed = Arrays.copyOf(unconfirmed, capacity);
         indexLines = (int) (capacity / ENTRIES_A_LINE) + 1;
         index = new long[PADDING + indexLines * LINE];
         for (int ordinal = 1; ordinal <= size; ordinal++) {
@@ -101,6 +105,7 @@ public final class AccountTable {
         rowsState = new StateTable("accounts.rows", rows, PADDING);
         detailsState = new StateTable("accounts.details", details, PADDING);
         limitsState = new StateTable("accounts.limits", limits, 0);
+        unconfirmedState = new StateTable("accounts.unconfirmed", unconfirmed, 0);
         indexState = new StateTable("accounts.index", index, PADDING);
     }
 
@@ -121,7 +126,7 @@ public final class AccountTable {
     }
 
     public long bytes() {
-        return (long) (rows.length + details.length + limits.length + index.length) * Long.BYTES;
+        return (long) (rows.length + details.length + limits.length + unconfirmed.length + index.length) * Long.BYTES;
     }
 
     /** Reads the cache line where the search for an account id starts, so that it is loaded before the search. */
@@ -268,12 +273,38 @@ public final class AccountTable {
         return row >> ROW_SHIFT;
     }
 
+    public boolean needsConfirmation(final int row) {
+        return has(row, AccountFlags.NEEDS_CONFIRMATION);
+    }
+
+    public long unconfirmed(final int row) {
+        return needsConfirmation(row) ? unconfirmed[place(row)] : 0;
+    }
+
+    /** Reads the cache line of an account's unconfirmed balance, without waiting for its flags. */
+    public long touchUnconfirmed(final int row) {
+        return unconfirmed[place(row)];
+    }
+
+    /** As {@link #allowed}, but an account that needs confirmation always has it, less its unconfirmed money: at least 1 - 2^63. */
+    public long available(final int row) {
+        if (!needsConfirmation(row)) {
+            return allowed(row);
+        }
+        final long given = rows[row + CREDITS_POSTED] + creditLimit(row); // both sums are unsigned
+        final long taken = rows[row + DEBITS_PENDING] + rows[row + DEBITS_POSTED] + unconfirmed[place(row)];
+        if (Long.compareUnsigned(given, taken) >= 0) {
+            return given - taken < 0 ? Long.MAX_VALUE : given - taken;
+        }
+        return taken - given < 0 ? -Long.MAX_VALUE : given - taken;
+    }
+
     /**
      * Amount that the guard of an account still lets it debit, or credit: at most 2^63-1, negative if the limit was set below
      * what is used, {@link ResultFrame#NONE} if it has no guard. What is used fits into 63 bits, and the other side with the
      * limit into 64 unsigned bits.
      */
-    public long available(final int row) {
+    public long allowed(final int row) {
         if (!has(row, GUARDS)) {
             return ResultFrame.NONE;
         }

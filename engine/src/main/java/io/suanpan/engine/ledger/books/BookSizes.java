@@ -29,8 +29,8 @@ public record BookSizes(
     private static final int MOST_PER_BATCH = 1 << 16;
 
     // Heap that a row of each table needs, close, not exact.
-    private static final long ACCOUNT_BYTES = 151;
-    private static final long TRANSFER_BYTES = 213;
+    private static final long ACCOUNT_BYTES = 159;
+    private static final long TRANSFER_BYTES = 245;
     private static final long HOLD_BYTES = 250;
     private static final long GROUP_BYTES = 9_350;
     private static final long CLOSING_BYTES = 48;

@@ -1,5 +1,6 @@
 package io.suanpan.engine.ledger.books;
 
+import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
@@ -28,6 +29,7 @@ public final class Books {
     public final RecordBooks recordBooks;
     public final HoldBooks holdBooks;
     public final VelocityBooks velocityBooks;
+    public final UnconfirmedBooks unconfirmed;
     public final FeeRules feeRules;
     public final NameBooks names;
     public final NightBooks nights;
@@ -62,7 +64,8 @@ public final class Books {
         dates = new BookDates(undo);
         closings = new ClosingTable(sizes.closings(), accounts, digest, undo);
         postings = new Postings(sizes, accounts, records, retention, undo);
-        recordBooks = new RecordBooks(sizes, records, holds, ids, retention, digest, undo);
+        unconfirmed = new UnconfirmedBooks(accounts, records, undo);
+        recordBooks = new RecordBooks(sizes, records, holds, ids, retention, unconfirmed, digest, undo);
         holdBooks = new HoldBooks(holds, expiries, records, recordBooks, digest, undo);
         velocityBooks = new VelocityBooks(velocities, digest, undo);
         feeRules = new FeeRules(digest, undo);
@@ -218,6 +221,7 @@ public final class Books {
     }
 
     public void accountOpened(final int row) {
+        unconfirmed.onFlags(row);
         groups.touch(accounts.group(row), dates.current());
         digest.enter(Mixing.mix(terms(row)));
         digest.enter(detailsHash(row));
@@ -246,7 +250,9 @@ public final class Books {
         final long[] rows = accounts.rows;
         touch(row);
         groups.move(accounts.group(row), debitsPending, debitsPosted, creditsPending, creditsPosted);
-        digest.accountMoved(terms(row), StateDigest.ofMove(debitsPending, debitsPosted, creditsPending, creditsPosted));
+        move(row, debitsPosted != 0 ? Postings.DEBIT : Postings.CREDIT,
+            StateDigest.ofMove(debitsPending, debitsPosted, creditsPending, creditsPosted),
+            unconfirmed.count(row, creditsPosted - debitsPosted));
         rows[row + AccountTable.DEBITS_PENDING] += debitsPending;
         rows[row + AccountTable.DEBITS_POSTED] += debitsPosted;
         rows[row + AccountTable.CREDITS_PENDING] += creditsPending;
@@ -256,16 +262,60 @@ public final class Books {
 
     /** Applies both sides of a posting that changes only the posted balances, by an amount that is not negative. */
     public void transfer(final int debit, final int credit, final long amount) {
-        add(debit, AccountTable.DEBITS_POSTED, amount, StateDigest.ofMove(0, amount, 0, 0));
-        add(credit, AccountTable.CREDITS_POSTED, amount, StateDigest.ofMove(0, 0, 0, amount));
+        transfer(debit, credit, amount, unconfirmed.count(debit, -amount), unconfirmed.count(credit, amount));
     }
 
-    private void add(final int row, final int balance, final long amount, final long change) {
-        touch(row);
+    /**
+     * The same for a command in no chain that knows the gains of its accounts. The credit is one, and cannot overflow.
+     *
+     * @param isPassedOn whether the debit account has gained the amount in this command; otherwise it has gained nothing
+     */
+    public void transfer(final int debit, final int credit, final long amount, final boolean isPassedOn) {
+        transfer(debit, credit, amount, isPassedOn && accounts.needsConfirmation(debit) ? -amount : 0,
+            accounts.needsConfirmation(credit) ? amount : 0);
+    }
+
+    private void transfer(final int debit, final int credit, final long amount, final long debitGain, final long creditGain) {
+        touch(debit);
+        move(debit, Postings.DEBIT, StateDigest.ofMove(0, amount, 0, 0), debitGain);
+        add(debit, AccountTable.DEBITS_POSTED, amount);
+        touch(credit);
+        move(credit, Postings.CREDIT, StateDigest.ofMove(0, 0, 0, amount), creditGain);
+        add(credit, AccountTable.CREDITS_POSTED, amount);
+    }
+
+    private void add(final int row, final int balance, final long amount) {
         groups.add(accounts.group(row), balance - AccountTable.DEBITS_PENDING, amount);
-        digest.accountMoved(terms(row), change);
         accounts.rows[row + balance] += amount;
         accounts.rows[row + AccountTable.VERSION]++;
+    }
+
+    /** Lowers the unconfirmed balance of an account. What its chain has brought is confirmed first. */
+    public void confirm(final int source, final int row, final long amount) {
+        unconfirmed.count(row, -amount);
+        changeUnconfirmed(source, row, -amount);
+    }
+
+    /** Raises the unconfirmed balance of an account, which needs confirmation from now on. */
+    public void unconfirm(final int source, final int row, final long amount) {
+        flag(row, AccountFlags.NEEDS_CONFIRMATION, true);
+        unconfirmed.onFlags(row);
+        changeUnconfirmed(source, row, amount);
+    }
+
+    private void changeUnconfirmed(final int source, final int row, final long change) {
+        post(source, 0, 0, 0, 0);
+        touch(row);
+        move(row, Postings.CREDIT, StateDigest.ofMove(0, 0, 0, 0), change);
+        accounts.rows[row + AccountTable.VERSION]++;
+    }
+
+    /** Changes the digest for one side of a posting, and the unconfirmed balance. The caller then changes the account's row. */
+    private void move(final int row, final int side, final long ofMove, final long gain) {
+        digest.accountMoved(terms(row), ofMove + StateDigest.ofUnconfirmed(gain));
+        if (gain != 0) {
+            unconfirmed.add(row, side, gain);
+        }
     }
 
     /** Prepares a change of an account's balances. */
@@ -327,7 +377,8 @@ public final class Books {
 
     /** The inner sum of the hash of an account's changing words. */
     private long terms(final int row) {
-        return StateDigest.accountTerms(accounts.rows, row, groups.terms(accounts.group(row)), accounts.flags(row));
+        return StateDigest.accountTerms(accounts.rows, row, groups.terms(accounts.group(row)), accounts.flags(row))
+            + StateDigest.ofUnconfirmed(accounts.unconfirmed(row));
     }
 
     // Records
@@ -337,6 +388,7 @@ public final class Books {
      * all words are written.
      */
     public void recordFilled(final int record, final long hash, final int debit, final int credit) {
+        unconfirmed.fill(record, debit, credit);
         recordFilled(record, hash);
         postings.link(record, debit, credit);
         final int balances = records.balancesAt(record);
@@ -404,6 +456,8 @@ public final class Books {
             case UndoLog.RULE_ADDED -> feeRules.takeBack(record);
             case UndoLog.NAME -> names.takeBack();
             case UndoLog.NIGHT -> nights.takeBack();
+            case UndoLog.UNCONFIRMED -> unconfirmed.takeBackAccount();
+            case UndoLog.RECORD_UNCONFIRMED -> unconfirmed.takeBackRecord();
             case UndoLog.CUT -> dates.takeBack(record);
             case UndoLog.RECORD_BALANCES ->
                 undo.popInto(records.balances, records.balancesAt(record), RecordTable.BALANCES);

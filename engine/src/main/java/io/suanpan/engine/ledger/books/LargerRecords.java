@@ -26,6 +26,8 @@ final class LargerRecords {
             final int to = larger.rowOf(records.inserted() - younger);
             copy(records, from, larger, to);
             System.arraycopy(records.balances, records.balancesAt(from), larger.balances, larger.balancesAt(to), RecordTable.BALANCES);
+            System.arraycopy(records.unconfirmed, records.unconfirmedAt(from), larger.unconfirmed, larger.unconfirmedAt(to),
+                RecordTable.UNCONFIRMED);
         }
         final BitSet live = holds.slots.used();
         for (int slot = live.nextSetBit(0); slot >= 0; slot = live.nextSetBit(slot + 1)) {

@@ -29,6 +29,8 @@ import io.suanpan.engine.command.Operation;
  * @param ruleVersion version of that rule; 0 = none
  * @param key         number of the key that has sent the command; 0 = none, or a hold has expired
  * @param order             null = no call on an order has made it, or a hold has expired
+ * @param debitUnconfirmedChange  amount by which it has changed the unconfirmed balance of the debited account
+ * @param creditUnconfirmedChange the same of the credited account
  */
 public record Posting(
     Operation kind,
@@ -52,4 +54,6 @@ public record Posting(
     String rule,
     int ruleVersion,
     int key,
-    OrderPosting order) {}
+    OrderPosting order,
+    long debitUnconfirmedChange,
+    long creditUnconfirmedChange) {}

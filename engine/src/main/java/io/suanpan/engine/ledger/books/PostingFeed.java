@@ -151,7 +151,12 @@ public final class PostingFeed {
             balances(records.creditOrdinal(at)), expired ? "" : text,
             expired || endsHold(at), expired ? Id128.ZERO : order == null ? paymentId(sequence) : callId,
             rule == FeeRules.NONE ? "" : rules.name(rule),
-            rule == FeeRules.NONE ? 0 : rules.version(rule), expired ? 0 : RecordKeys.key(records, at), order);
+            rule == FeeRules.NONE ? 0 : rules.version(rule), expired ? 0 : RecordKeys.key(records, at), order,
+            expired ? 0 : unconfirmedChange(at, Postings.DEBIT), expired ? 0 : unconfirmedChange(at, Postings.CREDIT));
+    }
+
+    private long unconfirmedChange(final int at, final int side) {
+        return records.unconfirmed[records.unconfirmedAt(records.rowAt(at)) + side * (RecordTable.UNCONFIRMED / 2) + 1];
     }
 
     private Id128 paymentId(final long sequence) {
@@ -174,7 +179,8 @@ public final class PostingFeed {
         final int row = AccountTable.rowOf(ordinal);
         return new Balances(rows[row + AccountTable.ID], rows[row + AccountTable.VERSION], rows[row + AccountTable.DEBITS_PENDING],
             rows[row + AccountTable.DEBITS_POSTED], rows[row + AccountTable.CREDITS_PENDING],
-            rows[row + AccountTable.CREDITS_POSTED]);
+            rows[row + AccountTable.CREDITS_POSTED],
+            accounts.unconfirmed(row));
     }
 
     /** Sequence of the first command in the entry at or after a time. There always is one, because it made the hold expire. */

@@ -264,14 +264,14 @@ public final class Postings {
             record = linked(link, side, row, timestamp);
         }
         final long money = last == NONE ? money(accounts.rows, row + AccountTable.DEBITS_PENDING, side)
-            : moneyAfter(records.balances, records.balancesAt(last), side) - records.words[records.at(last) + RecordTable.AMOUNT];
+            : moneyAfter(records.balances, records.balancesAt(last), side) - RecordTable.money(records.words, records.at(last));
         selection.older(side, older(link, oldest(), money));
     }
 
     /** The youngest record that can precede a posting of a history in its chain: see {@link #ordinal} and {@link #UNLIKELY}. */
     public static long before(final long[] row, final long ordinal, final int side) {
         return older((int) (row[LINKS] >>> (side * Integer.SIZE)), ordinal,
-            moneyAfter(row, RecordTable.ROW, side) - row[RecordTable.AMOUNT]);
+            moneyAfter(row, RecordTable.ROW, side) - RecordTable.money(row, 0));
     }
 
     private static long older(final int link, final long before, final long moneyBefore) {

@@ -32,6 +32,7 @@ public final class RecordBooks {
     private final HoldTable holds;
     private final IdIndex ids;
     private final Retention retention;
+    private final UnconfirmedBooks unconfirmed;
     private final StateDigest digest;
     private final UndoLog undo;
     private boolean remembersAll;
@@ -47,12 +48,14 @@ public final class RecordBooks {
 
     RecordBooks(
         final BookSizes sizes, final RecordTable records, final HoldTable holds, final IdIndex ids, final Retention retention,
+        final UnconfirmedBooks unconfirmed,
         final StateDigest digest, final UndoLog undo) {
         this.records = records;
         this.changed = new ChangedRecords(records, undo);
         this.holds = holds;
         this.ids = ids;
         this.retention = retention;
+        this.unconfirmed = unconfirmed;
         this.digest = digest;
         this.undo = undo;
         this.remembersAll = sizes.remembersAll();
@@ -123,6 +126,7 @@ public final class RecordBooks {
         if (undo.isWanted()) {
             undo.push(UndoLog.RECORD_BALANCES, record, records.balancesState, records.balancesAt(record), RecordTable.BALANCES);
         }
+        unconfirmed.clear(record);
         records.advance();
         return record;
     }

@@ -17,9 +17,10 @@ import io.suanpan.engine.wire.Extension;
  * slot.
  */
 public final class RecordTable {
-    /** Names of the two tables in a snapshot. */
+    /** Names of the tables in a snapshot. */
     public static final String NAME = "records";
     public static final String BALANCES_NAME = "records.balances";
+    public static final String UNCONFIRMED_NAME = "records.unconfirmed";
 
     public static final int ROW = 16;
     public static final int ID_LO = 0;
@@ -65,6 +66,11 @@ public final class RecordTable {
      * row, then those of the credited account. A burnt id has the figures of its decline there. No part of the digest.
      */
     public static final int BALANCES = 8;
+    /**
+     * Words of a row of {@link #unconfirmed}: the unconfirmed balance of the debited account after the posting and its change by the
+     * posting, then both of the credited account. No part of the digest.
+     */
+    public static final int UNCONFIRMED = 4;
 
     /**
      * Bits of an ordinal: the number of an insertion into the ring modulo 2^39, and above it a bit that is always set, so that 0
@@ -129,6 +135,8 @@ public final class RecordTable {
     private static final int DATE_SHIFT = 41;
     private static final int DATE_BITS = 22;
     private static final int KIND_MASK = 31;
+    /** Set of the kinds that stand for an operation whose number is 32 higher. */
+    private static final int HIGH_KINDS = 1 << (Operation.CONFIRM.number() & KIND_MASK) | 1 << (Operation.UNCONFIRM.number() & KIND_MASK);
     private static final int STATUS_MASK = 7;
     private static final int MARKS_MASK = 255;
     private static final long STATUS_BITS = (long) STATUS_MASK << STATUS_SHIFT;
@@ -140,6 +148,8 @@ public final class RecordTable {
     public StateTable state;
     public long[] balances;
     public StateTable balancesState;
+    public long[] unconfirmed;
+    StateTable unconfirmedState;
     private int ringRows;
     /** Rows of the ring that can hold a record. The others keep forgotten records until a history has written them. */
     private int window;
@@ -157,6 +167,8 @@ public final class RecordTable {
         this.state = new StateTable(NAME, words, PADDING);
         this.balances = new long[PADDING + ringRows * BALANCES];
         this.balancesState = new StateTable(BALANCES_NAME, balances, PADDING);
+        this.unconfirmed = new long[PADDING + ringRows * UNCONFIRMED];
+        this.unconfirmedState = new StateTable(UNCONFIRMED_NAME, unconfirmed, PADDING);
     }
 
     /** Continues with the rows of a larger table, which has all records. */
@@ -165,6 +177,8 @@ public final class RecordTable {
         state = larger.state;
         balances = larger.balances;
         balancesState = larger.balancesState;
+        unconfirmed = larger.unconfirmed;
+        unconfirmedState = larger.unconfirmedState;
         ringRows = larger.ringRows;
         head = larger.head;
         window(ringRows);
@@ -177,7 +191,7 @@ public final class RecordTable {
     }
 
     public long ringBytes() {
-        return (long) ringRows * (ROW + BALANCES) * Long.BYTES;
+        return (long) ringRows * (ROW + BALANCES + UNCONFIRMED) * Long.BYTES;
     }
 
     public long keptBytes() {
@@ -304,6 +318,11 @@ public final class RecordTable {
         return PADDING + record * BALANCES;
     }
 
+    /** The same in {@link #unconfirmed}. */
+    public int unconfirmedAt(final int record) {
+        return PADDING + record * UNCONFIRMED;
+    }
+
     /** The record whose first word has an index. */
     public int rowAt(final int at) {
         return (at - PADDING) / ROW;
@@ -320,7 +339,17 @@ public final class RecordTable {
     }
 
     public int kind(final int at) {
-        return (int) (words[at + KIND] >>> KIND_SHIFT) & KIND_MASK;
+        return kind(words, at);
+    }
+
+    private static int kind(final long[] words, final int at) {
+        final int stored = (int) (words[at + KIND] >>> KIND_SHIFT) & KIND_MASK;
+        return stored + (HIGH_KINDS >>> stored & 1) * (KIND_MASK + 1);
+    }
+
+    /** Amount of a row, here or in a history; 0 for a confirmation, whose amount is in no posted or pending balance. */
+    static long money(final long[] words, final int at) {
+        return kind(words, at) > KIND_MASK ? 0 : words[at + AMOUNT];
     }
 
     public int status(final int at) {
@@ -474,7 +503,7 @@ public final class RecordTable {
     }
 
     public static long kindWord(final int bookDate, final int kind, final int status, final int marks, final int bps) {
-        return (bookDate & 0xFFFF_FFFFL) | (long) kind << KIND_SHIFT | (long) status << STATUS_SHIFT
+        return (bookDate & 0xFFFF_FFFFL) | (long) (kind & KIND_MASK) << KIND_SHIFT | (long) status << STATUS_SHIFT
             | (long) marks << MARKS_SHIFT | (long) bps << OVERCAPTURE_SHIFT;
     }
 

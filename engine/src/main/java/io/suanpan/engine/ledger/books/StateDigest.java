@@ -94,6 +94,11 @@ public final class StateDigest {
         return debitsPending * K2 + debitsPosted * K3 + creditsPending * K4 + creditsPosted * K5 + K6;
     }
 
+    /** Part of that sum that an unconfirmed balance, or a change of it, makes up. */
+    static long ofUnconfirmed(final long amount) {
+        return amount * K8;
+    }
+
     /** Replaces an account's hash after a {@linkplain #ofMove change} of its inner sum. */
     void accountMoved(final long terms, final long change) {
         sum += Mixing.mix(terms + change) - Mixing.mix(terms);

@@ -60,6 +60,10 @@ public final class UndoLog {
     public static final int NAME = 40;
     /** The notes of a night before the change, with their place. */
     public static final int NIGHT = 41;
+    /** Unconfirmed balance of an account before the change, with its place. */
+    static final int UNCONFIRMED = 42;
+    /** Unconfirmed balances that stood in the place of a new record, with that place. */
+    static final int RECORD_UNCONFIRMED = 43;
 
     /** Most units of work inside each other: a dry run, a chain in it, the legs of one of its commands, and two of a migration. */
     static final int MOST_OPEN = 5;

@@ -252,6 +252,9 @@ public final class Lookahead {
         for (int i = 0; i < 2 * count; i += step) {
             seen += accounts.creditLimit(Math.max(accountRows[i], 0));
         }
+        for (int i = 0; i < 2 * count && books.unconfirmed.isUsed(); i++) {
+            seen += accounts.touchUnconfirmed(Math.max(accountRows[i], 0));
+        }
         sink += seen;
     }
 
@@ -262,6 +265,9 @@ public final class Lookahead {
         long seen = 0;
         for (int row = records.head(); row < last; row++) {
             seen += words[records.at(row)] + words[records.at(row) + RecordTable.ROW / 2] + records.balances[records.balancesAt(row)];
+        }
+        for (int row = records.head(); row < last && books.unconfirmed.isUsed(); row += 2) { // two share a cache line
+            seen += records.unconfirmed[records.unconfirmedAt(row)];
         }
         sink += seen;
     }

@@ -203,12 +203,14 @@ final class NewOrders {
         final long[] rows = accounts.rows;
         return !accounts.has(row, stops) && books.ledger(row) == ledger
             && (rows[row + AccountTable.DEBITS_PENDING] | rows[row + AccountTable.DEBITS_POSTED]
-                | rows[row + AccountTable.CREDITS_PENDING] | rows[row + AccountTable.CREDITS_POSTED]) >>> BALANCE_BITS == 0;
+                | rows[row + AccountTable.CREDITS_PENDING] | rows[row + AccountTable.CREDITS_POSTED] | accounts.unconfirmed(row))
+                >>> BALANCE_BITS == 0;
     }
 
     private boolean mayPay() {
         final long debit = legs[0].amount + onTop;
-        return checks.judgeDebit(legs[0].debit, debit) == ResultCode.OK && velocities.judge(legs[0].debit, debit, 1) == ResultCode.OK;
+        return checks.judgeDebit(legs[0].debit, debit, false) == ResultCode.OK
+            && velocities.judge(legs[0].debit, debit, 1) == ResultCode.OK;
     }
 
     private boolean isInside() {
@@ -249,7 +251,7 @@ final class NewOrders {
         final long[] words = records.words;
         for (int i = 0; i < count; i++) {
             final Move leg = legs[i];
-            books.transfer(leg.debit, leg.credit, leg.amount);
+            books.transfer(leg.debit, leg.credit, leg.amount, leg.debit != legs[0].debit);
             final int record = books.recordBooks.newPosting();
             final int at = records.at(record);
             words[at + RecordTable.ID_LO] = leg.idLo;

@@ -217,7 +217,7 @@ final class Plan {
     long lack(final int row) {
         final long debit = change(row).netDebit();
         return accounts.has(row, AccountFlags.DEBIT_FROZEN) ? debit
-            : accounts.has(row, AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS) ? Math.max(0, debit - Math.max(0, accounts.available(row)))
+            : accounts.has(row, AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS) ? Math.max(0, debit - Math.max(0, accounts.allowed(row)))
             : 0;
     }
 
@@ -235,7 +235,7 @@ final class Plan {
         }
         for (int i = 0; i < accountCount && code == ResultCode.OK && !isForced; i++) {
             final Change change = changes[i];
-            code = change.isDebited() && !mayDebit ? checks.judgeDebit(change.row, change.netDebit()) : code;
+            code = change.isDebited() && !mayDebit ? judgeDebit(change, event) : code;
             code = code == ResultCode.OK && change.isCredited() ? checks.judgeCredit(change.row, change.netCredit()) : code;
         }
         for (int i = 0; i < accountCount && code == ResultCode.OK && !isForced; i++) {
@@ -259,11 +259,18 @@ final class Plan {
         }
     }
 
+    /** Only a step that gives a payment back can take unconfirmed money. */
+    private ResultCode judgeDebit(final Change change, final OrderEvent.Kind event) {
+        final boolean spends = event == OrderEvent.Kind.PAYMENT || change.isPending;
+        return spends ? checks.judgeDebit(change.row, change.netDebit(), change.isPending)
+            : checks.judgeGuard(change.row, change.netDebit());
+    }
+
     private ResultCode judgeUnreserved() {
         if (accounts.has(unreservedRow, AccountFlags.DEBIT_FROZEN)) {
             return ResultCode.DEBIT_ACCOUNT_FROZEN;
         }
-        final ResultCode code = checks.judgeDebit(unreservedRow, unreserved);
+        final ResultCode code = checks.judgeDebit(unreservedRow, unreserved, true);
         return code == ResultCode.OK ? velocities.judge(unreservedRow, unreserved, 0) : code;
     }
 

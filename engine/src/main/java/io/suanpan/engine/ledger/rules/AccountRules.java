@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Rules of {@code open_account}. */
 public final class AccountRules {
-    private static final int GUARDS = AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS | AccountFlags.CREDITS_MUST_NOT_EXCEED_DEBITS;
+    private static final int OF_DEBITS = AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS | AccountFlags.NEEDS_CONFIRMATION;
 
     private final Books books;
     private final AccountTable accounts;
@@ -36,7 +36,7 @@ public final class AccountRules {
     }
 
     private ResultCode applyNew(final UnsafeBuffer buffer, final int offset) {
-        if ((CommandFrame.flags(buffer, offset) & GUARDS) == GUARDS) {
+        if ((flags(buffer, offset) & AccountFlags.CREDITS_MUST_NOT_EXCEED_DEBITS) != 0 && (flags(buffer, offset) & OF_DEBITS) != 0) {
             return ResultCode.FLAGS_ARE_MUTUALLY_EXCLUSIVE;
         }
         if (CommandFrame.ledger(buffer, offset) == 0) {
@@ -67,9 +67,9 @@ public final class AccountRules {
         return existing == AccountTable.NONE ? null : compare(buffer, offset, existing);
     }
 
-    /** Compares with the account as it is now. */
+    /** Compares with the account as it is now. An {@code unconfirm} can have added its flag since, so a repeat may lack that. */
     private ResultCode compare(final UnsafeBuffer buffer, final int offset, final int row) {
-        if (accounts.flags(row) != flags(buffer, offset)) {
+        if (accounts.flags(row) != (flags(buffer, offset) | (accounts.flags(row) & AccountFlags.NEEDS_CONFIRMATION))) {
             return ResultCode.EXISTS_WITH_DIFFERENT_FLAGS;
         }
         final long[] details = accounts.details;

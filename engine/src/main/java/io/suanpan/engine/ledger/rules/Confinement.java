@@ -256,6 +256,7 @@ public final class Confinement {
         return switch (Operation.ofNumber(CommandFrame.operation(buffer, offset))) {
             case TRANSFER, HOLD, PAY -> allowsRule(buffer, offset) && allowsPayment(buffer, offset);
             case CAPTURE, RELEASE, INCREMENT, REFUND, REVERSE -> allowsRule(buffer, offset) && allowsOnRecord(buffer, offset);
+            case CONFIRM, UNCONFIRM -> allowsConfirmation(buffer, offset);
             case OPEN_ACCOUNT -> accounts.find(id) == AccountTable.NONE ? allowsOpening(buffer, offset) : hasId(id);
             case LOOKUP_ACCOUNT, BALANCES_AT -> hasId(id);
             case ACCOUNT_TRANSFERS, ACCOUNT_BALANCES -> hasId(id) && lacks(Bound.CODES) && lacks(Bound.SCOPES);
@@ -312,6 +313,13 @@ public final class Confinement {
         return allowsTerms(CommandFrame.ledger(buffer, offset), CommandFrame.code(buffer, offset))
             && has(debitId, debit) && has(creditId, lookahead.creditRow(creditId))
             && allowsDebit(debit, CommandFrame.flags(buffer, offset), CommandFrame.amount(buffer, offset));
+    }
+
+    private boolean allowsConfirmation(final UnsafeBuffer buffer, final int offset) {
+        return keeps(Bound.CONFIRMATIONS, bounds.has(Bound.CONFIRMATIONS))
+            && allowsTerms(CommandFrame.ledger(buffer, offset), CommandFrame.code(buffer, offset))
+            && hasId(CommandFrame.debitAccountId(buffer, offset)) && hasId(CommandFrame.creditAccountId(buffer, offset))
+            && passes(Bound.MAX_AMOUNT, CommandFrame.amount(buffer, offset));
     }
 
     private boolean allowsOnRecord(final UnsafeBuffer buffer, final int offset) {

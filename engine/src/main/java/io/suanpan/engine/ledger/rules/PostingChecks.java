@@ -8,6 +8,8 @@ import static io.suanpan.engine.ledger.books.AccountTable.DEBITS_POSTED;
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.ledger.books.AccountTable;
+import io.suanpan.engine.ledger.books.Books;
+import io.suanpan.engine.ledger.books.UnconfirmedBooks;
 
 /**
  * Checks of the two accounts of a posting, shared by all commands. The rules of each command decide which checks apply
@@ -15,11 +17,13 @@ import io.suanpan.engine.ledger.books.AccountTable;
  */
 public final class PostingChecks {
     private final AccountTable accounts;
+    private final UnconfirmedBooks unconfirmed;
     private final VelocityRules velocityRules;
     private final Ruling ruling;
 
-    public PostingChecks(final AccountTable accounts, final VelocityRules velocityRules, final Ruling ruling) {
-        this.accounts = accounts;
+    public PostingChecks(final Books books, final VelocityRules velocityRules, final Ruling ruling) {
+        this.accounts = books.accounts;
+        this.unconfirmed = books.unconfirmed;
         this.velocityRules = velocityRules;
         this.ruling = ruling;
     }
@@ -65,23 +69,44 @@ public final class PostingChecks {
     }
 
     /** Checks the guards, after the overflows: a guarded account then has an available amount. */
-    public ResultCode judgeGuards(final int debit, final int credit, final long amount) {
-        final ResultCode code = judgeDebit(debit, amount);
+    public ResultCode judgeGuards(final int debit, final int credit, final long amount, final boolean isHeld) {
+        final ResultCode code = judgeDebit(debit, amount, isHeld);
         return code == ResultCode.OK ? judgeCredit(credit, amount) : code;
     }
 
-    /** Checks the guard of a debited account. */
-    public ResultCode judgeDebit(final int debit, final long amount) {
-        if (accounts.has(debit, AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS) && amount > accounts.available(debit)) {
-            return ruling.declined(ResultCode.EXCEEDS_CREDITS, amount, accounts.available(debit), accounts.creditLimit(debit));
+    /**
+     * Checks that an account can spend an amount. Of its unconfirmed money, it can only pass on what the same command or chain has brought.
+     *
+     * @param isHeld whether the amount is only reserved. Its release would make such money available, so it can take none
+     */
+    public ResultCode judgeDebit(final int debit, final long amount, final boolean isHeld) {
+        if (!accounts.needsConfirmation(debit)) {
+            return judgeGuard(debit, amount);
+        }
+        final long brought = isHeld ? 0 : unconfirmed.brought(debit);
+        long most = accounts.available(debit);
+        if (brought > 0) {
+            most = Math.clamp(most, 0, Long.MAX_VALUE - brought) + brought;
+        }
+        if (accounts.has(debit, AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS)) {
+            most = Math.min(most, accounts.allowed(debit));
+        }
+        return amount > Math.max(0, most) ? ruling.declined(ResultCode.EXCEEDS_CREDITS, amount, most, accounts.creditLimit(debit))
+            : ResultCode.OK;
+    }
+
+    /** Checks only the guard of a debited account, as for a payment that it gives back. That can take unconfirmed money. */
+    public ResultCode judgeGuard(final int debit, final long amount) {
+        if (accounts.has(debit, AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS) && amount > accounts.allowed(debit)) {
+            return ruling.declined(ResultCode.EXCEEDS_CREDITS, amount, accounts.allowed(debit), accounts.creditLimit(debit));
         }
         return ResultCode.OK;
     }
 
     /** Checks the guard of a credited account. */
     public ResultCode judgeCredit(final int credit, final long amount) {
-        return accounts.has(credit, AccountFlags.CREDITS_MUST_NOT_EXCEED_DEBITS) && amount > accounts.available(credit)
-            ? ruling.declined(ResultCode.EXCEEDS_DEBITS, amount, accounts.available(credit), accounts.creditLimit(credit))
+        return accounts.has(credit, AccountFlags.CREDITS_MUST_NOT_EXCEED_DEBITS) && amount > accounts.allowed(credit)
+            ? ruling.declined(ResultCode.EXCEEDS_DEBITS, amount, accounts.allowed(credit), accounts.creditLimit(credit))
             : ResultCode.OK;
     }
 
@@ -95,7 +120,7 @@ public final class PostingChecks {
             code = judgePosted(debit, credit, amount);
         }
         if (code == ResultCode.OK) {
-            code = judgeGuards(debit, credit, amount);
+            code = judgeGuards(debit, credit, amount, true);
         }
         return code == ResultCode.OK ? velocityRules.judge(debit, amount, 0) : code;
     }
@@ -109,6 +134,9 @@ public final class PostingChecks {
         if (code == ResultCode.OK) {
             code = judgePosted(debit, credit, amount);
         }
-        return code == ResultCode.OK ? judgeGuards(debit, credit, amount) : code;
+        if (code == ResultCode.OK) {
+            code = judgeGuard(debit, amount);
+        }
+        return code == ResultCode.OK ? judgeCredit(credit, amount) : code;
     }
 }

@@ -11,13 +11,19 @@ public final class SingleRules {
     private static final int REFUND = Operation.REFUND.number();
 
     private final TransferRules transferRules;
+    private final ConfirmationRules confirmationRules;
     private final HoldRules holdRules;
     private final RefundRules refundRules;
     private final ReverseRules reverseRules;
 
     public SingleRules(
-        final TransferRules transferRules, final HoldRules holdRules, final RefundRules refundRules, final ReverseRules reverseRules) {
+        final TransferRules transferRules,
+        final ConfirmationRules confirmationRules,
+        final HoldRules holdRules,
+        final RefundRules refundRules,
+        final ReverseRules reverseRules) {
         this.transferRules = transferRules;
+        this.confirmationRules = confirmationRules;
         this.holdRules = holdRules;
         this.refundRules = refundRules;
         this.reverseRules = reverseRules;
@@ -25,6 +31,9 @@ public final class SingleRules {
 
     /** Judges a command with a new id, and applies it if no rule forbids it. */
     public ResultCode apply(final UnsafeBuffer buffer, final int offset, final int operation) {
+        if (Operations.isConfirmation(operation)) {
+            return confirmationRules.apply(buffer, offset);
+        }
         return Operations.isPayment(operation) ? transferRules.apply(buffer, offset)
             : Operations.isOnHold(operation) ? holdRules.apply(buffer, offset)
             : operation == REFUND ? refundRules.apply(buffer, offset)

@@ -126,20 +126,23 @@ public final class TransferRules {
 
     private ResultCode judgeAccounts(
         final UnsafeBuffer buffer, final int offset, final int debit, final int credit) {
+        final ResultCode code = judgeAccounts(books, debit, credit, CommandFrame.ledger(buffer, offset));
+        return code == ResultCode.OK ? checks.judgeClosed(debit, credit) : code;
+    }
+
+    /** Checks that two rows are accounts of the ledger that their command names. */
+    static ResultCode judgeAccounts(final Books books, final int debit, final int credit, final int named) {
         if (debit == AccountTable.NONE) {
             return ResultCode.DEBIT_ACCOUNT_NOT_FOUND;
         }
         if (credit == AccountTable.NONE) {
             return ResultCode.CREDIT_ACCOUNT_NOT_FOUND;
         }
-        final int ledger = books.groups.ledger(accounts.group(debit));
-        if (ledger != books.groups.ledger(accounts.group(credit))) {
+        final int ledger = books.ledger(debit);
+        if (ledger != books.ledger(credit)) {
             return ResultCode.ACCOUNTS_MUST_HAVE_THE_SAME_LEDGER;
         }
-        if (ledger != CommandFrame.ledger(buffer, offset)) {
-            return ResultCode.TRANSFER_MUST_HAVE_THE_SAME_LEDGER_AS_ACCOUNTS;
-        }
-        return checks.judgeClosed(debit, credit);
+        return ledger == named ? ResultCode.OK : ResultCode.TRANSFER_MUST_HAVE_THE_SAME_LEDGER_AS_ACCOUNTS;
     }
 
     private long amount(final UnsafeBuffer buffer, final int offset, final int debit, final int credit) {
@@ -148,8 +151,9 @@ public final class TransferRules {
         if ((flags & BALANCING) != 0) {
             final long[] rows = accounts.rows;
             if ((flags & TransferFlags.BALANCING_DEBIT) != 0) {
-                amount = Math.min(amount, Math.max(0,
-                    rows[debit + CREDITS_POSTED] - rows[debit + DEBITS_POSTED] - rows[debit + DEBITS_PENDING]));
+                final long own = Math.max(0, rows[debit + CREDITS_POSTED] - rows[debit + DEBITS_POSTED] - rows[debit + DEBITS_PENDING]);
+                final long brought = CommandFrame.operation(buffer, offset) == HOLD ? 0 : books.unconfirmed.brought(debit);
+                amount = Math.min(amount, Math.min(own, Math.max(0, own - accounts.unconfirmed(debit)) + brought));
             }
             if ((flags & TransferFlags.BALANCING_CREDIT) != 0) {
                 amount = Math.min(amount, Math.max(0,
@@ -170,7 +174,7 @@ public final class TransferRules {
             code = ResultCode.OVERFLOWS_TIMEOUT;
         }
         if (code == ResultCode.OK) {
-            code = checks.judgeGuards(debit, credit, amount);
+            code = checks.judgeGuards(debit, credit, amount, hold);
         }
         if (code == ResultCode.OK) {
             code = velocityRules.judge(debit, amount, 1);

@@ -178,7 +178,7 @@ public final class Layout {
     public static final int OTHER_FEES_HI = 167; // of OrderFrames
     public static final List<String> BOUNDS = Collections.unmodifiableList(Arrays.asList(
         "ledgers", "accounts", "account-codes", "codes", "max-amount", "rules", "guarded-only", "scopes",
-        "needs-scope", "needs-rule", "no-disputes", "channel-facts"));
+        "needs-scope", "needs-rule", "no-disputes", "channel-facts", "confirmations"));
     // End of the generated part
 
     public static final int RULE_KEY_LO = TIMEOUT_S;

@@ -50,6 +50,8 @@ public enum Operation {
     FAIL_CAPTURE(42, Layout.OF_ORDER, "order_number scope number attempt metadata dry_run"),
     FAIL_CANCELLATION(43, Layout.OF_ORDER, "number scope attempt metadata dry_run"),
     REVERSE_ORDER(44, Layout.OF_ORDER, "order_number scope number attempt amount capture payer payee metadata includes_fees dry_run"),
+    CONFIRM(45, Layout.OF_TRANSFER),
+    UNCONFIRM(46, Layout.OF_TRANSFER),
     REFERENCE(18, Layout.OF_REFERENCE);
     // End of the generated part
 

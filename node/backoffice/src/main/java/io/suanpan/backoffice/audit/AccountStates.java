@@ -6,7 +6,7 @@ import io.suanpan.engine.ledger.AccountWalk;
 import io.suanpan.engine.ledger.Ledger;
 
 /**
- * Compact copy of a ledger's accounts, eight words each. It outlives the ledger, so that there is memory for the next
+ * Compact copy of a ledger's accounts, nine words each. It outlives the ledger, so that there is memory for the next
  * one.
  */
 final class AccountStates {
@@ -18,7 +18,8 @@ final class AccountStates {
     private static final int CREDITS_POSTED = 5;
     private static final int TERMS = 6;
     private static final int CREDIT_LIMIT = 7;
-    private static final int WORDS = 8;
+    private static final int UNCONFIRMED = 8;
+    private static final int WORDS = 9;
     private static final int LEDGER_SHIFT = 32;
     private static final int CODE_SHIFT = 16;
 
@@ -38,6 +39,7 @@ final class AccountStates {
             accounts.set(ordinal, CREDITS_POSTED, walk.creditsPosted());
             accounts.set(ordinal, TERMS, terms(walk));
             accounts.set(ordinal, CREDIT_LIMIT, walk.creditLimit());
+            accounts.set(ordinal, UNCONFIRMED, walk.unconfirmed());
         }
     }
 
@@ -68,6 +70,7 @@ final class AccountStates {
 
     Balances balances(final int ordinal) {
         return new Balances(id(ordinal), accounts.at(ordinal, VERSION), accounts.at(ordinal, DEBITS_PENDING),
-            accounts.at(ordinal, DEBITS_POSTED), accounts.at(ordinal, CREDITS_PENDING), accounts.at(ordinal, CREDITS_POSTED));
+            accounts.at(ordinal, DEBITS_POSTED), accounts.at(ordinal, CREDITS_PENDING), accounts.at(ordinal, CREDITS_POSTED),
+            accounts.at(ordinal, UNCONFIRMED));
     }
 }

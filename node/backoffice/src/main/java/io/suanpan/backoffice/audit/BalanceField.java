@@ -9,7 +9,8 @@ enum BalanceField {
     DEBITS_PENDING,
     DEBITS_POSTED,
     CREDITS_PENDING,
-    CREDITS_POSTED;
+    CREDITS_POSTED,
+    UNCONFIRMED;
 
     /** The name in the text form. */
     String text() {
@@ -23,6 +24,7 @@ enum BalanceField {
             case DEBITS_POSTED -> balances.debitsPosted();
             case CREDITS_PENDING -> balances.creditsPending();
             case CREDITS_POSTED -> balances.creditsPosted();
+            case UNCONFIRMED -> balances.unconfirmed();
         };
     }
 }

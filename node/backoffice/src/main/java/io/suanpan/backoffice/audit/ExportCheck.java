@@ -15,10 +15,11 @@ import org.agrona.collections.Long2LongHashMap;
 /**
  * Checks the chain of balances in exports and statements, from line to line and from file to file. The versions of an
  * account have no gap, each balance changes exactly as the line says, and each file agrees with its footer. For one
- * use, on one thread. Uses seven words per account.
+ * use, on one thread. Uses eight words per account.
  */
 public final class ExportCheck {
     private static final int FIRST_BALANCE = 1;
+    private static final int UNCONFIRMED = BalanceField.UNCONFIRMED.ordinal();
     private static final int WORDS = BalanceField.values().length;
 
     private final Long2LongHashMap ordinals = new Long2LongHashMap(0);
@@ -93,7 +94,7 @@ public final class ExportCheck {
         final boolean debit = line.text("side").equals("debit");
         final BalanceField ownPending = debit ? BalanceField.DEBITS_PENDING : BalanceField.CREDITS_PENDING;
         final BalanceField ownPosted = debit ? BalanceField.DEBITS_POSTED : BalanceField.CREDITS_POSTED;
-        for (int word = FIRST_BALANCE; word < WORDS; word++) {
+        for (int word = FIRST_BALANCE; word < UNCONFIRMED; word++) {
             final boolean own = word == ownPending.ordinal() || word == ownPosted.ordinal();
             if (!own && last.at(ordinal, word) != before[word]) {
                 return wrong(line, accountId, BalanceField.values()[word], ordinal);
@@ -101,10 +102,14 @@ public final class ExportCheck {
         }
         final long pending = last.at(ordinal, ownPending.ordinal()) - before[ownPending.ordinal()];
         final long posted = last.at(ordinal, ownPosted.ordinal()) - before[ownPosted.ordinal()];
-        if (BalanceChange.isRight(kind(line.text("kind")), line.number("amount"), pending, posted)) {
-            return null;
+        final Operation kind = kind(line.text("kind"));
+        if (!BalanceChange.isRight(kind, line.number("amount"), pending, posted)) {
+            return wrong(line, accountId, posted == 0 ? ownPending : ownPosted, ordinal);
         }
-        return wrong(line, accountId, posted == 0 ? ownPending : ownPosted, ordinal);
+        final long change = last.at(ordinal, UNCONFIRMED) - before[UNCONFIRMED];
+        final boolean follows = Long.toString(change).equals(line.text("unconfirmed_change"))
+            && BalanceChange.isRightForUnconfirmed(kind, debit, line.number("amount"), posted, change);
+        return follows ? null : wrong(line, accountId, BalanceField.UNCONFIRMED, ordinal);
     }
 
     private String wrong(final ExportLines line, final long accountId, final BalanceField field, final int ordinal) {

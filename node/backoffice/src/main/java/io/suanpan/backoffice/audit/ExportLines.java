@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -24,7 +25,7 @@ import java.util.regex.Pattern;
 final class ExportLines {
     private static final List<String> COLUMNS = PostingLine.COLUMNS;
     private static final List<String> NUMBERS = List.of("sequence", "account_id", "amount", "debits_pending", "debits_posted",
-        "credits_pending", "credits_posted", "version");
+        "credits_pending", "credits_posted", "version", "unconfirmed");
     private static final Pattern LINES = Pattern.compile("[ \"]lines\"?[=:](\\d{1,18})");
     private static final Pattern SHA_256 = Pattern.compile("[ \"]sha256\"?[=:]\"?([0-9a-f]{64})");
 
@@ -96,6 +97,7 @@ final class ExportLines {
     }
 
     private boolean parse(final String line) {
+        Arrays.fill(values, "0"); // an export of a release has no unconfirmed balances
         final boolean whole = line.startsWith("{") ? parseJson(line) : parseCsv(line);
         final String why = !whole ? "it does not have the columns sequence, book_date, timestamp and so on"
             : NUMBERS.stream().filter(name -> !isNumber(text(name))).map(name -> name + " must be a whole number").findFirst().orElse(null);

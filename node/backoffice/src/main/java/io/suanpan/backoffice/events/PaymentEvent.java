@@ -10,7 +10,7 @@ import io.suanpan.engine.ledger.orders.OrderView;
 import java.util.List;
 
 /**
- * Command or entry that has moved or reserved money, with all its legs.
+ * Command or entry that has moved or reserved money, with all its legs; or a confirmation.
  *
  * @param operation operation of its first command
  * @param isEntry   whether its legs were commands of their own
@@ -32,6 +32,11 @@ public record PaymentEvent(long sequence, int index, Operation operation, Id128 
     /** Returns true if a call on an order has made it. */
     public boolean isCall() {
         return Operations.isOnOrder(operation.number());
+    }
+
+    /** Returns true for a confirm or unconfirm, which has moved no money. */
+    public boolean isConfirmation() {
+        return Operations.isConfirmation(operation.number());
     }
 
     /** Amount of leg 1; of a call, that of all legs between payers and payees. */

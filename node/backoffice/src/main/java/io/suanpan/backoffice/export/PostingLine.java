@@ -21,7 +21,7 @@ public final class PostingLine {
         "user_data_128", "user_data_64", "user_data_32", "ledger", "code", "account_id", "counter_account_id", "side", "amount",
         "debits_pending", "debits_posted", "credits_pending", "credits_posted", "version", "reference", "ledger_name", "code_name",
         "account_name", "account_owner", "counter_account_name", "counter_account_owner", "payment_id", "rule", "rule_version",
-        "scope", "order_number", "step_number", "order_call", "order_step", "order_role");
+        "scope", "order_number", "step_number", "order_call", "order_step", "order_role", "unconfirmed", "unconfirmed_change");
 
     /** Number of {@link #COLUMNS} that the exports of every released build have. New columns stand behind them. */
     public static final int LEAST_COLUMNS = COLUMNS.indexOf("version") + 1;
@@ -80,6 +80,8 @@ public final class PostingLine {
         out.label("rule", textOrNull(posting.rule()));
         out.plain("rule_version", posting.ruleVersion());
         writeOrder(movement.order(), posting.order(), out);
+        out.unsigned("unconfirmed", own.unconfirmed());
+        out.plain("unconfirmed_change", debit ? posting.debitUnconfirmedChange() : posting.creditUnconfirmedChange());
         out.endLine();
     }
 

@@ -1,13 +1,14 @@
 package io.suanpan.backoffice.postings;
 
 import io.suanpan.engine.command.Balances;
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.ledger.AccountWalk;
 import io.suanpan.engine.ledger.books.Posting;
 import java.util.function.LongToIntFunction;
 
 /**
  * Checks each posting of a journal against the previous balances of the same accounts: versions rise by one, and each
- * balance changes exactly as the kind of posting requires. So its balances are the result of plain addition. Uses five
+ * balance changes exactly as the kind of posting requires. So its balances are the result of plain addition. Uses six
  * words per account.
  */
 public final class BalanceChain {
@@ -16,7 +17,8 @@ public final class BalanceChain {
     private static final int DEBITS_POSTED = 2;
     private static final int CREDITS_PENDING = 3;
     private static final int CREDITS_POSTED = 4;
-    private static final int WORDS = 5;
+    private static final int UNCONFIRMED = 5;
+    private static final int WORDS = 6;
 
     private final LongToIntFunction ordinals;
     private final AccountWords last = new AccountWords(WORDS);
@@ -56,8 +58,12 @@ public final class BalanceChain {
             && credit.debitsPosted() == creditBefore.debitsPosted();
         final boolean equal = credit.creditsPending() - creditBefore.creditsPending() == pending
             && credit.creditsPosted() - creditBefore.creditsPosted() == posted;
-        if (!oneSideEach || !equal
-            || !BalanceChange.isRight(posting.expired() ? null : posting.kind(), posting.amount(), pending, posted)) {
+        final Operation kind = posting.expired() ? null : posting.kind();
+        final boolean unconfirmedFollows = debit.unconfirmed() - debitBefore.unconfirmed() == posting.debitUnconfirmedChange()
+            && credit.unconfirmed() - creditBefore.unconfirmed() == posting.creditUnconfirmedChange()
+            && BalanceChange.isRightForUnconfirmed(kind, true, posting.amount(), posted, posting.debitUnconfirmedChange())
+            && BalanceChange.isRightForUnconfirmed(kind, false, posting.amount(), posted, posting.creditUnconfirmedChange());
+        if (!oneSideEach || !equal || !unconfirmedFollows || !BalanceChange.isRight(kind, posting.amount(), pending, posted)) {
             throw broken(posting, "moved " + debitBefore + " and " + creditBefore);
         }
     }
@@ -82,7 +88,7 @@ public final class BalanceChain {
         final long[] words = last.page(ordinal);
         final int at = last.offset(ordinal);
         return new Balances(accountId, words[at + VERSION], words[at + DEBITS_PENDING], words[at + DEBITS_POSTED],
-            words[at + CREDITS_PENDING], words[at + CREDITS_POSTED]);
+            words[at + CREDITS_PENDING], words[at + CREDITS_POSTED], words[at + UNCONFIRMED]);
     }
 
     private Balances step(final Posting posting, final Balances after) {
@@ -103,6 +109,7 @@ public final class BalanceChain {
         words[at + DEBITS_POSTED] = balances.debitsPosted();
         words[at + CREDITS_PENDING] = balances.creditsPending();
         words[at + CREDITS_POSTED] = balances.creditsPosted();
+        words[at + UNCONFIRMED] = balances.unconfirmed();
     }
 
     private static BrokenChainException broken(final Posting posting, final String how) {

@@ -27,7 +27,23 @@ public final class BalanceChange {
             case CAPTURE -> posted == amount && pending <= 0;
             case RELEASE -> gaveBack;
             case REVERSE -> paid || gaveBack;
+            case CONFIRM, UNCONFIRM -> posted == 0 && pending == 0;
             default -> false;
         };
+    }
+
+    /**
+     * Whether one side of a posting changes the unconfirmed balance as its kind allows.
+     *
+     * @param kind   as above
+     * @param posted increase of the posted balance
+     * @param change increase of the unconfirmed balance
+     */
+    public static boolean isRightForUnconfirmed(
+        final Operation kind, final boolean isDebit, final long amount, final long posted, final long change) {
+        if (kind == Operation.CONFIRM || kind == Operation.UNCONFIRM) {
+            return change == (isDebit ? 0 : kind == Operation.CONFIRM ? -amount : amount);
+        }
+        return isDebit ? change <= 0 && change >= -posted : change >= 0 && change <= posted;
     }
 }

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 final class FirstOutcomes {
     /** Members of an answer that a restore does not keep, or that are compared apart. */
     private static final Set<String> APART = Set.of("sequence", Saved.TIMESTAMP, "key", "debit_account", "credit_account");
-    private static final Set<String> BALANCES = Set.of("debits_pending", "debits_posted", "credits_pending", "credits_posted", "version");
+    private static final Set<String> BALANCES = Set.of("debits_pending", "debits_posted", "credits_pending", "credits_posted", "version",
+        "unconfirmed");
     private static final int MOST_DOUBTS = 10_000;
     /** Members that the answer to a retry has as the first answer had them. */
     private static final Set<String> LASTING = Set.of("amount", "reversed", Saved.LEGS, "debit_account_id", "credit_account_id",
@@ -170,6 +171,9 @@ final class FirstOutcomes {
         final String owner = " of account " + id;
         compare("debits_posted" + owner, was.at("debits_posted"), now.debitsPosted());
         compare("credits_posted" + owner, was.at("credits_posted"), now.creditsPosted());
+        if (was.has("unconfirmed")) {
+            compare("unconfirmed" + owner, was.at("unconfirmed"), now.unconfirmed());
+        }
         if (differences.isEmpty()) {
             compare("debits_pending" + owner, was.at("debits_pending"), now.debitsPending());
             compare("credits_pending" + owner, was.at("credits_pending"), now.creditsPending());

@@ -53,6 +53,9 @@ final class BoundOptions {
             + "overdraw an account.")
     private boolean hasChannelFacts;
 
+    @Option(names = "--confirmations", description = "Let a restricted key send confirm and unconfirm, which decide what can be paid out.")
+    private boolean hasConfirmations;
+
     /**
      * Reads the bounds.
      *
@@ -82,6 +85,7 @@ final class BoundOptions {
             case NEEDS_RULE -> flag(needsRule);
             case NO_DISPUTES -> flag(hasNoDisputes);
             case CHANNEL_FACTS -> flag(hasChannelFacts);
+            case CONFIRMATIONS -> flag(hasConfirmations);
         };
     }
 
