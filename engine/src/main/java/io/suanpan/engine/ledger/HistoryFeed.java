@@ -123,6 +123,7 @@ final class HistoryFeed {
     }
 
     /** Passes on the records since the last call. No chain may be open. */
+    @SuppressWarnings("ReferenceEquality") // a growth makes a new array
     void run() {
         if (records.inserted() - written > records.ringRows()) {
             throw new IllegalStateException("history: record " + (written + 1) + " has left memory before it was written");
@@ -134,7 +135,8 @@ final class HistoryFeed {
         while (fed < last) {
             final int record = records.rowOf(fed + 1);
             final int count = (int) Math.min(last - fed, records.ringRows() - record);
-            history.append(fed + 1, count, records.words, records.at(record), records.balances, records.balancesAt(record));
+            history.append(fed + 1, count, records.words, records.at(record), records.balances, records.balancesAt(record),
+                records.unconfirmed, records.unconfirmedAt(record));
             fed += count;
         }
         // What leaves the newest records must be found in the history. After a growth, it must release the old ring.
