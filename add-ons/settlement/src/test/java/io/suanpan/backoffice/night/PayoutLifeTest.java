@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.backoffice.settle.confirm.Confirmations;
+import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.engine.acts.NightNote;
@@ -21,10 +23,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Nights after a payout of 9.00. */
 class PayoutLifeTest {
     private static final String FILE = "20200106-C2909";
+    private static final String WITHOUT_BILLS = "missing-bill = pay\n";
 
     private Shop shop;
     private int day;
@@ -33,6 +37,7 @@ class PayoutLifeTest {
     void settle(@TempDir final Path home) throws IOException {
         shop = new Shop(home, "");
         shop.write("night.conf", "first-date = " + Shop.FIRST + '\n' + Shop.SETTLES + Shop.PROVES);
+        shop.terms(WITHOUT_BILLS);
         shop.pay(1, 900);
         shop.move(Shop.BANK, Shop.CHANNEL, 900, 20);
         day("900");
@@ -79,24 +84,39 @@ class PayoutLifeTest {
         assertEquals(again, rows.get(false).stream().mapToLong(row -> Long.parseLong(row.get(2).replace(".", ""))).sum());
     }
 
-    /** The bank has also got the money of the transfer. Only a plan of this release changes the exit code for a question. */
+    /** The bank has also got the money of the transfer. */
     @ParameterizedTest
-    @CsvSource({"900, '', DONE", "600, '', DONE", "900, missing-bill = wait, STOPPED"})
-    void shouldListATransferThatCanBeAReturnAsATask(final long amount, final String terms, final NightReport.Outcome outcome)
-        throws IOException {
-        shop.terms(terms);
+    @CsvSource({"900", "600"})
+    void shouldListATransferThatCanBeAReturnAsATask(final long amount) throws IOException {
         day("-900 " + Shop.payout(0));
         shop.move(Shop.BANK, Shop.MERCHANT, amount, 30);
         day(Long.toString(amount));
         final NightReport report = day("900 " + Shop.payout(0));
-        assertEquals(outcome, report.outcome(), report::json);
-        assertTrue(report.json().matches(".*STATE is booked or deposit.{20,200}--decide " + Shop.payout(0) + " --as STATE.*"),
-            report::json);
+        assertEquals(List.of(NightReport.Outcome.STOPPED, 0L), List.of(report.outcome(), shop.held()), report::json);
+        assertTrue(report.json().matches(".*STATE is paid or returned.{20,200}--decide " + Shop.payout(0) + " --as STATE.*"), report::json);
 
-        shop.decide(Shop.payout(0), Decision.DEPOSIT);
+        shop.decide(Shop.payout(0), Decision.RETURNED);
+        Confirmations.confirmSource(new Books(shop.client), Shop.BANK, Shop.day(2));
         final NightReport later = day("0");
         assertEquals(900 + amount, shop.held());
         assertTrue(later.json().contains("\"tasks\":[]") && Shop.states(later, NightNote.Step.PROVED).endsWith("done"), later::json);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CAMT", "MT940"})
+    void shouldNotSendAReturnToTheClosedAccountAgain(final Shop.Form form) throws IOException {
+        final Path file = shop.statement(form, day++, "-900 " + Shop.payout(0), "900 " + Shop.payout(0) + " /RTRN/AC04");
+        Files.writeString(file,
+            Files.readString(file).replaceFirst("(?s)(.*)</Refs>", "$1</Refs><RtrInf><Rsn><Cd>AC04</Cd></Rsn></RtrInf>"));
+        shop.cut();
+        shop.night();
+        FileTree.delete(shop.home.resolve("nights"));
+        final NightReport report = day("0");
+        assertEquals(List.of(NightReport.Outcome.STOPPED, 0L), List.of(report.outcome(), shop.held()), report::json);
+        assertTrue(report.json().contains("--confirm-payee " + Shop.MERCHANT), report::json);
+
+        shop.settlement().confirmPayee(Shop.MERCHANT, "001");
+        assertEquals(List.of(NightReport.Outcome.DONE, 900L), List.of(day("0").outcome(), shop.held()));
     }
 
     @Test
@@ -137,6 +157,7 @@ class PayoutLifeTest {
         shop.statement(day++, "-900 " + Shop.payout(0), "900 " + Shop.payout(0));
         shop.cut();
         NightDirectory.write(shop.home.resolve("nights/" + Shop.day(1) + "/proof-156.txt"), "");
+        Confirmations.confirmSource(new Books(shop.client), Shop.BANK, Shop.day(1));
         shop.night();
         assertEquals(900, shop.held());
     }
@@ -150,7 +171,7 @@ class PayoutLifeTest {
         assertEquals(NightReport.Outcome.STOPPED, report.outcome());
         assertEquals("done:1 stopped done", Shop.states(report, NightNote.Step.SETTLED));
         assertEquals(List.of("12001", "", "0.70", "2020-01-07", "2", "held back"), shop.unpaid().get(0).subList(0, 6));
-        shop.terms("terms.monthly.cycle = \"monthly 8\"");
+        shop.terms(WITHOUT_BILLS + "terms.monthly.cycle = \"monthly 8\"");
         shop.merchants("12001,New,002,monthly,");
         assertEquals(NightReport.Outcome.DONE, day("0").outcome());
         assertEquals(70, shop.held());

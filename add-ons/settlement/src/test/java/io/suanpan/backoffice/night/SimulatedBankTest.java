@@ -65,6 +65,7 @@ class SimulatedBankTest {
             decide();
             terms.replaceAll((merchant, old) -> "default");
             list();
+            decide();
             day(false);
             day(false);
             final NightReport last = day(false);
@@ -91,7 +92,7 @@ class SimulatedBankTest {
         shop.write("bank.conf", "columns { time = 日期, debit = 支出, credit = 收入, balance = 余额, currency = 币种, reference = 用途 }");
         shop.write("night.conf", "first-date = " + Shop.FIRST + '\n' + Shop.SETTLES + Shop.PROVES + "banks.156.book { from = " + Shop.FIRST
             + ", charges = " + Shop.COSTS + " }\n" + (form == Shop.Form.TABLE ? "banks.156.map = bank.conf" : ""));
-        shop.terms("bank-account = " + MIRROR + """
+        shop.terms("missing-bill = pay, bank-account = " + MIRROR + """
             , terms { slow.cycle = "T+2", weekly.cycle = "weekly friday", paused.cycle = paused }
             terms.kept { cycle = "T+1", reserve { percent = 20, days = 3 }, refunds.from-reserve = true }
             """);
@@ -146,11 +147,16 @@ class SimulatedBankTest {
         return report;
     }
 
-    /** A person asks the bank about all that is open, and tells the truth. */
+    /** A person asks the bank about all that is open, and tells the truth. The merchants confirm their bank accounts. */
     private void decide() throws IOException {
         for (final List<String> row : shop.unpaid()) {
             if (bank.fates.containsKey(row.get(1)) && !List.of("given back", "returned").contains(row.get(5))) {
                 shop.decide(row.get(1), bank.fates.get(row.get(1)));
+            }
+        }
+        for (final long merchant : MERCHANTS) {
+            if (!List.of("misspelt", "left out").contains(terms.get(merchant))) {
+                shop.settlement().confirmPayee(merchant, Long.toString(merchant));
             }
         }
     }

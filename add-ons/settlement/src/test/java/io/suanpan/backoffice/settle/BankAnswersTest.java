@@ -1,19 +1,20 @@
 package io.suanpan.backoffice.settle;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.settle.bank.AnswerReport;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
+import io.suanpan.backoffice.settle.confirm.Confirmations;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
-import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.backoffice.settle.stored.Step;
+import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -211,91 +212,120 @@ class BankAnswersTest extends OnLedger {
         assertEquals(300, books.held());
     }
 
-    /** Each word is the answer, or a transfer from the bank account as amount/code. A person then keeps or reverses the transfers. */
+    /** Each word is the answer, or a transfer from the bank account as amount/code. Neither of these decides anything. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        99/11 returned             | true  |  99
-        99/11 returned             | false | 100
-        60/11 40/11 returned       | true  | 100
-        10/11 returned             | false | 100
-        returned 99/11             | false | 100
-        returned 100/30            | false | 100
-        returned 60/11 40/11       | false | 100
+        # words              | decision; none = the transfers are reversed | paid then | paid when the transfers are confirmed
+        100/11 returned      | PAID     |   0 | 100
+        60/11 40/30 returned | PAID     |   0 | 100
+        99/30 returned       | PAID     |   0 |  99
+        100/30 returned      | RETURNED | 100 | 100
+        1/30 returned        | RETURNED | 100 |   1
+        101/30 returned      | RETURNED | 100 | 101
+        100/11 returned      |          | 100 |   0
         """)
-    void shouldWaitWhileATransferMayBeTheReturn(final String words, final boolean keeps, final long again) throws IOException {
-        final List<UUID> transfers = play(words);
-        assertWaits();
-        if (keeps) {
-            decide(Decision.PAID);
-        } else {
-            transfers.forEach(id -> books.send(Acquirer.identified(Command.reverse(id))));
-            new BankAnswers(books.client, books.plan()).confirm(null); // as the end-of-day run does
-        }
-        assertEquals(Map.of(1, again), books.night());
-        assertEquals(Map.of(), books.night());
-    }
-
-    @ParameterizedTest
-    @CsvSource({"49/30 returned, 149", "returned 49/30, 149", "101/30 returned, 201", "returned 101/30, 201", "100/11 returned, 100",
-        "100/30 100/11 returned, 200"})
-    void shouldNotWaitForATransferThatIsEvident(final String words, final long again) throws IOException {
-        play(words);
-
-        assertEquals(Map.of(1, again), books.night());
-        assertEquals(List.of(), tasks());
-    }
-
-    /** The merchant also has a sale of 7. Its transfers have another code than payouts, so only the money in question waits. */
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        # words                    | paid at once | decision | paid then
-        100/30 returned            | 107 | BOOKED  |   0
-        100/30 returned            | 107 | DEPOSIT | 100
-        99/30 returned             | 106 | BOOKED  |   0
-        60/30 returned             |  67 | DEPOSIT | 100
-        40/30 30/30 30/30 returned | 107 | BOOKED  |   0
-        returned 60/30             | 107 | DEPOSIT |  60
-        returned 99/30             | 107 |         |   0
-        """)
-    void shouldAskAboutATransferThatCanBeADeposit(final String words, final long first, final Decision decision, final long then)
+    void shouldWaitWhileATransferMayBeTheReturn(final String words, final Decision decision, final long then, final long confirmed)
         throws IOException {
         final List<UUID> transfers = play(words);
-        books.pay(1, 7);
-        final SettleReport report = books.settlement().run(books.cut());
-        assertEquals(List.of(first, 0L), List.of(report.total(), report.problems()));
-        assertTrue(report.json().contains("--as deposit"), report::json);
         assertWaits();
-
         if (decision == null) {
-            assertThrows(SettleException.class, () -> decide(Decision.BOOKED));
-            books.send(Acquirer.identified(Command.reverse(transfers.get(0))));
+            transfers.forEach(id -> books.send(Acquirer.identified(Command.reverse(id))));
         } else {
             decide(decision);
             decide(decision);
         }
-        assertEquals(then == 0 ? Map.of() : Map.of(1, then), books.night());
-        assertEquals(List.of(Map.of(), List.of()), List.of(books.night(), tasks()));
+        assertEquals(then, night());
+        assertEquals(List.of(), tasks());
+
+        Confirmations.confirmSource(new Books(books.client), books.bank, books.today.minusDays(1));
+        assertEquals(List.of(confirmed, 0L), List.of(night(), night()));
     }
 
     @Test
-    void shouldFindARepeatOfAReturnThatADecisionHasBooked() throws IOException {
-        assertThrows(SettleException.class, () -> decide(Decision.DEPOSIT));
-        play("100/30");
-        assertTrue(books.answer(date, 1, "returned").json().contains("was taken for its return"));
-        decide(Decision.DEPOSIT);
-        fromBank(100, 30);
+    void shouldNotGiveBackAPayoutWhoseReturnByHandIsPaidAlready() throws IOException {
+        play("100/11");
+        Confirmations.confirmSource(new Books(books.client), books.bank, books.cut());
+        assertEquals(100, night());
+        decide(Decision.RETURNED); // by somebody who does not know of the transfer
         assertWaits();
 
-        decide(Decision.DEPOSIT);
-        assertEquals(Map.of(1, 300L), books.night());
+        decide(Decision.PAID);
+        assertEquals(List.of(0L, List.of()), List.of(night(), tasks()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"returned 100/11, false", "returned 99/30, false", "returned 60/11 40/11, false", "returned 100/11, true"})
+    void shouldPayNoTransferThatFollowsAReturn(final String words, final boolean moves) throws IOException {
+        play(words);
+        if (moves) {
+            books.move(Acquirer.DAILY);
+        }
+
+        assertEquals(List.of(100L, 0L), List.of(night(), night()));
+    }
+
+    /** Release 0.7.0 has withheld the transfer because of this note. */
+    @Test
+    void shouldKeepAQuestionOfAnEarlierRelease() throws IOException {
+        final UUID transfer = play("returned 60/30").getFirst();
+        books.send(Command.transfer().id(UUID.nameUUIDFromBytes(("suanpan suspect " + books.number(date, 1) + " 0").getBytes(UTF_8)))
+            .debitAccountId(books.control).creditAccountId(books.bank).amount(0).ledger(156).code(11).userData128(transfer));
+        Confirmations.confirmSource(new Books(books.client), books.bank, books.cut());
+        assertWaits();
+
+        decide(Decision.RETURNED);
+        assertEquals(160, night());
     }
 
     @Test
-    void shouldMissAReturnByHandThatIsReversed() throws IOException {
-        books.send(Acquirer.identified(Command.reverse(play("100/11 returned").get(0))));
+    void shouldMakeAReturnAvailableAtOnce() throws IOException {
+        books.pay(1, 7);
+        play("returned");
+        final Account account = books.client.execute(Account.read(books.account(1)));
+
+        assertEquals(List.of(100L, 7L), List.of(account.available().orElseThrow(), account.unconfirmed()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        rejected | AC04                       | 0
+        returned | R03                        | 0
+        failed   | Beneficiary account closed | 0
+        退汇     | 收款账号不存在             | 0
+        rejected | AM04                       | 100
+        rejected | not enough in the account  | 100
+        """)
+    void shouldPayNothingMoreToABankAccountThatIsRefused(final String status, final String reason, final long again) throws IOException {
+        final String answer = "payout_id,status,reason\n" + books.number(date, 1) + ',' + status + ',' + reason;
+        books.answer(answer);
+        assertEquals(List.of(again, again == 0), List.of(night(), tasks().contains(books.account(1))));
+
+        books.settlement().confirmPayee(books.account(1), "001");
+        books.answer(answer);
+        assertEquals(100 - again, night());
+    }
+
+    @Test
+    void shouldFindARefusedBankAccountInAStatusReport() throws IOException {
+        books.answer(report("PART", 2, "RJCT").replace("</TxSts>", "</TxSts><StsRsnInf><Rsn><Cd>AC01</Cd></Rsn></StsRsnInf>"));
+        books.pay(2, 5);
+
+        assertEquals(Map.of(2, 5L), books.night());
+        assertEquals(List.of(books.account(1)), tasks());
+    }
+
+    @Test
+    void shouldTakeTwoFailuresInARowForARefusedBankAccount() throws IOException {
+        books.answer(date, 1, "rejected");
+        assertEquals(100, night());
+        books.answer(books.today.minusDays(1), 1, "paid");
+        books.pay(1, 5);
+        assertEquals(5, night());
+        books.answer(books.today.minusDays(1), 1, "returned");
+        assertEquals(5, night());
+        books.answer(books.today.minusDays(1), 1, "rejected");
+
         assertWaits();
-        fromBank(100, 11);
-        assertEquals(Map.of(1, 100L), books.night());
     }
 
     @ParameterizedTest
@@ -347,24 +377,9 @@ class BankAnswersTest extends OnLedger {
         assertWaits();
     }
 
-    @ParameterizedTest
-    @CsvSource({"returned 100/11, 0", "returned 99/30, 0", "returned 100/11, 50"})
-    void shouldFindASecondReturnFromBeforeThePlansStart(final String words, final int days) throws IOException {
-        play(words);
-        IntStream.rangeClosed(0, days).forEach(day -> books.cut());
-        final BankAnswers former = new BankAnswers(books.client, books.plan());
-        books.move(Acquirer.DAILY + ", start = " + books.today);
-        assertWaits();
-
-        former.decide(PayoutNumber.parse(books.number(date, 1)), Decision.DEPOSIT);
-        assertEquals(Map.of(1, words.contains("99") ? 199L : 200L), books.night());
-    }
-
-    @Test
-    void shouldFindASecondReturnInAnotherPlan() throws IOException {
-        play("returned 100/11");
-        books.move(Acquirer.DAILY);
-        assertWaits();
+    /** Payout of merchant 1 in the next night. */
+    private long night() throws IOException {
+        return books.night().getOrDefault(1, 0L);
     }
 
     private List<UUID> play(final String words) throws IOException {

@@ -39,6 +39,7 @@ const CAUSES = { bill_awaited: t('The channel’s bill has not confirmed it yet.
   not_reconciled: t('No bill covers its source. An operator must confirm it.'),
   sale_not_yet_confirmed: t('The sale waits for the channel’s next bill.'),
   sale_not_confirmed: t('The channel has not confirmed this amount of the sale. An operator must decide.'),
+  later_debit: t('Later refunds or disputes have taken it. It is paid with the sales of their dates.'),
   refund: t('The channel has made a refund. An operator must decide.'),
   chargeback: t('The channel has reported a chargeback. An operator must decide.') };
 

@@ -529,6 +529,8 @@ export default {
   'These are the largest amounts at that time. No more is withheld than was due.': '以上是当时最大的几笔金额。暂扣金额不超过应付金额。',
   'A payout has withheld more than it lists. That can include this order.': '有出款的暂扣金额多于其所列明细，可能包含此订单。',
   'A sale is paid only if the channel’s bill confirms it.': '收款须经渠道账单确认后才会出款。',
+  'Later refunds or disputes have taken it. It is paid with the sales of their dates.':
+    '已被之后的退款或争议占用，将随其所在日期的收款一并出款。',
   'What the money waits for': '等待原因',
   'Available for the next payout': '可用，下次出款',
   'Available, without a payday': '可用，出款日未定',
