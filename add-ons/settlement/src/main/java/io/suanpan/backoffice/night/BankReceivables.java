@@ -4,14 +4,16 @@ import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.settle.AccountLists;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.Balances;
-import io.suanpan.client.Reason;
 import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -19,9 +21,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
 
 /** Compares what the channels of one currency owe by the books with what their bills leave due. For one run. */
@@ -130,7 +130,7 @@ final class BankReceivables {
         }
         final long[] excess = {owes(account, closed) - recent(own, last)};
         for (final ChannelReconciliation each : own) {
-            each.itemsOf(closed, item -> excess[0] += item.owed());
+            excess[0] += uncorrected(each, closed).values().stream().mapToLong(Long::longValue).sum();
         }
         if (excess[0] > 0) {
             new AccountRows(books, bank.rules().mirror()).read(closed.plusDays(1), LocalDate.MAX, row -> {
@@ -169,23 +169,26 @@ final class BankReceivables {
     private LongSummaryStatistics losses(final ChannelReconciliation channel, final LocalDate date) throws IOException {
         final int carryDays = channel.channel().carryDays();
         final LocalDate later = date.plusDays(carryDays).isBefore(channel.next()) ? date.plusDays(carryDays) : channel.next().minusDays(1);
-        final LongSummaryStatistics losses = new LongSummaryStatistics();
-        final Map<UUID, Long> carried = new HashMap<>();
-        channel.itemsOf(date, item -> {
-            if (item.isOnlyOurs() && item.since().plusDays(carryDays).isAfter(date)) {
-                carried.put(id(item), Math.max(0, -item.owed()));
-            } else {
-                losses.accept(Math.max(0, -item.owed()));
-            }
-        });
-        channel.itemsOf(later, item -> {
-            if (carried.containsKey(id(item))) {
-                losses.accept(carried.remove(id(item)));
-            }
-        });
-        carried.keySet().stream().gather(Gatherers.windowFixed(Books.BATCH)).flatMap(ids -> books.records(ids).stream())
-            .filter(correction -> correction.result() == Reason.OK).forEach(correction -> losses.accept(carried.get(correction.id())));
-        return losses;
+        final Set<Id128> stillOpen = new HashSet<>();
+        channel.itemsOf(later, item -> stillOpen.add(item.id()));
+        final Map<OpenItem, Long> items = uncorrected(channel, date);
+        items.keySet().removeIf(item -> item.isOnlyOurs() && item.since().plusDays(carryDays).isAfter(date) && !stillOpen.contains(item.id()));
+        return items.values().stream().mapToLong(owed -> Math.max(0, -owed)).summaryStatistics();
+    }
+
+    /** Items at the end of a date, each with what the channel owes beyond the books and the corrections up to that date. None has 0. */
+    private Map<OpenItem, Long> uncorrected(final ChannelReconciliation channel, final LocalDate date) throws IOException {
+        final List<OpenItem> items = new ArrayList<>();
+        channel.itemsOf(date, items::add);
+        final Iterator<Corrections.History> histories = new Corrections(books, channel.channel())
+            .of(items.stream().map(item -> Corrections.uuid(item.id())).toList()).iterator();
+        final Map<OpenItem, Long> rests = new HashMap<>();
+        for (final OpenItem item : items) {
+            rests.put(item, item.owed() - histories.next().records().stream().filter(record -> !record.bookDate().isAfter(date))
+                .mapToLong(record -> Corrections.taken(record, channel.channel().account())).sum());
+        }
+        rests.values().removeIf(rest -> rest == 0);
+        return rests;
     }
 
     private Set<Long> receivables() throws IOException {
@@ -210,10 +213,6 @@ final class BankReceivables {
     private long owes(final long account, final LocalDate date) {
         final Balances closing = books.read(Balances.at(account, date));
         return closing == null ? 0 : closing.debitsPosted() - closing.creditsPosted();
-    }
-
-    private static UUID id(final OpenItem item) {
-        return new UUID(item.id().hi(), item.id().lo());
     }
 
     private static void add(final List<Item> items, final String text, final BigInteger undue) {

@@ -37,6 +37,7 @@ class WholeKeyTest {
         shop.account(SECOND);
         shop.merchants(FIRST + ",A,1,default,", SECOND + ",B,2,default,");
         shop.write("night.conf", "first-date = " + Shop.FIRST + '\n' + Shop.SETTLES + Shop.PROVES + "banks.156.transit-days = 4");
+        shop.terms("missing-bill = pay");
     }
 
     @AfterEach
@@ -86,7 +87,7 @@ class WholeKeyTest {
     void shouldGuessNoShopForARowWithoutOne() throws IOException {
         shop.write("map.conf", "columns { merchant-no = no, amount = amount, kind = kind }, unit = minor, refunds = negative\n"
             + "kinds { P = payment, C = chargeback }");
-        shop.plan("channels.pay { key = user_data_128, book { from = " + Shop.FIRST + ", disputes = true } }");
+        shop.plan("channels.pay.key = user_data_128");
         shop.send(OrderCommand.pay("1001", Shop.CHANNEL, FIRST, 900).scope("a"));
         shop.write("bill-" + Shop.day(0) + ".csv", "no,amount,kind\n1001,900,P\n");
         shop.cut();
@@ -111,8 +112,10 @@ class WholeKeyTest {
     }
 
     private void settle(final long second) throws IOException {
-        shop.move(Shop.BANK, FIRST, 900, 1);
-        shop.move(Shop.BANK, SECOND, second, 1);
+        shop.move(Shop.CHANNEL, FIRST, 900, 1);
+        shop.move(Shop.CHANNEL, SECOND, second, 1);
+        shop.move(Shop.BANK, Shop.CHANNEL, 900, 20);
+        shop.move(Shop.BANK, Shop.CHANNEL, second, 20);
         night("900", Long.toString(second));
     }
 
