@@ -95,6 +95,11 @@ public final class PostingRow {
         return (int) (words[KIND] >>> Integer.SIZE);
     }
 
+    /** Number of the command that has made it. */
+    public long sequence() {
+        return words[SEQUENCE];
+    }
+
     public long timestampNs() {
         return words[TIMESTAMP];
     }

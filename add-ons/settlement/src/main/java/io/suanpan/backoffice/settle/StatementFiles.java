@@ -3,6 +3,7 @@ package io.suanpan.backoffice.settle;
 import io.suanpan.backoffice.export.WholeFile;
 import io.suanpan.backoffice.settle.bank.Outbox;
 import io.suanpan.backoffice.settle.calculation.Line;
+import io.suanpan.backoffice.settle.confirm.MerchantRows;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
