@@ -17,6 +17,7 @@ import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.sbe.AccountResultDecoder;
 import io.suanpan.engine.sbe.MessageHeaderDecoder;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import io.suanpan.engine.wire.OrderFrames;
