@@ -10,7 +10,6 @@ import io.suanpan.node.cli.Verb;
 import io.suanpan.node.compose.ProgressReport;
 import java.io.IOException;
 import java.time.LocalDate;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,21 +18,12 @@ import picocli.CommandLine.Option;
 @Command(name = "night", sortOptions = false,
     description = "Performs the end-of-day run for all closed book dates: channel reconciliation, settlement and bank reconciliation.",
     footer = {"", "The run is idempotent. You can repeat it, or kill it at any moment: nothing is paid twice.",
-        "Exit codes: 0 done, 1 a failure, 2 wrong usage or bad input, 4 an operator must decide, 75 a channel's settlement report "
+        "Exit codes: 0 done, 1 a failure, 2 wrong usage or bad input, 4 an operator has a task, 75 a channel's settlement report "
             + "(bill) has not arrived.",
         "See docs/operate/end-of-day.md."})
 public final class NightVerb extends Verb {
     @Mixin
     private NightOptions night;
-
-    @Option(names = "--accept", paramLabel = "D",
-        description = "Accept the breaks and exceptions up to this book date, and settle. The breaks stay open.")
-    private String accept;
-
-    @Option(names = "--clear", paramLabel = "ID", arity = "1..*",
-        description = "Close these open breaks without a correction, and release the money that is withheld for them. See also "
-            + "suanpan breaks.")
-    private List<String> clear = List.of();
 
     @Mixin
     private OutputFormat.Choice output;
@@ -47,21 +37,20 @@ public final class NightVerb extends Verb {
             throw usage("--wait: must be at least 1, is " + night.seconds);
         }
         final LocalDate last = date("--book-date", bookDate);
-        final LocalDate accepted = date("--accept", accept);
         final NightPlan plan = NightPlan.read(night.planFile);
         final NodeNights nights = night.nights(err());
         final NightReport report;
         try (SuanpanClient client = night.connect(nights);
             TaskReports progress = new TaskReports(isInteractive());
             ProgressReport settling = ProgressReport.ofThings("settling", "merchants", isInteractive())) {
-            final NightRun run = new NightRun(client, nights::accounts, plan, nights.today(), progress, (done, all) -> {
+            final NightRun run = new NightRun(client, nights::accounts, nights::withUnconfirmed, plan, nights.today(), progress, (done, all) -> {
                 progress.end();
                 settling.onProgress(0, done, done, all);
-            }).clearing(clear).naming(night.ofNode());
+            }).naming(night.ofNode());
             if (last != null) {
                 run.until(last);
             }
-            report = (accepted == null ? run : run.accepting(accepted)).run();
+            report = run.run();
         }
         if (output.isJson()) {
             out().println(report.json());

@@ -3,6 +3,7 @@ package io.suanpan.backoffice.cli;
 import io.suanpan.backoffice.night.NightPlan;
 import io.suanpan.backoffice.night.NightReport;
 import io.suanpan.backoffice.settle.AccountLists;
+import io.suanpan.backoffice.settle.confirm.Confirmations;
 import io.suanpan.engine.acts.Night;
 import io.suanpan.engine.acts.NightNote;
 import io.suanpan.engine.acts.NightNote.State;
@@ -70,12 +71,20 @@ final class NodeNights {
 
     /** See {@link AccountLists}. */
     void accounts(final int ledger, final int code, final boolean onlyInDebit, final Consumer<long[]> ids) throws IOException {
-        final String first = "/v1/accounts?limit=" + ROWS + "&ledger=" + ledger + "&code=" + code + (onlyInDebit ? "&side=debit" : "");
+        list("&ledger=" + ledger + "&code=" + code + (onlyInDebit ? "&side=debit" : ""), ids);
+    }
+
+    Confirmations.Accounts withUnconfirmed(final int ledger) {
+        return ids -> list("&ledger=" + ledger + "&side=unconfirmed", ids);
+    }
+
+    private void list(final String filter, final Consumer<long[]> ids) throws IOException {
+        final String first = "/v1/accounts?limit=" + ROWS + filter;
         try {
             for (String path = first; path != null;) {
                 final HttpResponse<String> answer = client.get(node, path, deadline.get(), () -> node + " to list accounts");
                 if (answer.statusCode() != OK) {
-                    throw new IOException(node + " does not list the accounts of code " + code + ": " + answer.body());
+                    throw new IOException(node + " does not answer " + first + ": " + answer.body());
                 }
                 final NodeJson page = NodeJson.of(node, answer);
                 ids.accept(page.rows().stream().mapToLong(row -> Long.parseLong(row.get("id"))).toArray());

@@ -22,20 +22,15 @@ import java.util.function.LongFunction;
  *
  * @param from     first book date whose bill is booked
  * @param accounts account on the other side of the channel's, for each kind that is booked
- * @param disputes whether chargebacks and their reversals become disputes of their orders
  * @param kinds    transfer codes of chargebacks, fees and remittances, whoever books them
- * @param failures whether failed refunds are booked on their orders
- * @param refunds  whether the channel's own refunds and its failed sales are
- * @param captures whether the captures that only the channel has are
  */
-record BillRules(LocalDate from, Map<Kind, Long> accounts, boolean disputes, SortedMap<Integer, Kind> kinds, boolean failures,
-    boolean refunds, boolean captures) {
+record BillRules(LocalDate from, Map<Kind, Long> accounts, SortedMap<Integer, Kind> kinds) {
     /** {@code user_data_128} of these transfers. They belong to an earlier bill, so they are not compared. */
     static final UUID MARK = id("suanpan bill");
 
-    /** The settings that decide which rows match, in the words that the results of earlier releases have hashed. */
+    /** The settings that decide which rows match. */
     String essence() {
-        return "BillRules[from=" + from + ", accounts=" + accounts + ", disputes=" + disputes + ", kinds=" + kinds + ']';
+        return "BillRules[from=" + from + ", accounts=" + accounts  + ", kinds=" + kinds + ']';
     }
 
     Set<Kind> booked(final LocalDate date) {

@@ -8,9 +8,9 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Break that an operator can decide by its id: an open item, money that is still withheld for one, or a channel that no run reconciles.
+ * Break that an operator can decide by its id: an open item, money that is still withheld for one, or an exception.
  *
- * @param channel  name of the channel, or else its account
+ * @param channel  name of the channel
  * @param owed     amount by which the channel owes more than the books say, in minor units
  * @param dues     amounts that merchants give if it is charged to them; negative = they get money
  * @param withheld sum that is withheld for it
@@ -22,16 +22,14 @@ public record Break(UUID id, String channel, State state, LocalDate since, Strin
         /** The next bill can still end it. */
         CARRIED,
         DIFFERENCE,
-        /** Its correction is booked, but its merchants have not given or got the money. */
-        IN_SUSPENSE,
         /** An earlier run has withheld it, and this one has not compared its bill. */
         KEPT,
-        /** A channel's account has dates that no run reconciles. */
-        UNRECONCILED;
+        /** A bill can be wrong although its rows match. */
+        EXCEPTION;
 
         /** The name in files and JSON. */
         public String text() {
-            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+            return name().toLowerCase(Locale.ROOT);
         }
     }
 

@@ -2,25 +2,19 @@ package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.reconcile.OrderNumber;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
-import io.suanpan.backoffice.reconcile.WorkDirectory;
-import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.SettleException;
-import io.suanpan.backoffice.settle.stored.Withholding;
-import io.suanpan.client.Chain;
-import io.suanpan.client.Command;
-import io.suanpan.client.Outcome;
 import io.suanpan.client.SuanpanClient;
-import io.suanpan.client.Transfer;
 import io.suanpan.engine.command.Id128;
 import java.io.IOException;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
 
 /**
  * Lists the breaks of the end-of-day plan, and decides one by its id. A decision makes its bookings, all or none, under ids that follow
@@ -56,14 +50,12 @@ public final class Breaks {
 
     /** Lists the breaks of the bills that the end-of-day run has compared, oldest first. Changes nothing. */
     public List<Break> list() throws IOException {
-        try (WorkDirectory work = new WorkDirectory(null);
-            NightDirectory directory = NightDirectory.draft(plan, work.path(), today.minusDays(1))) {
+        try (NightDirectory directory = NightDirectory.forReading(plan)) {
             final NightReport report = new NightReport(plan.firstDate(), today);
-            final Channels channels = new Channels(books, plan, directory, report, settled());
-            channels.all.forEach(ChannelReconciliation::trust);
-            review(channels, report);
-            plan.plans().forEach(each -> channels.withholding(each, Withholding.current(books, new Runs(books, each.controlAccount()))));
-            return channels.breaks();
+            final Channels channels = new Channels(books, plan, directory, report);
+            channels.review(false);
+            requireReviewed(channels, report);
+            return channels.findings().stream().map(Finding::shown).toList();
         }
     }
 
@@ -74,130 +66,71 @@ public final class Breaks {
      * @throws SettleException   if the ledger declines a booking. Nothing is booked then
      */
     public String decide(final String id, final Choice choice) throws IOException {
-        final String wanted = id.strip().toLowerCase(Locale.ROOT);
-        try (NightDirectory directory = new NightDirectory(plan.directory())) {
-            final Channels channels = refresh(directory);
-            final Break found = channels.breaks().stream().filter(each -> each.id().toString().equals(wanted)).findAny().orElse(null);
-            if (found == null && directory.has(choice, wanted)) {
-                return "this was decided before; nothing is booked again";
+        final Id128 parsed = OrderNumber.ofText(id.strip().toLowerCase(Locale.ROOT));
+        final UUID wanted = parsed == null ? Finding.NO_POSTING : Corrections.uuid(parsed);
+        try (NightDirectory directory = NightDirectory.open(plan)) {
+            final NightReport report = new NightReport(plan.firstDate(), today);
+            final Channels channels = new Channels(books, plan, directory, report);
+            // A decision must rest on all bills that have come.
+            channels.reconcile(report.newest(), new DayPostings(plan.directory().resolve("postings"), progress), progress);
+            channels.review(true);
+            final String done = decide(channels, wanted, choice);
+            if (done == null) {
+                requireReviewed(channels, report);
+                throw new BadInputException("--decide: " + BadInputException.quote(id) + " is not the id of an open break. Nothing was "
+                    + "done; suanpan breaks lists the ids");
             }
-            if (found == null) {
-                throw new BadInputException(
-                    "--decide: " + BadInputException.quote(id) + " is not the id of an open break. Nothing was done; "
-                        + "suanpan breaks lists the ids");
+            channels.review(true);
+            channels.publish(_ -> true); // only the run knows whether a channel is overdue
+            channels.list();
+            return done;
+        }
+    }
+
+    /** Null = no break has had the id. */
+    private String decide(final Channels channels, final UUID id, final Choice choice) {
+        for (final ChannelReview review : channels.reviews) {
+            for (final Finding each : review.findings) {
+                if (each.shown().id().equals(id)) {
+                    return each.shown().text() + System.lineSeparator() + decide(review, each, choice);
+                }
             }
-            final String done = decide(channels, found, choice);
-            directory.decide(choice, Map.of(found.id(), found.owed()));
-            refresh(directory);
-            return found.text() + System.lineSeparator() + done;
         }
+        final boolean hasEnded = !id.equals(Finding.NO_POSTING) && (channels.reviews.stream().anyMatch(each -> each.judged.contains(id))
+            || Corrections.choice(books.record(id)) != null);
+        return hasEnded ? "this was decided or booked before; nothing is booked again" : null;
     }
 
-    /** A decision must rest on all bills that have come. */
-    private Channels refresh(final NightDirectory directory) throws IOException {
-        final NightReport report = new NightReport(plan.firstDate(), today);
-        final Channels channels = new Channels(books, plan, directory, report, settled());
-        channels.reconcile(report.newest(), new DayPostings(plan.directory().resolve("postings"), progress), progress);
-        review(channels, report);
-        for (final Plan each : plan.plans()) {
-            channels.inform(each);
-        }
-        channels.writeLists();
-        return channels;
-    }
-
-    private static void review(final Channels channels, final NightReport report) {
-        channels.review();
-        if (!channels.isChecked()) {
-            throw new SettleException("the breaks are not known: " + report.worst());
-        }
-    }
-
-    private LocalDate settled() {
-        return plan.plans().stream().map(each -> Channels.settled(books, each)).min(LocalDate::compareTo).orElse(today.minusDays(2));
-    }
-
-    private String decide(final Channels channels, final Break found, final Choice choice) throws IOException {
-        if (found.state() == Break.State.UNRECONCILED) {
-            require(choice == Choice.US, found, "a channel can only be decided --as us, which pays these dates by the books");
-            return "these dates are now paid by the books. What is withheld stays withheld";
+    private static String decide(final ChannelReview review, final Finding found, final Choice choice) {
+        final Break shown = found.shown();
+        if (shown.state() == Break.State.EXCEPTION) {
+            require(choice == Choice.US, shown, "an exception has no amount. Check it, and accept it with --as us");
+            review.decisions().note(Decisions.accepted(shown.id()));
+            return "it is accepted. The next run confirms its money";
         }
         if (choice == Choice.WAIT) {
-            return "it stays open, and does not stop settlement. What is withheld stays withheld";
+            review.decisions().note(Decisions.waiting(shown.id(), shown.owed()));
+            return "it stays open, and needs no operator. What is withheld stays withheld";
         }
-        final OpenBreaks review = channels.openBreaks.stream().filter(each -> each.channel().name().equals(found.channel())).findAny()
-            .orElse(null);
-        final Exposures.Exposure exposure = review == null ? null
-            : review.undecided().stream().filter(each -> each.item.id().equals(Id128.of(found.id()))).findAny().orElse(null);
-        require(exposure == null || !exposure.item.kind().isSummed(), found,
-            "book a day's fees or remittances with their own transfer code");
-        require(choice == Choice.US || exposure == null || exposure.corrections.records().stream().allMatch(review::isInSuspense), found,
-            "its correction is not on a suspense account of the channel, so a merchant may have been charged on another. Check that, and "
-                + "transfer what is missing yourself");
-        final Transfer stray = choice == Choice.MERCHANT && review != null && (exposure == null || !exposure.isUnexplained)
-            ? review.stray(found) : null;
-        if (stray != null) {
-            require(false, found, "transfer " + stray.id() + " between a merchant and the suspense account belongs to no break, so it may "
-                + "be meant for this one. Refund that transfer and decide again, or transfer the rest yourself");
-        }
-        if (choice == Choice.MERCHANT && exposure != null && exposure.rest == exposure.item.owed() && exposure.corrections.amount() == 0
-            && !exposure.isTouched
-            && review.book(exposure.item)) {
+        if (choice == Choice.MERCHANT && review.book(found.item())) {
             return "it is booked on its order";
         }
-        // After a lost directory, a correction ends its item at the pending row already.
-        final boolean canBook = review != null && review.channel().suspense() != 0
-            && (exposure == null || exposure.item.isCorrectable() || exposure.state == Break.State.IN_SUSPENSE);
-        if (choice == Choice.US && !canBook) {
-            return "nothing is withheld for it any more. Nothing is booked: " + obstacle(review, exposure);
+        if (choice == Choice.MERCHANT) {
+            require(found.rows() == null || !found.rows().isPending(), shown, "one side is still pending");
+            require(!shown.dues().isEmpty() || (shown.withheld() == 0 && !shown.id().equals(found.item())), shown,
+                "no merchant is known for it. Book its counterpart yourself, or put back its bill, or decide it --as us");
         }
-        require(canBook, found, canBook ? "" : obstacle(review, exposure));
-        require(choice == Choice.US || !(exposure == null ? found.dues().isEmpty() : exposure.merchants.isEmpty() && exposure.rest != 0),
-            found,
-            "no merchant is known for it. Book its counterpart yourself, or decide it --as us");
-        return book(review, found, exposure, choice == Choice.MERCHANT ? found.dues() : Map.of());
+        review.decisions().book(shown.id(), found.item(), shown.since(), choice, found.uncorrected(),
+            choice == Choice.MERCHANT ? shown.dues() : Map.of());
+        return "it is booked through suspense account " + review.reconciliation.channel().suspense()
+            + (choice == Choice.US && shown.withheld() > 0 ? ". The next run releases what was withheld" : "");
     }
 
-    private static String obstacle(final OpenBreaks review, final Exposures.Exposure exposure) {
-        if (review == null) {
-            return "its channel is not in this plan";
+    private static void requireReviewed(final Channels channels, final NightReport report) {
+        if (channels.reviews.size() < channels.all.size()) {
+            throw new SettleException("the breaks are not known: "
+                + Objects.requireNonNullElse(report.worst(), "the directory lacks results. Run suanpan night first"));
         }
-        return exposure != null && !exposure.item.isCorrectable() ? "one side is still pending"
-            : "the plan has no channels." + review.channel().name() + ".suspense";
-    }
-
-    /** Books the correction that an item lacks, and the transfers of its merchants. The exposure is null for a kept claim. */
-    private String book(final OpenBreaks review, final Break found, final Exposures.Exposure exposure, final Map<Long, Long> dues) {
-        final Channel channel = review.channel();
-        final Corrections.Booked corrections = review.reconciliation().corrections().booked(found.id());
-        // A kept gain whose item is a loss is a merchant's transfer that a bill has made needless.
-        final boolean hasEnded = found.owed() < 0 && found.withheld() == 0;
-        final long rest = exposure != null ? exposure.uncorrected : (hasEnded ? 0 : found.owed()) - corrections.amount();
-        // A kept claim without an amount does not tell what its corrections lack.
-        final boolean isKnown = exposure != null || found.owed() != 0;
-        final List<Command> commands = new ArrayList<>();
-        if (rest != 0 && isKnown) {
-            final Command correction = Command.transfer().id(Corrections.uuid(corrections.next()))
-                .debitAccountId(rest > 0 ? channel.account() : channel.suspense())
-                .creditAccountId(rest > 0 ? channel.suspense() : channel.account()).amount(Math.abs(rest)).ledger(channel.money().ledger())
-                .code(channel.correctionCode()).userData128(Corrections.uuid(exposure == null ? Id128.ZERO : exposure.item.key()));
-            commands.add(corrections.next().equals(Id128.of(found.id())) ? SuspenseTransfers.mark(channel, found, correction) : correction);
-        }
-        dues.forEach((account, due) -> {
-            // A kept claim does not know whether a killed decision has made its transfer.
-            final long made = exposure == null ? SuspenseTransfers.taken(SuspenseTransfers.decided(books, found.id(), account), account)
-                : 0;
-            require(made == 0 || made == due, found, "it was decided before. Let the end-of-day run compare its bills again");
-            if (made == 0) {
-                commands.add(due < 0 ? commands.size() : 0, SuspenseTransfers.transfer(books, channel, found, account, due));
-            }
-        });
-        final Outcome outcome = commands.isEmpty() ? null : books.send(Chain.of(commands));
-        if (outcome != null && outcome.status() != Outcome.Status.SUCCEEDED) {
-            throw new SettleException("the ledger has declined the bookings as " + outcome.text() + ". Nothing is booked, and what is "
-                + "withheld stays withheld. If the merchant has too little money, decide again when it has enough");
-        }
-        return "transfers booked: " + commands.size() + ", through suspense account " + channel.suspense();
     }
 
     private static void require(final boolean condition, final Break found, final String fix) {

@@ -12,8 +12,6 @@ import io.suanpan.client.Reason;
 import io.suanpan.client.Rule;
 import io.suanpan.client.Transfer;
 import io.suanpan.text.JsonBytes;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
@@ -28,7 +26,6 @@ final class ChannelPayments {
     private final Books books;
     private final Channel channel;
     private final BillOrders orders;
-    private final SuspenseTransfers suspenseTransfers;
     private final NightReport report;
     private int tasks;
 
@@ -36,7 +33,6 @@ final class ChannelPayments {
         this.books = books;
         this.channel = reconciliation.channel();
         this.orders = reconciliation.orders().withUnpaid();
-        this.suspenseTransfers = new SuspenseTransfers(books, reconciliation);
         this.report = report;
     }
 
@@ -54,8 +50,7 @@ final class ChannelPayments {
     /** Call that books the row of a {@link #declined} order; null = an operator must decide. */
     OrderCommand call(final OpenItem item, final BillOrders.Found found) {
         final OrderRecord order = found.order();
-        if (!hasTerms(order) || order.nextAttempt() == 0 || item.ourAmount() != 0 || item.owed() != order.amount() || !hasSameFees(order)
-            || mayBePaidByHand(item, order)) {
+        if (!hasTerms(order) || order.nextAttempt() == 0 || item.ourAmount() != 0 || item.owed() != order.amount() || !hasSameFees(order)) {
             return null;
         }
         return OrderCommand.pay(found.number(), order.payer(), order.payee(), order.amount()).attempt(order.nextAttempt())
@@ -76,18 +71,6 @@ final class ChannelPayments {
                 task(item, "has an authorization that a later attempt has replaced. It can be a second sale",
                     command(null, scope, 1, item.owed(), null));
             }
-        }
-    }
-
-    /**
-     * Returns true if an operator may have given a payee the row's money. An unpaid order has no known sale, so no other check sees that.
-     */
-    boolean mayBePaidByHand(final OpenItem item, final OrderRecord order) {
-        try {
-            return order.captured() == 0 && suspenseTransfers.unused(item.since().minusDays(Corrections.WATCHED_DAYS)).stream()
-                .anyMatch(transfer -> order.payees().containsKey(transfer.creditAccountId()));
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

@@ -27,7 +27,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /** Movements of a channel's account on one book date, each with its order number. For one use. */
@@ -43,16 +45,18 @@ final class ChannelRows implements Movement.Source {
     private final ReconcileProgress progress;
     private final ChannelTotal total;
     private final Predicate<Movement> isCompared;
+    /** The same for all channels with the account. */
+    private final List<Predicate<Movement>> isComparedBy;
+    private final Map<Integer, Map<Long, Long>> unbilled = new ConcurrentHashMap<>();
     /** References of the newest holds. */
     private final Map<UUID, String> holds = new HashMap<>();
     private Movement.Listener listener;
 
     /** Without {@code days}, it reads the account's statement. */
-    ChannelRows(final Books books, final Channel channel, final LocalDate date, final DayPostings days, final DuplicatePayments repeats,
+    ChannelRows(final Books books, final Channel channel, final List<Channel> siblings, final LocalDate date, final DayPostings days, final DuplicatePayments repeats,
         final ChannelTotal total, final ReconcileProgress progress) {
-        final ReconcileSettings settings = channel.settings(date, null);
-        final Bill bill = channel.format().bill(channel.money().currency(), null);
-        this.isCompared = movement -> movement.isComparedMoney(settings, bill);
+        this.isCompared = comparedBy(channel, date);
+        this.isComparedBy = siblings.stream().map(each -> comparedBy(each, date)).toList();
         this.total = total;
         this.books = books;
         this.channel = channel;
@@ -89,14 +93,25 @@ final class ChannelRows implements Movement.Source {
         return failed;
     }
 
+    /** Amounts that the channel's account has paid to accounts, and that no row can confirm, by their transfer codes. */
+    Map<Integer, Map<Long, Long>> unbilled() {
+        return new TreeMap<>(unbilled);
+    }
+
     /** The end-of-day run's own transfers belong to earlier bills. */
     static boolean isOfNight(final Transfer row) {
         return row.userData128().equals(BillRules.MARK) || row.userData128().equals(BankRules.MARK);
     }
 
+    private static Predicate<Movement> comparedBy(final Channel channel, final LocalDate date) {
+        final ReconcileSettings settings = channel.settings(date, null);
+        final Bill bill = channel.format().bill(channel.money().currency(), null);
+        return movement -> movement.isComparedMoney(settings, bill);
+    }
+
     private void pass(final StatementRow row, final String reference, final OrderName order, final boolean mayBeByChannel)
         throws IOException {
-        if (isOfNight(row) || row.isPartialRelease()) { // such a hold is still pending
+        if (isOfNight(row) || row.isConfirmation() || row.isPartialRelease()) { // such a hold is still pending
             total.onBeside(row);
             return;
         }
@@ -106,6 +121,10 @@ final class ChannelRows implements Movement.Source {
             Id128.of(row.userData128()), row.userData64(), reference, step, row.timestampNs(), row.sequence(), order);
         if (!isCompared.test(movement)) {
             total.onBeside(row);
+            if (movement.isDebit() && PastBalances.isPosting(row) && row.amount() > 0
+                && isComparedBy.stream().noneMatch(each -> each.test(movement))) {
+                unbilled.computeIfAbsent(row.code(), _ -> new ConcurrentHashMap<>()).merge(row.creditAccountId(), row.amount(), Long::sum);
+            }
         } else if (!PastBalances.isPosting(row)) {
             return; // the reversal of a hold in the channel's favour is no refund
         }
@@ -149,7 +168,7 @@ final class ChannelRows implements Movement.Source {
 
         @Override
         public void onRow(final PostingRow posting) {
-            if (posting.debitAccountId() != account && posting.creditAccountId() != account) {
+            if ((posting.debitAccountId() != account && posting.creditAccountId() != account) || posting.isConfirmation()) {
                 return;
             }
             final StatementRow row = DayPostings.statementRow(posting, account);

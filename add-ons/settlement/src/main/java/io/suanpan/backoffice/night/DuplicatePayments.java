@@ -10,11 +10,13 @@ import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.ledger.books.PostingRole;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -58,7 +60,7 @@ final class DuplicatePayments {
         }
         hasGivenUp = searched.size() > MOST_SEARCHES || found.size() == MOST_FOUND;
         try {
-            if (!hasGivenUp && isRepeated(reference)) {
+            if (!hasGivenUp && !surplus(reference).isEmpty()) {
                 found.add(reference);
             }
         } catch (final SettleException e) {
@@ -75,20 +77,24 @@ final class DuplicatePayments {
         return hasGivenUp;
     }
 
-    boolean isRepeated(final String reference) {
+    /** Amounts that accounts have got of a reference beyond their largest payment; empty = it was paid once. */
+    Map<Long, Long> surplus(final String reference) {
         final Map<UUID, Transfer> records = new HashMap<>();
         final List<Transfer> all = books.search(reference);
         all.stream().filter(record -> record.result() == Reason.OK).forEach(record -> records.put(record.id(), record));
         all.forEach(record -> record.legs().stream().skip(1).forEach(leg -> records.remove(leg.id())));
-        final Map<Receiver, Set<UUID>> payments = new HashMap<>();
+        final Map<Receiver, Map<UUID, Long>> payments = new HashMap<>();
         for (final Transfer record : records.values()) {
             if (isPayment(record) && (record.bookDate() == null || !record.bookDate().isAfter(date)) && isPaid(record, all)) {
                 payments.computeIfAbsent(new Receiver(record.creditAccountId(), record.code(),
-                    records.getOrDefault(origin(record), record).scope()), key -> new HashSet<>())
-                    .add(record.step() == null ? origin(record) : ORDER);
+                    records.getOrDefault(origin(record), record).scope()), _ -> new HashMap<>())
+.merge(record.step() == null ? origin(record) : ORDER, record.amount() - record.refunded(), Long::sum);
             }
         }
-        return payments.values().stream().anyMatch(ids -> ids.size() > 1);
+        final Map<Long, Long> surplus = new TreeMap<>();
+        payments.forEach((receiver, amounts) -> amounts.values().stream().sorted(Comparator.reverseOrder()).skip(1)
+            .forEach(amount -> surplus.merge(receiver.account(), amount, Long::sum)));
+        return surplus;
     }
 
     private boolean isPayment(final Transfer record) {

@@ -30,6 +30,8 @@ final class ItemFile implements Closeable {
     private final Path file;
     private final InputStream in;
     private BufferedReader lines;
+    /** Null = not read yet. */
+    private Origin origin;
 
     /**
      * Inputs from which the items were made.
@@ -40,22 +42,26 @@ final class ItemFile implements Closeable {
      */
     record Origin(String stamp, String bill, String settings) {}
 
-    /** Opens a file for reading. Call {@link #origin} first. */
+    /** Opens a file for reading.  */
     ItemFile(final Path file) throws IOException {
         this.file = file;
         in = Files.newInputStream(file);
     }
 
     Origin origin() throws IOException {
-        final String[] fields = String.valueOf(line()).split(" ", -1);
-        if (fields.length != 4 || !fields[0].equals(FORMAT)) {
-            throw damaged();
+        if (origin == null) {
+            final String[] fields = String.valueOf(line()).split(" ", -1);
+            if (fields.length != 4 || !fields[0].equals(FORMAT)) {
+                throw damaged();
+            }
+            origin = new Origin(fields[1], fields[2], fields[3]);
         }
-        return new Origin(fields[1], fields[2], fields[3]);
+        return origin;
     }
 
     /** Null = there are no more. */
     OpenItem next() throws IOException {
+        origin();
         final String line = line();
         try {
             return line == null ? null : OpenItem.ofLine(line);

@@ -5,14 +5,20 @@ import io.suanpan.backoffice.settle.plan.MerchantList;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.Account;
+import io.suanpan.client.Flag;
 import io.suanpan.client.Statement;
 import io.suanpan.client.Transfer;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import org.agrona.collections.LongHashSet;
 
@@ -25,7 +31,7 @@ final class Merchants {
     private final Books books;
     private final List<Plan> plans;
     private final Map<Long, Set<String>> scopes = new HashMap<>();
-    private final Map<Long, Boolean> unlisted = new HashMap<>();
+    private final Map<Long, Boolean> payees = new HashMap<>();
     private LongHashSet accounts;
     private boolean isWhole = true;
 
@@ -39,17 +45,29 @@ final class Merchants {
         return accounts().contains(account) || !isWhole;
     }
 
-    /** Returns true if no list has an account, but a settlement would pay it once one has. */
-    boolean mayJoin(final long account) {
-        return !has(account) && unlisted.computeIfAbsent(account, id -> plans.stream().anyMatch(plan -> {
-            final List<Account> found = books.accounts(id, plan.bankAccount(), plan.controlAccount());
-            return !found.contains(null) && plan.kinds().inBooks(found.get(1).code(), found.get(2).code()).isMerchant(found.get(0).code());
-        }));
+    /** Returns true if an account's money waits for confirmations, or would once a list has it. */
+    boolean isPayee(final long account) {
+        return payees.computeIfAbsent(account, _ -> !payees(Set.of(account)).isEmpty());
     }
 
-    /** Plan that signs the notes of this currency; null = it has no plan. */
-    Plan firstPlan() {
-        return plans.isEmpty() ? null : plans.get(0);
+    /** Those of some accounts that are {@linkplain #isPayee payees}. */
+    SortedSet<Long> payees(final Set<Long> some) {
+        final SortedSet<Long> found = new TreeSet<>();
+        final List<IntPredicate> codes = new ArrayList<>();
+        for (final Plan plan : plans) {
+            final List<Account> own = books.accounts(plan.bankAccount(), plan.controlAccount());
+            if (own.stream().allMatch(Objects::nonNull)) {
+                codes.add(plan.kinds().inBooks(own.getFirst().code(), own.getLast().code())::isMerchant);
+            }
+        }
+        final long[] ids = some.stream().mapToLong(Long::longValue).toArray();
+        for (int first = 0; first < ids.length; first += Books.BATCH) {
+            books.accounts(Arrays.copyOfRange(ids, first, Math.min(ids.length, first + Books.BATCH))).stream().filter(Objects::nonNull)
+                .filter(account -> account.has(Flag.NEEDS_CONFIRMATION) || accounts().contains(account.id())
+                    || codes.stream().anyMatch(code -> code.test(account.code())))
+                .forEach(account -> found.add(account.id()));
+        }
+        return found;
     }
 
     /** Returns true if no other shop can have an order with the same number: each merchant is its payee, or sells in its scope. */

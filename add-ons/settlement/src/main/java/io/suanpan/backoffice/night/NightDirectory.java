@@ -1,9 +1,6 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.input.BadInputException;
-import io.suanpan.backoffice.input.InputFile;
-import io.suanpan.backoffice.reconcile.OpenItem;
-import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.FileTree;
@@ -15,78 +12,50 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.LocalDate;
-import java.util.LinkedHashSet;
-import java.util.Map;
-import java.util.Set;
-import java.util.UUID;
-import java.util.stream.Stream;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * Directory with the results of the end-of-day run, and the decisions of operators. It is locked for one process. Each file is replaced
- * atomically.
+ * Directory with the results of one end-of-day plan. It is only a cache, and is locked for one process. Each file is replaced atomically.
  */
 final class NightDirectory implements Closeable {
-    private static final String DECISIONS = "decisions.txt";
-    private static final String ACCEPTED = "accepted ";
-    private static final String CLEARED = "cleared ";
-    private static final String WAITING = "waiting ";
-    private static final String CHARGED = "charged ";
+    /** File that ties it to its plan: the plan's path, and then a line for each channel that it has had. */
+    private static final String OWNER = "plan.txt";
 
     private final Path path;
+    /** Null = it is only read. */
     private final FileChannel lock;
-    private final boolean isDraft;
-    private final Set<String> decisions = new LinkedHashSet<>();
 
-    NightDirectory(final Path path) throws IOException {
-        this(path, false);
+    private NightDirectory(final Path path, final FileChannel lock) {
+        this.path = path;
+        this.lock = lock;
     }
 
-    private NightDirectory(final Path path, final boolean isDraft) throws IOException {
-        this.isDraft = isDraft;
-        this.path = DurableFiles.createDirectories(path);
-        lock = FileChannel.open(path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    /** Locks the directory of a plan. */
+    static NightDirectory open(final NightPlan plan) throws IOException {
+        final Path path = DurableFiles.createDirectories(plan.directory());
+        final NightDirectory directory = new NightDirectory(path,
+            FileChannel.open(path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE));
         try {
-            if (!takeLock()) {
+            if (!directory.takeLock()) {
                 throw new IOException(path + ": another end-of-day run is using this directory. Wait until it ends");
             }
-            readDecisions();
-            FileTree.delete(work()); // a killed run has left its files
+            directory.tie(plan);
+            FileTree.delete(directory.work()); // a killed run has left its files
+            return directory;
         } catch (final IOException | RuntimeException e) {
-            lock.close();
+            directory.close();
             throw e;
         }
     }
 
-    /** Fills an empty directory with what a plan's own knows up to a date. A run on it changes nothing in that one, and books nothing. */
-    static NightDirectory draft(final NightPlan plan, final Path empty, final LocalDate last) throws IOException {
-        final Path original = plan.directory().toAbsolutePath();
-        for (final String name : Stream.concat(Stream.of(DECISIONS), plan.channels().stream().map(Corrections::name)).toList()) {
-            if (FileLookup.exists(original.resolve(name))) {
-                Files.copy(original.resolve(name), empty.resolve(name));
-            }
+    /** Opens it for a reader that changes nothing. */
+    static NightDirectory forReading(final NightPlan plan) throws IOException {
+        final NightDirectory directory = new NightDirectory(plan.directory(), null);
+        if (FileLookup.exists(directory.file(OWNER))) {
+            directory.tie(plan);
         }
-        for (LocalDate date = plan.firstDate(); !date.isAfter(last); date = date.plusDays(1)) {
-            for (final Channel channel : plan.channels()) {
-                final Path items = Path.of(date.toString(), ChannelReconciliation.name(channel));
-                if (FileLookup.exists(original.resolve(items))) {
-                    Files.createDirectories(empty.resolve(date.toString()));
-                    Files.createSymbolicLink(empty.resolve(items), original.resolve(items));
-                    final Path exceptions = items.resolveSibling(ChannelExceptions.name(channel));
-                    if (FileLookup.exists(original.resolve(exceptions))) {
-                        Files.copy(original.resolve(exceptions), empty.resolve(exceptions));
-                    }
-                    final Path rows = items.resolveSibling(RowFingerprints.name(channel));
-                    if (FileLookup.exists(original.resolve(rows))) {
-                        Files.createSymbolicLink(empty.resolve(rows), original.resolve(rows));
-                    }
-                }
-            }
-        }
-        return new NightDirectory(empty, true);
-    }
-
-    boolean isDraft() {
-        return isDraft;
+        return directory;
     }
 
     Path file(final String name) {
@@ -120,56 +89,11 @@ final class NightDirectory implements Closeable {
         DurableFiles.write(file, text);
     }
 
-    /** Newest book date whose open items an operator has accepted. */
-    LocalDate accepted() {
-        return decisions.stream().filter(line -> line.startsWith(ACCEPTED)).map(line -> NightPlan.date(line.substring(ACCEPTED.length())))
-            .max(LocalDate::compareTo).orElse(LocalDate.EPOCH);
-    }
-
-    void accept(final LocalDate date) throws IOException {
-        decisions.add(ACCEPTED + date);
-        writeDecisions();
-    }
-
-    /** The decision has the amount, so that it does not hide what another bill makes of the item. */
-    boolean isCleared(final OpenItem item) {
-        return has(Breaks.Choice.US, item.id(), item.owed());
-    }
-
-    boolean isWaiting(final OpenItem item) {
-        return has(Breaks.Choice.WAIT, item.id(), item.owed());
-    }
-
-    boolean has(final Breaks.Choice choice, final UUID id, final long owed) {
-        return has(choice, Id128.of(id), owed);
-    }
-
-    /** Returns true if an operator has made a choice for an id, with any amount. */
-    boolean has(final Breaks.Choice choice, final String id) {
-        return decisions.stream().anyMatch(line -> line.startsWith(word(choice) + id + ' '));
-    }
-
-    /** Records a choice for some ids, each with its amount. */
-    void decide(final Breaks.Choice choice, final Map<UUID, Long> amounts) throws IOException {
-        amounts.forEach((id, owed) -> decisions.add(word(choice) + Id128.of(id) + ' ' + owed));
-        writeDecisions();
-    }
-
     @Override
     public void close() throws IOException {
-        lock.close();
-    }
-
-    private boolean has(final Breaks.Choice choice, final Id128 id, final long owed) {
-        return !decisions.isEmpty() && decisions.contains(word(choice) + id + ' ' + owed);
-    }
-
-    private static String word(final Breaks.Choice choice) {
-        return switch (choice) {
-            case MERCHANT -> CHARGED;
-            case US -> CLEARED;
-            case WAIT -> WAITING;
-        };
+        if (lock != null) {
+            lock.close();
+        }
     }
 
     private boolean takeLock() throws IOException {
@@ -180,27 +104,33 @@ final class NightDirectory implements Closeable {
         }
     }
 
-    private void readDecisions() throws IOException {
-        final Path file = file(DECISIONS);
-        if (!FileLookup.exists(file)) {
-            return;
+    /** The results of another plan, account or currency would hide this one's breaks. A channel without results can still change. */
+    private void tie(final NightPlan plan) throws IOException {
+        final Path owner = file(OWNER);
+        final List<String> known = FileLookup.exists(owner) ? Files.readAllLines(owner) : List.of();
+        final List<String> lines = new ArrayList<>(known);
+        final String own = path.toRealPath().relativize(plan.file().toAbsolutePath().getParent().toRealPath())
+            .resolve(plan.file().getFileName()).toString();
+        if (lines.isEmpty()) {
+            lines.add(own);
         }
-        try (InputFile text = InputFile.open(file)) {
-            long number = 1;
-            for (String line = text.reader().readLine(); line != null; line = text.reader().readLine(), number++) {
-                final String decision = line.strip();
-                if (decision.matches("(" + CLEARED + "|" + WAITING + "|" + CHARGED + ")[0-9a-f-]+ -?[0-9]+")
-                    || (decision.startsWith(ACCEPTED) && NightPlan.date(decision.substring(ACCEPTED.length())) != null)) {
-                    decisions.add(decision);
-                } else if (!decision.isEmpty()) {
-                    throw new BadInputException(file.toString(), number,
-                        "must be 'accepted DATE' or 'cleared ID AMOUNT', or the same with 'waiting' or 'charged'; fix or delete the line");
-                }
+        if (!lines.getFirst().equals(own)) {
+            throw new BadInputException(path + ": belongs to the plan " + lines.getFirst() + ". Give each plan its own directory. If you "
+                + "have only moved or renamed the plan, delete " + owner);
+        }
+        for (final Channel channel : plan.channels()) {
+            final String line = channel.name() + " has account " + channel.account() + " in ledger " + channel.money().ledger();
+            final String other = lines.stream().skip(1).filter(each -> each.startsWith(channel.name() + ' ')).findAny().orElse(line);
+            if (!other.equals(line) && new ChannelResults(channel, this).next().isAfter(channel.firstDate())) {
+                throw new BadInputException(path + ": has results in which " + other + ". Give a channel with another account a new name");
+            }
+            if (!lines.contains(line)) {
+                lines.remove(other);
+                lines.add(line);
             }
         }
-    }
-
-    private void writeDecisions() throws IOException {
-        write(file(DECISIONS), String.join("\n", decisions) + '\n');
+        if (lock != null && !lines.equals(known)) {
+            write(owner, String.join("\n", lines) + '\n');
+        }
     }
 }

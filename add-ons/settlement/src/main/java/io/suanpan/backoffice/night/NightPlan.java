@@ -57,21 +57,15 @@ public final class NightPlan {
         settlement.require(plans.stream().map(Plan::controlAccount).distinct().count() == plans.size(), "plans",
             "has two plans with the same control-account");
         answers = settlement.has("answers") ? settlement.value("answers", null, this::path, PATH) : null;
+        for (final Plan each : plans) {
+            settlement.require(!each.paysWithoutBills() || channels.stream().noneMatch(channel -> channel.money().ledger() == each.ledger()),
+                "plans", each.file() + " has missing-bill = pay, but a channel has bills of its currency. Remove that setting");
+        }
         searchesUnlisted = settlement.value("unlisted", "report", Map.of("report", true, "ignore", false)::get, "must be report or ignore");
         final Section allBanks = plan.section("banks");
         allBanks.names().forEach(ledger -> banks.add(bank(allBanks, ledger)));
         plan.require(!channels.isEmpty() || !plans.isEmpty() || !banks.isEmpty(), "channels",
             "is missing, and so are settlement and banks");
-    }
-
-    private NightPlan(final NightPlan whole, final List<Channel> some) {
-        file = whole.file;
-        firstDate = whole.firstDate;
-        directory = whole.directory;
-        channels.addAll(some);
-        plans = whole.plans;
-        answers = null;
-        searchesUnlisted = false;
     }
 
     /**
@@ -94,11 +88,6 @@ public final class NightPlan {
         }
     }
 
-    /** The plan with only some of its channels, and without banks. */
-    NightPlan only(final List<Channel> some) {
-        return new NightPlan(this, some);
-    }
-
     Path file() {
         return file;
     }
@@ -108,9 +97,9 @@ public final class NightPlan {
         return plans.stream().filter(each -> each.ledger() == ledger).toList();
     }
 
-    /** Returns true if a channel holds back a plan. One in another currency that has plans of its own holds back only those. */
-    boolean counts(final Plan of, final Channel channel) {
-        return channel.money().ledger() == of.ledger() || plans(channel.money().ledger()).isEmpty();
+    /** Currencies of the channels and the settlement plans. */
+    List<Integer> ledgers() {
+        return Stream.concat(channels.stream().map(each -> each.money().ledger()), plans.stream().map(Plan::ledger)).distinct().toList();
     }
 
     LocalDate firstDate() {
@@ -147,6 +136,7 @@ public final class NightPlan {
             "carry-up-to",
             "carry-days", "suspense", "first-date", "codes", "correction-code", "key", "number", "by", "add-legs", "book",
             "chargeback-codes", "fee-codes", "remittance-codes", "ignore", "clusters");
+        given.require(!given.has("carry-up-to"), "carry-up-to", "is gone: a carried row delays only its own money. Remove the setting");
         final Section clusters = given.section("clusters", "shops", "own");
         final long account = given.number("account", null, 1, Long.MAX_VALUE);
         final Money money = given.value("ledger", null, Money::parse, Money.RULE);
@@ -165,12 +155,12 @@ public final class NightPlan {
         given.require(suspense != account, "suspense", "must differ from the channel's account");
         final LocalDate first = given.value("first-date", firstDate.toString(), NightPlan::date, DATE);
         given.require(!first.isBefore(firstDate), "first-date", "must not be before the first-date of the plan");
-        final long stopAbove = given.number("stop-above", null, 0, Long.MAX_VALUE);
+        final long stopAbove = given.number("stop-above", "0", 0, Long.MAX_VALUE);
         return new Channel(name, first, account, money, given.oneOrMore("bill", text -> DatedPath.parse(file, text), DatedPath.RULE),
             format,
             given.value("bill-date", "same", Map.of("same", true, "any", false)::get, "must be same or any"),
             codes, correctionCode, keys(given), suspense, (int) given.number("carry-days", "1", 0, MOST_DAYS), stopAbove,
-            given.number("carry-up-to", Long.toString(stopAbove), 0, Long.MAX_VALUE), rules(given, account),
+             rules(given, account),
             given.list("ignore", List.of(), word -> ChannelExceptions.KINDS.contains(word) ? word : null,
                 "must be some of " + ChannelExceptions.KINDS),
             given.has("clusters") ? clusters.value("shops", null, this::path, PATH) : null,
@@ -179,6 +169,8 @@ public final class NightPlan {
 
     private static BillRules rules(final Section given, final long account) {
         final Section book = given.section("book", "from", "fees", "remittances", "disputes", "failed-refunds", "refunds", "captures");
+        Stream.of("disputes", "failed-refunds", "refunds", "captures").forEach(name -> book.require(!book.has(name), name,
+            "is gone: the run always books the channel's facts on their orders. Remove the setting"));
         final Map<Kind, Long> accounts = new EnumMap<>(Kind.class);
         final SortedMap<Integer, Kind> kinds = new TreeMap<>();
         for (final Kind kind : List.of(Kind.CHARGEBACK, Kind.FEE, Kind.REMITTANCE)) {
@@ -193,11 +185,8 @@ public final class NightPlan {
                 given.require(kinds.containsValue(kind), name, "needs the code that is booked");
             }
         }
-        return new BillRules(given.has("book") ? book.value("from", null, NightPlan::date, DATE) : LocalDate.MAX, accounts,
-            book.value("disputes", "false", Map.of("true", true, "false", false)::get, "must be true or false"), kinds,
-            book.value("failed-refunds", "false", Map.of("true", true, "false", false)::get, "must be true or false"),
-            book.value("refunds", "false", Map.of("true", true, "false", false)::get, "must be true or false"),
-            book.value("captures", "false", Map.of("true", true, "false", false)::get, "must be true or false"));
+        return new BillRules(book.has("from") || !accounts.isEmpty() ? book.value("from", null, NightPlan::date, DATE) : LocalDate.MAX,
+            accounts, kinds);
     }
 
     private static ReconcileSettings.Keys keys(final Section given) {

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Result of an end-of-day run: what it did and found, and the state of each closed book date. */
 public final class NightReport {
@@ -32,7 +33,6 @@ public final class NightReport {
     private static final int RECENT_DAYS = 7;
     /** Of several channels, plans or banks, the first of these states counts. */
     private static final List<State> PRECEDENCE = List.of(State.STOPPED, State.WAITING, State.DONE, State.COVERED, State.OFF);
-    private static final String FOR_A_PERSON = "NEEDS A PERSON";
     private static final String COLUMNS = "%-10s  %-10s  %-8s  %8s  %-8s  %-8s  %11s  %8s%n";
 
     private final LocalDate today;
@@ -40,7 +40,6 @@ public final class NightReport {
     private final NavigableMap<LocalDate, Map<Step, NightNote>> notes = new TreeMap<>();
     private final Set<Step> unknown = EnumSet.noneOf(Step.class);
     private final List<Message> messages = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
     private final List<Task> tasks = new ArrayList<>();
     /** Plan and options by which the commands of the tasks reach the node. */
     private Path plan;
@@ -52,7 +51,7 @@ public final class NightReport {
         DONE,
         /** A bill has not come. */
         WAITING,
-        /** An operator must decide. */
+        /** An operator has a task. */
         STOPPED,
         /** A file is not valid. */
         BAD_INPUT,
@@ -86,7 +85,8 @@ public final class NightReport {
 
     /** The worst that has happened. */
     public Outcome outcome() {
-        return messages.stream().map(Message::outcome).max(Outcome::compareTo).orElse(Outcome.DONE);
+        return Stream.concat(messages.stream().map(Message::outcome), Stream.of(tasks.isEmpty() ? Outcome.DONE : Outcome.STOPPED))
+            .max(Outcome::compareTo).orElseThrow();
     }
 
     /** State of a step; {@code NONE} = this run could not find out. Dates outside the plan are {@code OFF}. */
@@ -105,7 +105,7 @@ public final class NightReport {
 
     /** Prints the report for people. What needs attention comes last. */
     public void print(final PrintWriter out) {
-        messages.stream().filter(message -> message.outcome() == Outcome.DONE && !message.text().contains(FOR_A_PERSON))
+        messages.stream().filter(message -> message.outcome() == Outcome.DONE )
             .forEach(message -> out.println(message.text()));
         out.printf(Locale.ROOT, "%n" + COLUMNS, "book date", "reconciled", "settled", "payouts", "paid out", "bank", "breaks",
             "carried");
@@ -115,13 +115,11 @@ public final class NightReport {
                 state(date, Step.PAID_OUT), state(date, Step.PROVED), note(date, Step.DIFFERENCES).count(),
                 note(date, Step.CARRIED).count());
         }
-        warnings.forEach(warning -> out.printf(Locale.ROOT, "%nWARNING: %s%n", warning));
-        messages.stream().filter(message -> message.outcome() == Outcome.DONE && message.text().contains(FOR_A_PERSON))
-            .forEach(message -> out.printf(Locale.ROOT, "%n%s%n", message.text()));
         messages.stream().filter(message -> message.outcome() != Outcome.DONE)
             .forEach(message -> out.printf(Locale.ROOT, "%n%s: %s%n", message.outcome().name().replace('_', ' '), message.text()));
         if (!tasks.isEmpty()) {
-            out.printf(Locale.ROOT, "%nTo do. For a break, CHOICE is merchant, us or wait:%n");
+            out.printf(Locale.ROOT, "%nTo do%s:%n",
+                tasks.stream().anyMatch(task -> task.command().endsWith("CHOICE")) ? ". For a break, CHOICE is merchant, us or wait" : "");
         }
         tasks.forEach(task -> out.printf(Locale.ROOT, "  %s%n    %s%n", task.text(), task.command()));
         out.flush();
@@ -132,8 +130,6 @@ public final class NightReport {
         final JsonBytes json = new JsonBytes(1_024).startObject().name("outcome").text(outcome().text()).name("messages").startArray();
         messages.forEach(
             message -> json.startObject().name("outcome").text(message.outcome().text()).name("text").escaped(message.text()).endObject());
-        json.endArray().name("warnings").startArray();
-        warnings.forEach(json::escaped);
         json.endArray().name("tasks").startArray();
         tasks.forEach(task -> json.startObject().name("text").escaped(task.text()).name("command").escaped(task.command()).endObject());
         json.endArray().name("nights").startArray();
@@ -167,10 +163,6 @@ public final class NightReport {
         add(outcome, text.toString().stripTrailing());
     }
 
-    void warn(final String text) {
-        warnings.add(text);
-    }
-
     void name(final Path planFile, final String options) {
         plan = planFile;
         nodeOptions = options;
@@ -181,14 +173,9 @@ public final class NightReport {
         return "suanpan " + verb + " --plan " + plan + nodeOptions;
     }
 
-    /** The same for a settlement plan. That command takes a TCP port as its node. */
+    /** The same for a settlement plan, which can be null. That command takes a TCP port as its node. */
     String settleCommand(final Path settlement) {
-        return "suanpan settle --plan " + settlement + nodeOptions.replaceFirst(".*--tcp", " --node");
-    }
-
-    /** Adds the task of accepting a date, after an operator has checked something. */
-    void accept(final String text, final LocalDate date) {
-        task(date + " " + text, command("night") + " --accept " + date);
+        return "suanpan settle" + (settlement == null ? "" : " --plan " + settlement) + nodeOptions.replaceFirst(".*--tcp", " --node");
     }
 
     /** Adds the task that follows a failed control total. */

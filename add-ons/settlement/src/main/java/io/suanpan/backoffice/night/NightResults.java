@@ -22,7 +22,7 @@ public record NightResults(NightPlan plan, LocalDate date, long ledger) {
      */
     public record Excerpt(String title, List<String> columns, List<List<String>> rows, long count) {}
 
-    /** The changed bank accounts of the date, what is still open of it and of earlier dates, and then its bills. */
+    /** Lists what is still open of the date and of earlier ones, and then its bills. */
     public List<Excerpt> lists(final int mostRows) throws IOException {
         final List<Excerpt> lists = new ArrayList<>();
         final List<Excerpt> bills = new ArrayList<>();
@@ -39,10 +39,7 @@ public record NightResults(NightPlan plan, LocalDate date, long ledger) {
             if (settlement.ledger() == ledger) {
                 lists.add(read("Still unpaid", plan.directory().resolve("unpaid-" + settlement.controlAccount() + ".csv"), mostRows,
                     "since", "account", "state", "reason", "amount"));
-                if (FileLookup.exists(settlement.changes(date))) {
-                    lists.add(0, read("Changed bank accounts", settlement.changes(date), mostRows, "subject", "problem"));
                 }
-            }
         }
         lists.addAll(bills);
         return lists;

@@ -6,21 +6,21 @@ import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.AccountLists;
 import io.suanpan.backoffice.settle.UnlistedAccounts;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.confirm.Confirmations;
+import io.suanpan.backoffice.settle.confirm.Unreconciled;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -28,11 +28,10 @@ import java.util.stream.Stream;
  * no clock. A failed step blocks only the steps that depend on it. For one use, on one thread.
  */
 public final class NightRun {
-    private static final int MOST_TASKS = 10;
-
     private final SuanpanClient client;
     private final Books books;
     private final AccountLists accounts;
+    private final IntFunction<Confirmations.Accounts> withUnconfirmed;
     private final NightPlan plan;
     private final ReconcileProgress progress;
     private final SettleProgress settling;
@@ -42,20 +41,21 @@ public final class NightRun {
     private final List<PayoutSteps> payouts = new ArrayList<>();
     private Channels channels;
     private LocalDate last;
-    private LocalDate accepted;
-    private Set<String> cleared = Set.of();
-
+    
     /**
      * Creates a run. The client stays open.
      *
-     * @param today current book date of the ledger
+     * @param withUnconfirmed finds the accounts of a currency that have unconfirmed money
+     * @param today           current book date of the ledger
      */
-    public NightRun(final SuanpanClient client, final AccountLists accounts, final NightPlan plan, final LocalDate today,
+    public NightRun(final SuanpanClient client, final AccountLists accounts, final IntFunction<Confirmations.Accounts> withUnconfirmed,
+        final NightPlan plan, final LocalDate today,
         final ReconcileProgress progress,
         final SettleProgress settling) {
         this.client = client;
         this.books = new Books(client);
         this.accounts = accounts;
+        this.withUnconfirmed = withUnconfirmed;
         this.plan = plan;
         this.progress = progress;
         this.settling = settling;
@@ -67,19 +67,11 @@ public final class NightRun {
 
     /** Leaves out the dates after one. */
     public NightRun until(final LocalDate date) {
-        last = closed("--book-date", date);
-        return this;
-    }
-
-    /** Lets the items that are open up to a date no longer stop a settlement. They stay open. */
-    public NightRun accepting(final LocalDate date) {
-        accepted = closed("--accept", date);
-        return this;
-    }
-
-    /** Ends open items, by their ids, without a correction, and releases what is withheld for them. */
-    public NightRun clearing(final List<String> ids) {
-        cleared = Set.copyOf(ids.stream().map(id -> id.strip().toLowerCase(Locale.ROOT)).toList());
+        if (date.isBefore(plan.firstDate()) || !date.isBefore(report.today())) {
+            throw new BadInputException(
+                "--book-date: must be a closed book date from " + plan.firstDate() + " on; the current one is " + report.today());
+        }
+        last = date;
         return this;
     }
 
@@ -92,27 +84,25 @@ public final class NightRun {
     /**
      * Performs the run.
      *
-     * @throws BadInputException if the directory is that of other books, or an item to clear is not open
+     * @throws BadInputException if the directory is that of other books, or of another plan
      * @throws IOException       if the directory cannot be used
      */
     public NightReport run() throws IOException {
-        try (NightDirectory directory = new NightDirectory(plan.directory())) {
+        try (NightDirectory directory = NightDirectory.open(plan)) {
             plan.plans().forEach(each -> payouts.add(new PayoutSteps(client, each, directory, report, days, settling)));
-            channels = new Channels(books, plan, directory, report, settled());
-            channels.clear(cleared);
+            if (payouts.removeIf(each -> !report.attempt("settlement", Step.SETTLED, report::newest, each::settled))) {
+                report.unknown(Step.SETTLED, Step.PAID_OUT);
+            }
+            channels = new Channels(books, plan, directory, report);
             payouts.forEach(each -> report.attempt("settlement", Step.PAID_OUT, report::newest, each::setAsideReturnedFiles));
             channels.reconcile(last, days, progress);
-            if (accepted != null) {
-                channels.accept(accepted);
-            }
-            channels.review();
-            final List<PayoutSteps> informed = payouts.stream()
-                .filter(each -> report.attempt("settlement", Step.SETTLED, report::newest, () -> withhold(each.plan()))).toList();
-            report.attempt("breaks", Step.DIFFERENCES, report::newest, this::listBreaks);
-            hearBanks(directory);
-            informed.forEach(this::settle);
-            payouts.stream().filter(each -> plan.searchesUnlisted()).map(each -> each.plan().ledger()).distinct().forEach(
-                ledger -> report.attempt("merchants", Step.SETTLED, report::newest,
+            channels.review(true);
+            report.attempt("breaks", Step.DIFFERENCES, report::newest, channels::list);
+            channels.publish(new BankSteps(books, accounts, plan, directory, report, channels.all, payouts).run(last)::containsKey);
+            payouts.forEach(this::settle);
+            plan.ledgers().forEach(ledger -> report.attempt("confirmations", Step.SETTLED, report::newest, () -> confirm(ledger, directory)));
+            payouts.stream().filter(_ -> plan.searchesUnlisted()).map(each -> each.plan().ledger()).distinct()
+                .forEach(ledger -> report.attempt("merchants", Step.SETTLED, report::newest,
                     () -> new UnlistedAccounts(books, plan.plans(ledger)).search(accounts)));
             payouts.forEach(this::note);
             report.attempt("postings", Step.SETTLED, report::newest, () -> days.forgetBefore(books, this::firstNeeded));
@@ -128,125 +118,35 @@ public final class NightRun {
             .min(LocalDate::compareTo).orElse(report.today());
     }
 
-    private LocalDate closed(final String option, final LocalDate date) {
-        if (date.isBefore(plan.firstDate()) || !date.isBefore(report.today())) {
-            throw new BadInputException(
-                option + ": must be a closed book date from " + plan.firstDate() + " on; the current one is " + report.today());
-        }
-        return date;
-    }
-
-    /** Newest date that all plans have settled. Without a plan, or if they cannot be read, the one before the newest. */
-    private LocalDate settled() {
-        final List<LocalDate> dates = new ArrayList<>();
-        for (final PayoutSteps each : List.copyOf(payouts)) {
-            if (!report.attempt("settlement", Step.SETTLED, report::newest, () -> dates.add(each.settled()))) {
-                payouts.remove(each);
-                report.unknown(Step.SETTLED, Step.PAID_OUT);
-            }
-        }
-        return dates.isEmpty() ? report.newest().minusDays(1) : Collections.min(dates);
-    }
-
-    /** Before the settlement, so that it pays again what the bank has given back. */
-    private void hearBanks(final NightDirectory directory) {
-        final Set<PayoutSteps> unread = new HashSet<>();
-        final List<Path> answers = new ArrayList<>();
-        if (plan.answers() != null) {
-            report.attempt("answers", Step.PAID_OUT, report::newest, () -> answers.addAll(PayoutSteps.answers(plan.answers())));
-        }
-        for (final PayoutSteps each : payouts) {
-            for (final Path file : answers) {
-                if (!report.attempt("answers", Step.PAID_OUT, report::newest, () -> each.answer(file))) {
-                    unread.add(each);
-                }
-            }
-        }
-        final Map<Integer, LocalDate> agreed = new HashMap<>();
-        plan.banks().forEach(bank -> agreed.put(bank.money().ledger(), prove(bank, directory)));
-        for (final PayoutSteps each : payouts) { // without statements, an answer that cannot be read may be the one that contradicts
-            report.attempt("answers", Step.PAID_OUT, report::newest,
-                () -> each.confirm(agreed.getOrDefault(each.plan().ledger(), unread.contains(each) ? LocalDate.EPOCH : null)));
-        }
-    }
-
-    /**
-     * Books and reconciles the bank's statements. Returns the newest date up to which they show all that the bank has paid; 1970 = none.
-     */
-    private LocalDate prove(final Bank bank, final NightDirectory directory) {
-        final int ledger = bank.money().ledger();
-        final BankReconciliation reconciliation = new BankReconciliation(bank, books, accounts, plan.plans(ledger), directory, report);
-        final LocalDate open = Stream
-            .concat(channels.all.stream().filter(each -> each.channel().money().ledger() == ledger).map(ChannelReconciliation::next),
-                channels.openBreaks.stream().filter(each -> each.channel().money().ledger() == ledger).map(OpenBreaks::oldest))
-            .min(LocalDate::compareTo).orElse(LocalDate.MAX);
-        final LocalDate proved = reconciliation.newest();
-        report.attempt("bank reconciliation", Step.PROVED, report::newest, () -> {
-            directory.forgetProofs(ledger, open, report.today());
-            reconciliation.forgetOutdated();
-        });
-        boolean isBooked = true;
-        for (final PayoutSteps each : payouts) {
-            for (final LocalDate date : report.dates()) {
-                if (each.plan().ledger() == ledger && date.isAfter(proved.minusDays(BankReconciliation.MOST_DAYS)) && !date.isAfter(last)) {
-                    isBooked &= report.attempt("statements", Step.PAID_OUT, () -> date,
-                        () -> each.statements(new BankDays(bank, books), date, proved));
-                }
-            }
-        }
-        final BankBookings bookings = bank.rules() == null ? null : new BankBookings(books, bank, directory, channels.all);
-        final LocalDate first = Collections.max(List.of(reconciliation.newest(), last.minusDays(BankReconciliation.MOST_DAYS - 1)));
-        for (final LocalDate date : report.dates()) {
-            if (bookings != null && !date.isBefore(first) && !date.isAfter(last)) {
-                report.attempt("statements", Step.PROVED, () -> date, () -> bookings.book(date));
-            }
-        }
-        report.attempt("bank reconciliation", Step.PROVED, report::newest, () -> {
-            final LocalDate overdue = bookings == null ? LocalDate.MAX : bookings.overdue(last, reconciliation.newest(), report);
-            directory.forgetProofs(ledger, overdue, report.today());
-            final LocalDate unexplained = payouts.stream().filter(each -> each.plan().ledger() == ledger).map(PayoutSteps::unexplained)
-                .min(LocalDate::compareTo).orElse(LocalDate.MAX);
-            reconciliation.run(last, channels.isChecked() ? Collections.min(List.of(open, overdue, unexplained)) : plan.firstDate(),
-                payouts.stream().anyMatch(each -> each.plan().ledger() == ledger && each.hasUnusualPayouts()));
-        });
-        return isBooked ? Collections.min(List.of(reconciliation.agreed(), last)) : LocalDate.EPOCH;
-    }
-
-    private void withhold(final Plan of) throws IOException {
-        channels.inform(of);
-        if (!channels.of(of).isEmpty() && of.billWarning() != null) {
-            report.warn(of.billWarning());
-        }
-    }
-
-    /** Ends the report with the breaks that an operator must decide. Those of another plan's channel are that plan's tasks. */
-    private void listBreaks() throws IOException {
-        channels.writeLists();
-        final String command = report.command("breaks");
-        final List<Break> open = channels.breaks().stream().filter(each -> each.state() != Break.State.CARRIED && !each.isWaiting())
-            .filter(each -> each.state() != Break.State.KEPT || plan.channels().stream().anyMatch(own -> own.name().equals(each.channel())))
-            .filter(each -> each.state() != Break.State.UNRECONCILED || !each.since().isAfter(last)).toList();
-        open.stream().limit(MOST_TASKS).forEach(each -> report.task(each.text(),
-            command + " --decide " + each.id() + " --as CHOICE"));
-        if (open.size() > MOST_TASKS) {
-            report.task("and " + (open.size() - MOST_TASKS) + " more", command);
-        }
-    }
-
     private void settle(final PayoutSteps each) {
         final LocalDate[] date = {report.newest()};
         report.attempt("settlement", Step.SETTLED, () -> date[0], () -> {
             final LocalDate settled = each.settled();
             if (settled.isAfter(LocalDate.EPOCH)) {
-                each.settle(settled, Set.of());
+                each.settle(settled);
             }
             date[0] = Collections.max(List.of(plan.firstDate(), settled.plusDays(1)));
-            while (!date[0].isAfter(last) && channels.maySettle(each.plan(), date[0])
-                && each.settle(date[0], channels.unexplained(date[0]))) {
+            while (!date[0].isAfter(last) && each.settle(date[0])) {
                 date[0] = date[0].plusDays(1);
             }
             each.publish(plan.plans());
         });
+    }
+
+    /** Confirms for the accounts that no settlement has, and names the money that no channel reconciles. The mark only saves time. */
+    private void confirm(final int ledger, final NightDirectory directory) throws IOException {
+        final Confirmations confirmations = channels.confirmations(ledger);
+        final Path mark = directory.file("confirmed-" + ledger + ".txt");
+        if (!FileLookup.exists(mark) || !Files.readString(mark).equals(confirmations.version() + '@' + client.epochNs())) {
+            final String stamp = confirmations.version() + '@' + client.epochNs();
+            confirmations.confirm(withUnconfirmed.apply(ledger), days);
+            NightDirectory.write(mark, stamp);
+        }
+        for (final Unreconciled each : confirmations.unreconciled()) {
+            report.stop(Step.SETTLED, Collections.max(List.of(plan.firstDate(), each.since())));
+            report.task(each.text(Money.parse(Integer.toString(ledger)).text(BigInteger.valueOf(each.amount()))),
+                report.settleCommand(null) + each.options());
+        }
     }
 
     private void note(final PayoutSteps each) {

@@ -8,7 +8,6 @@ import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderEvent;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.client.Reason;
-import io.suanpan.client.Transfer;
 import io.suanpan.engine.wire.ReferenceFrames;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -21,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,18 +28,15 @@ import java.util.stream.Stream;
  * so its item ends only when that date is reconciled. Until then, the order's timeline shows that it is booked. For one review.
  */
 final class RowBookings {
-    /** Each search costs some reads. So many sales that the books lack mean a wrong bill. */
-    private static final int MOST_SALES = 100_000;
-
     private final Books books;
     private final Channel channel;
     private final BillOrders orders;
+    private final Owners owners;
     private final ChannelPayments payments;
     private final ChannelReconciliation reconciliation;
     private final NightReport report;
     /** Steps that stand for an item already. */
     private final Set<UUID> claimed = new HashSet<>();
-    private int sales;
 
     /** Kind of a fact. */
     private enum Fact {
@@ -75,111 +70,88 @@ final class RowBookings {
     /** Step of an order, with the fact that it can stand for and the amount that it has moved. */
     private record Move(OrderEvent step, Fact fact, long amount) {}
 
-    RowBookings(final Books books, final ChannelReconciliation reconciliation, final NightReport report) {
+    /** Call that books an item, with its order. */
+    private record Booking(BillOrders.Found found, OrderCommand call) {}
+
+    RowBookings(final Books books, final ChannelReconciliation reconciliation, final Owners owners, final NightReport report) {
         this.books = books;
         this.channel = reconciliation.channel();
         this.orders = reconciliation.orders();
+        this.owners = owners;
         this.payments = new ChannelPayments(books, reconciliation, report);
         this.reconciliation = reconciliation;
         this.report = report;
     }
 
-    /**
-     * Finds the step that the books have for an item already. Returns its book date; null = they lack it. The report then gets the call
-     * for a payment that no rule can book.
-     */
-    LocalDate find(final OpenItem item) {
+    /** Returns true if the run books such an item unasked. A failure after a paid row can be another attempt, so it leaves that. */
+    static boolean hasRule(final OpenItem item) {
+        return Fact.of(item) != null && !item.isUndoneSale();
+    }
+
+    /** Returns true if the books have a step for an item already. Each step counts for one item. */
+    boolean isBooked(final OpenItem item) {
         final Fact fact = Fact.of(item);
-        final boolean isSought = fact != null && (fact != Fact.CAPTURE || ++sales <= MOST_SALES);
-        final BillOrders.Found found = isSought ? orders.order(item.parts(), item.saleNo()) : null;
-        final LocalDate date = found == null ? null : claim(item, fact, found);
-        if (date == null && isSought && fact == Fact.CAPTURE
-            && item.since().plusDays(channel.carryDays()).isBefore(reconciliation.next())) {
+        final BillOrders.Found found = fact == null ? null : orders.order(item.parts(), item.saleNo());
+        return found != null && claim(item, fact, found);
+    }
+
+    /** Returns true if an item fits its order in only one way. */
+    boolean canBook(final OpenItem item, final Set<UUID> unconfirmed) {
+        return booking(item, unconfirmed) != null;
+    }
+
+    /**
+     * Books an item on its order, if nothing is in doubt. Returns false if it is not booked.
+     *
+     * @param unconfirmed postings of the order that no bill has
+     */
+    boolean book(final OpenItem item, final Set<UUID> unconfirmed) {
+        final Booking booking = booking(item, unconfirmed);
+        if (booking == null) {
+            return false;
+        }
+        final BillOrders.Found found = booking.found();
+        final Fact fact = Fact.of(item);
+        final String refusal = books.call(booking.call().scope(found.scope()));
+        final boolean isBooked = refusal == null && claim(item, fact, orders.read(found.scope(), found.number()));
+        report.add(NightReport.Outcome.DONE, item.changed() + " " + channel.name() + ": the "
+            + fact.name().toLowerCase(Locale.ROOT).replace('_', ' ') + (item.kind() == Kind.REFUND ? ' ' + item.orderNo() : "")
+            + " of order " + found.number() + (found.scope() == null ? "" : " of " + found.scope())
+            + (isBooked ? " is booked" : " is not booked: " + Objects.toString(refusal, "the order has had that number")));
+        return isBooked;
+    }
+
+    /** Gives an operator the call for a payment that the run cannot book. */
+    void advise(final OpenItem item) {
+        if (Fact.of(item) == Fact.CAPTURE) {
             payments.advise(item);
         }
-        return date;
     }
 
-    /**
-     * Returns true if the plan has a rule that books an item. A failure after a paid row can be another attempt, so no rule books that.
-     *
-     * @param isYoung whether a later bill can still have another attempt of a sale
-     */
-    boolean hasRule(final OpenItem item, final boolean isYoung) {
-        final Fact fact = Fact.of(item);
-        return fact != null && !item.changed().isBefore(channel.rules().from()) && switch (fact) {
-            case CHARGEBACK, CHARGEBACK_REVERSAL -> channel.rules().disputes();
-            case FAILED_REFUND -> channel.rules().failures();
-            case REFUND -> channel.rules().refunds();
-            case FAILED_SALE -> channel.rules().refunds() && !isYoung && item.isFailedSale();
-            case CAPTURE -> channel.rules().captures() && !isYoung && sales <= MOST_SALES;
-        };
-    }
-
-    /** Books an item on its order, if nothing is in doubt. Returns the book date of its step; null = it is not booked. */
-    LocalDate book(final OpenItem item) {
+    /** Null = an operator must decide. */
+    private Booking booking(final OpenItem item, final Set<UUID> unconfirmed) {
         final Fact fact = Fact.of(item);
         final BillOrders.Found declined = fact == Fact.CAPTURE ? payments.declined(item) : null;
         final BillOrders.Found found = fact == null || declined != null ? declined
             : (fact == Fact.CAPTURE ? orders.withUnpaid() : orders).order(item.parts(), item.saleNo());
         final OrderCommand call = found == null ? null : switch (fact) {
-            case CHARGEBACK, CHARGEBACK_REVERSAL -> dispute(item, found);
+            case CHARGEBACK, CHARGEBACK_REVERSAL -> dispute(item, found, unconfirmed);
             case FAILED_REFUND -> failure(item, found);
-            case REFUND -> refund(item, found);
+            case REFUND -> refund(item, found, unconfirmed);
             case FAILED_SALE -> failedSale(item, found);
-            case CAPTURE -> declined != null ? payments.call(item, found) : capture(item, found);
+            case CAPTURE -> declined != null ? payments.call(item, found) : ChannelCaptures.call(books, item, found);
         };
-        if (call == null) {
-            return null;
-        }
-        final String refusal = books.call(call.scope(found.scope()));
-        final LocalDate date = refusal == null ? claim(item, fact, orders.read(found.scope(), found.number())) : null;
-        report.add(NightReport.Outcome.DONE, item.changed() + " " + channel.name() + ": the "
-            + fact.name().toLowerCase(Locale.ROOT).replace('_', ' ') + (item.kind() == Kind.REFUND ? ' ' + item.orderNo() : "")
-            + " of order " + found.number() + (found.scope() == null ? "" : " of " + found.scope())
-            + (date != null ? " is booked" : " is not booked: " + Objects.toString(refusal, "the order has had that number")));
-        return date;
+        return call == null ? null : new Booking(found, call);
     }
 
-    /** Passes on the steps that have taken from a sale, and their amounts, if no bill was compared with it and no item has taken it. */
-    void takeDebits(final ItemSale itemSale, final BiConsumer<OrderEvent, Long> debits) {
-        if (itemSale.order() != null) {
-            moves(itemSale.order()).stream().filter(move -> move.fact != Fact.CHARGEBACK_REVERSAL && move.fact != Fact.FAILED_REFUND
-                && move.fact != Fact.CAPTURE)
-                .filter(move -> move.fact != Fact.REFUND
-                    || itemSale.order().done(OrderEvent.Kind.REFUND_FAILED, itemSale.order().numberOf(move.step)).findAny().isEmpty())
-                .filter(move -> claimed.add(move.step.id())).forEach(move -> debits.accept(move.step, move.amount));
-        }
-    }
-
-    /**
-     * Finds a posting of a later date that is the same movement as a row of the bill: kind, number and amount agree. Returns its book
-     * date; null = there is none.
-     */
-    LocalDate find(final OpenItem item, final ItemSale itemSale) {
-        final LocalDate ofStep = Fact.of(item) == null || itemSale.order() == null ? null : claim(item, Fact.of(item), itemSale.order());
-        if (ofStep != null) {
-            return ofStep;
-        }
-        for (final Transfer record : item.lackingNo() == null || !item.kind().isOfOrder() ? List.<Transfer>of()
-            : books.search(item.kind().isDispute() ? item.lackingNo() : item.orderNo())) {
-            if (record.result() == Reason.OK && record.step() == null && record.creditAccountId() == channel.account()
-                && itemSale.shares().containsKey(record.debitAccountId()) && record.amount() == -item.owed() && record.refunded() == 0
-                && !record.kind().equals("hold") && isNew(record.bookDate()) && claimed.add(record.id())) {
-                return record.bookDate();
-            }
-        }
-        return null;
-    }
-
-    private LocalDate claim(final OpenItem item, final Fact fact, final BillOrders.Found found) {
+    private boolean claim(final OpenItem item, final Fact fact, final BillOrders.Found found) {
         for (final Move move : moves(found)) {
             final boolean hasNumber = item.kind() != Kind.REFUND || item.orderNo().equals(found.numberOf(move.step));
             if (move.fact == fact && move.amount == Math.abs(item.owed()) && hasNumber && claimed.add(move.step.id())) {
-                return move.step.bookDate();
+                return true;
             }
         }
-        return null;
+        return false;
     }
 
     /** Steps of the dates that are not reconciled. An outcome moves the difference to the one before it. */
@@ -216,11 +188,7 @@ final class RowBookings {
     }
 
     private boolean isNew(final LocalDate bookDate) {
-        return bookDate != null && !reconciliation.hasRead(bookDate);
-    }
-
-    private OrderCommand capture(final OpenItem item, final BillOrders.Found found) {
-        return payments.mayBePaidByHand(item, found.order()) ? null : ChannelCaptures.call(books, item, found);
+        return bookDate != null && !bookDate.isBefore(reconciliation.next());
     }
 
     /** Null = an operator must decide: the bill does not say which attempt has failed. */
@@ -234,15 +202,14 @@ final class RowBookings {
     }
 
     /** Null = an operator must decide: the row can be our refund under another number or a reversal, or have a part of a surcharge. */
-    private OrderCommand refund(final OpenItem item, final BillOrders.Found found) {
+    private OrderCommand refund(final OpenItem item, final BillOrders.Found found, final Set<UUID> unconfirmed) {
         final OrderRecord order = found.order();
         final List<OrderEvent> made = found.done(OrderEvent.Kind.REFUND).toList();
         final boolean isInDoubt = made.stream().anyMatch(step -> step.amount() == -item.owed() || item.orderNo().equals(step.number()))
             || order.refunded() > made.stream().mapToLong(OrderEvent::amount).sum() || order.net() + order.fee() != order.captured()
             || hasShrunk(found);
         return isInDoubt || !ReferenceFrames.isValid(item.orderNo()) ? null
-            : fromItsSellers(OrderCommand.refund(found.number(), item.orderNo()).amount(-item.owed()).byChannel().includesFees(), item,
-                found);
+            : fromItsSellers(OrderCommand.refund(found.number(), item.orderNo()).amount(-item.owed()).byChannel().includesFees(), item, found, unconfirmed);
     }
 
     /** Null = an operator must decide: the row is not the whole sale, or some of it has gone back. */
@@ -261,7 +228,7 @@ final class RowBookings {
     }
 
     /** Null = an operator must decide: a dispute with that amount can be the same one under another number, and so can a failure. */
-    private OrderCommand dispute(final OpenItem item, final BillOrders.Found found) {
+    private OrderCommand dispute(final OpenItem item, final BillOrders.Found found, final Set<UUID> unconfirmed) {
         final long amount = Math.abs(item.owed());
         final Map<String, Long> taken = found.done(OrderEvent.Kind.DISPUTE)
             .collect(Collectors.toMap(OrderEvent::number, step -> step.amount() - won(outcome(found, step.number()))));
@@ -280,18 +247,18 @@ final class RowBookings {
         final OrderRecord order = found.order();
         final OrderCommand call = OrderCommand.dispute(found.number(), number).amount(amount);
         final boolean isBeyond = amount > order.captured() - order.refunded() - order.disputed() - order.chargedBack();
-        return fromItsSellers(isBeyond ? call.despiteRefunds() : call, item, found);
+        return fromItsSellers(isBeyond ? call.despiteRefunds() : call, item, found, unconfirmed);
     }
 
     /** A call takes from all captures of a cart, or from one seller. Null = the row concerns some sellers, so it needs transfers. */
-    private OrderCommand fromItsSellers(final OrderCommand call, final OpenItem item, final BillOrders.Found found) {
+    private OrderCommand fromItsSellers(final OrderCommand call, final OpenItem item, final BillOrders.Found found,
+        final Set<UUID> unconfirmed) {
         call.payer(channel.account());
-        final List<RowCaptures.Capture> all = found.isCart() ? reconciliation.captures().all(found) : List.of();
-        final List<RowCaptures.Capture> likely = reconciliation.captures().likely(all, item);
-        if (likely.size() == all.size()) {
+        final List<OrderEvent> likely = owners.captures(item, found, unconfirmed);
+        if (!found.isCart() || likely.size() == found.sales().count()) {
             return call;
         }
-        final Set<Long> sellers = RowCaptures.shares(likely).keySet();
+        final Set<Long> sellers = owners.gross(found, likely).keySet();
         return sellers.size() == 1 ? call.payee(sellers.iterator().next()) : null;
     }
 

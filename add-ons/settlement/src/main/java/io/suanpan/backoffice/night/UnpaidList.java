@@ -26,9 +26,7 @@ final class UnpaidList {
     private final Plan plan;
     private final NightReport report;
     private final Map<String, LongSummaryStatistics> states = new TreeMap<>();
-    private final StringBuilder urgent = new StringBuilder();
     private long urgentCount;
-    private boolean stops;
 
     UnpaidList(final Plan plan, final NightReport report) {
         this.plan = plan;
@@ -43,9 +41,9 @@ final class UnpaidList {
             file.complete();
         }
         if (!states.isEmpty()) {
-            report.add(stops ? NightReport.Outcome.STOPPED : NightReport.Outcome.DONE, states.entrySet().stream()
+            report.add(NightReport.Outcome.DONE, states.entrySet().stream()
                 .map(state -> state.getValue().getCount() + " " + state.getKey() + " (" + plan.money(state.getValue().getSum()) + ")")
-                .collect(Collectors.joining(", ", "unpaid: ", ". See " + path + urgent)));
+                .collect(Collectors.joining(", ", "unpaid: ", ". See " + path)));
         }
         if (urgentCount > SHOWN) {
             report.task("and " + (urgentCount - SHOWN) + " more in " + path + ". The next run lists their commands",
@@ -61,18 +59,17 @@ final class UnpaidList {
         states.computeIfAbsent(item.state(), state -> new LongSummaryStatistics()).accept(item.amount());
         if (item.needsPerson()) {
             report.stop(item.payout() == null ? NightNote.Step.SETTLED : NightNote.Step.PAID_OUT, item.since());
-            // Scripts of earlier releases book returns and deposits, and rely on the exit code. Their plans lack missing-bill.
-            stops |= !item.isQuestion() || plan.billWarning() == null;
             if (urgentCount++ < SHOWN) {
-                urgent.append("\n  " + (item.isQuestion() ? "NEEDS A PERSON: " : "") + "account " + item.account() + ", "
-                    + plan.money(item.amount()) + " since " + item.since() + ": " + item.reason());
                 addTask(item);
             }
         }
     }
 
     private void addTask(final UnpaidItems.Item item) {
-        if (item.payout() == null) {
+        if (item.options() != null) {
+            report.task("account " + item.account() + ", " + plan.money(item.amount()) + ": " + item.reason(),
+                report.settleCommand(plan.file()) + item.options());
+        } else if (item.payout() == null) {
             report.task("account " + item.account() + " is not paid: " + item.reason() + ". Fix that; the newest list of problems in "
                 + plan.output() + " has more", report.command("night"));
         } else if (item.choices().isEmpty()) {

@@ -46,9 +46,6 @@ public final class CarryOver implements Match.Listener {
     public interface Earlier {
         /** Counts the movements of a row that the books have from earlier dates, less their failures. */
         int standing(Kind kind, KeyParts parts, String number, Id128 key, long amount);
-
-        /** Items with a key that a person has ended. Books and bills still differ by them. */
-        List<OpenItem> decided(Id128 key);
     }
 
     /** Receiver of open items. */
@@ -182,9 +179,8 @@ public final class CarryOver implements Match.Listener {
                 pass(next);
             }
         }
-        final Confirmations confirmed = new Confirmations(books, items, matches.get(0).either());
+        final BilledMovements confirmed = new BilledMovements(books, items);
         matches.removeIf(match -> Match.has(match.ours(), Status.UNDONE) && endsItsRefund(match.ours()));
-        matches.replaceAll(match -> confirmed.isUndoneOnlyByUs(match) ? match.onlyOurs(match.place()) : match);
         matches.replaceAll(this::withoutAwaitedRefund);
         matches.stream().filter(match -> Match.has(match.theirs(), Status.UNDONE)).forEach(match -> onUndoing(match.theirs(), confirmed));
         // A failure on both sides still takes back a row that the books have never had.
@@ -257,7 +253,7 @@ public final class CarryOver implements Match.Listener {
     }
 
     /** A failed row moves money back if an earlier row has moved it, whatever the books and persons have made of that row. */
-    private void findFailures(final Confirmations confirmed) {
+    private void findFailures(final BilledMovements confirmed) {
         for (ListIterator<Match> each = matches.listIterator(); each.hasNext();) {
             final Match match = each.next();
             final Row row = match.theirs();
@@ -281,7 +277,7 @@ public final class CarryOver implements Match.Listener {
             : match.kind() == Kind.PAYMENT && match.ourAmount() != match.theirAmount();
     }
 
-    private void onUndoing(final Row row, final Confirmations confirmed) {
+    private void onUndoing(final Row row, final BilledMovements confirmed) {
         sums.onUndoing(row);
         controls.onUndoing(row);
         confirmed.onUndoing(row);

@@ -1,12 +1,10 @@
 package io.suanpan.backoffice.reconcile;
 
-import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.text.JsonBytes;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.time.LocalDate;
 
 /**
  * Writes corrections for the channel's account: postings against a suspense account that would make it agree with the
@@ -16,7 +14,7 @@ import java.time.LocalDate;
  * If it is applied twice, the second time answers {@code exists}. If the bill has changed meanwhile, it answers
  * {@code exists_with_different_amount}.
  */
-public final class CorrectionFile implements Match.Listener {
+final class CorrectionFile implements Match.Listener {
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int LINE_BYTES = 512;
 
@@ -32,7 +30,7 @@ public final class CorrectionFile implements Match.Listener {
      * @param suspense account for unexplained amounts
      * @param out      receives the corrections; not closed
      */
-    public CorrectionFile(final ReconcileSettings context, final long suspense, final OutputStream out) {
+    CorrectionFile(final ReconcileSettings context, final long suspense, final OutputStream out) {
         this.context = context;
         this.suspense = suspense;
         this.out = new BufferedOutputStream(out, BUFFER_BYTES);
@@ -40,42 +38,17 @@ public final class CorrectionFile implements Match.Listener {
 
     /** Id of the correction of a match. */
     static Id128 id(final ReconcileSettings context, final Match match) {
-        return id(context.bookDate(), context.account(), match.either().key(), match.place());
-    }
-
-    /** Finds the first date of the item that has a correction's id, searching backwards; null = none of these dates has it. */
-    public static LocalDate since(final Id128 id, final long account, final Id128 key, final LocalDate first, final LocalDate last) {
-        for (LocalDate date = last; !date.isBefore(first); date = date.minusDays(1)) {
-            for (final Kind kind : Kind.values()) {
-                final String text = kind.letter() + OrderNumber.hex(key);
-                if (id.equals(id(date, account, text, 0)) || id.equals(id(date, account, text, 1))) {
-                    return date;
-                }
-            }
-        }
-        return null;
-    }
-
-    private static Id128 id(final LocalDate date, final long account, final String key, final int place) {
-        return OrderNumber.hash("suanpan correction " + date + ' ' + account + ' ' + key + ' ' + place);
+        return OrderNumber.hash("suanpan correction " + context.bookDate() + ' ' + context.account() + ' ' + match.either().key() + ' '
+            + match.place());
     }
 
     @Override
     public void onMatch(final Match match) throws IOException {
-        if (match.owed() != 0) {
-            write(id(context, match), match, match.owed());
-        }
-    }
-
-    /** Writes a correction of an item by an amount, if it can have one. */
-    public void add(final OpenItem item, final Id128 id, final long owed) throws IOException {
-        write(id, item.match(), owed);
-    }
-
-    private void write(final Id128 id, final Match match, final long owed) throws IOException {
+        final long owed = match.owed();
         if (match.isPending() || match.kind().isSummed() || owed == 0) {
             return;
         }
+        final Id128 id = id(context, match);
         final boolean toChannel = owed > 0;
         final Id128 carried = match.either().carried();
         json.clear().startObject();

@@ -8,14 +8,20 @@ import io.suanpan.engine.command.Id128;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 
 /** Row, or sum of a day, about which the books and the bills so far do not agree. Immutable. */
 public final class OpenItem {
     /** Header for {@link #write}. */
     public static final List<String> COLUMNS = List.of("id", "state", "since", "age_days", "outcome", "kind", "duplicate", "number",
         "channel_no", "our_amount", "their_amount", "our_status", "their_status", "transfer_id", "their_time", "scope", "order_number");
+
+    /** Order in which a {@link CarryOver} takes and gives items. */
+    public static final Comparator<OpenItem> ORDER = Comparator.comparing((final OpenItem item) -> item.kind().isSummed())
+        .thenComparing(item -> item.match.either().key());
 
     private static final String TAB = "\t";
     private static final int OWN_FIELDS = 4;
@@ -42,12 +48,6 @@ public final class OpenItem {
         return new OpenItem(OrderNumber.ofHex(fields[0]), LocalDate.parse(fields[1]), LocalDate.parse(fields[2]),
             match(row(fields, OWN_FIELDS, PARTS), row(fields, OWN_FIELDS + ROW_FIELDS, PARTS + PART_FIELDS),
                 Boolean.parseBoolean(fields[3])));
-    }
-
-    /** Item of which only the ledger's transfers are known. It has no amount. */
-    public static OpenItem unknown(final Id128 id, final LocalDate since) {
-        return new OpenItem(id, since, since,
-            match(new Row(Kind.OTHER.letter() + Row.noKey(0), Status.SUCCESS, 0, "", "", "", 0), null, false));
     }
 
     /** The item as one line of text. */
@@ -136,9 +136,9 @@ public final class OpenItem {
         return match.ours() != null && match.ours().moved() < 0 && owed() == -match.ours().moved();
     }
 
-    /** Returns true if a transfer can correct it. A pending row ends by waiting, and a sum by a posting of its kind. */
-    public boolean isCorrectable() {
-        return !match.isPending() && !kind().isSummed();
+    /** Returns true if a side can still move its money. */
+    public boolean isPending() {
+        return match.isPending();
     }
 
     /** Key that its correction carries. */
@@ -148,9 +148,6 @@ public final class OpenItem {
 
     /** Kind, number and the two sides, for people. */
     public String describe() {
-        if (kind() == Kind.OTHER && isOnlyOurs()) {
-            return "correction that the bills do not explain";
-        }
         return (atRisk() == owed() ? "" : "pending ") + (isFailedSale() || isUndoneSale() ? "failed sale"
             : (kind() != Kind.REFUND && Match.has(match.theirs(), Status.UNDONE) ? "failed " : "") + kind().text().replace('_', ' ') + " ("
                 + match.outcome().text().replace('_', ' ') + ')')
@@ -169,13 +166,6 @@ public final class OpenItem {
         }
         final Match done = match(match.ours(), match.theirs().withStatus(Status.SUCCESS), match.duplicate());
         return done.outcome() == MatchOutcome.EQUAL ? null : new OpenItem(id, since, changed, done);
-    }
-
-    /** Item for the part of this one's corrections that the bills do not have. */
-    public OpenItem miscorrected(final long owed) {
-        final Row row = match.either();
-        return new OpenItem(id, since, changed, match(new Row(Kind.OTHER.letter() + row.key().substring(1), Status.SUCCESS, -owed,
-            row.number(), id.toString(), "", 0, parts(), false), null, false));
     }
 
     /** Scope of the item, and the order of a refund, as far as a side knows them. */
@@ -202,10 +192,10 @@ public final class OpenItem {
     }
 
     /** Writes a row for people. */
-    public void write(final Sheet sheet, final String state, final long ageDays, final int decimals) throws IOException {
+    public void write(final Sheet sheet, final UUID breakId, final String state, final long ageDays, final int decimals) throws IOException {
         final Row ours = match.ours();
         final Row theirs = match.theirs();
-        sheet.text(id.toString()).text(state).text(since.toString()).number(ageDays).text(match.outcome().text())
+        sheet.text(breakId.toString()).text(state).text(since.toString()).number(ageDays).text(match.outcome().text())
             .text(match.kind().name().toLowerCase(Locale.ROOT)).text(match.duplicate() ? "yes" : "no")
             .text(theirs == null ? ours.number() : theirs.number()).text(theirs == null ? null : theirs.reference());
         for (final Row row : Arrays.asList(ours, theirs)) {

@@ -51,11 +51,6 @@ public record ReconcileSettings(
             return field == KeyField.USER_DATA_128 && form == OrderNumber.HASH && !byChannelNo;
         }
 
-        /** Key that the correction of a row with a number carries. */
-        public Id128 carried(final String number) {
-            return new Row(Kind.OTHER.letter() + keyOf(number), Status.SUCCESS, 0, number, "", "", 0).carried();
-        }
-
         /** Key for an order number, encoded as in our postings. */
         String keyOf(final String number) {
             final Id128 value = form.encode(number);

@@ -1,6 +1,5 @@
 package io.suanpan.backoffice.reconcile.bill;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.InputFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,6 +25,9 @@ public interface Bill {
      * @throws BadInputException if it cannot be parsed, or contradicts itself
      */
     BillTotals read(InputFile text, Consumer<BillRow> rows) throws IOException;
+
+    /** Names whom it asks about each row in another currency that can take money. Without that, it leaves all such rows out. */
+    default void askAboutOtherCurrencies(final OtherCurrencies orders) {}
 
     /** Days that the bill states for itself, after it was read; null = it states none. */
     default BillDays days() {
@@ -60,6 +62,17 @@ public interface Bill {
     /** Digits of the minor unit of its amounts. */
     default int decimals(final int ofCurrency) {
         return ofCurrency;
+    }
+
+    /** Judge of the rows in another currency. */
+    @FunctionalInterface
+    interface OtherCurrencies {
+        /**
+         * Returns true if a row names an order of ours. Any thread.
+         *
+         * @param hasOurAmount whether the row has a net amount in our currency. It then counts, as a row of the kind {@link Kind#OTHER}
+         */
+        boolean isOurs(String order, boolean hasOurAmount);
     }
 
     /** Amount of a bill row that is compared. */

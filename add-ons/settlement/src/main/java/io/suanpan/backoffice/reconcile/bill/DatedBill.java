@@ -51,6 +51,11 @@ final class DatedBill implements Bill {
     }
 
     @Override
+    public void askAboutOtherCurrencies(final OtherCurrencies orders) {
+        bill.askAboutOtherCurrencies(orders);
+    }
+
+    @Override
     public int decimals(final int ofCurrency) {
         return bill.decimals(ofCurrency);
     }

@@ -26,6 +26,7 @@ public final class MappedBill implements Bill {
     private int shop;
     private boolean foreignFees;
     private boolean openEnded;
+    private OtherCurrencies otherCurrencies = (_, _) -> false;
 
     /**
      * Creates a reader for one bill.
@@ -83,6 +84,11 @@ public final class MappedBill implements Bill {
     }
 
     @Override
+    public void askAboutOtherCurrencies(final OtherCurrencies orders) {
+        otherCurrencies = orders;
+    }
+
+    @Override
     public BillDays days() {
         return frame.days();
     }
@@ -134,8 +140,11 @@ public final class MappedBill implements Bill {
         if (stated == ColumnMap.RowKind.FEE || stated == ColumnMap.RowKind.REMITTANCE || stated == ColumnMap.RowKind.OTHER) {
             return beside(cells, Kind.valueOf(stated.name()));
         }
-        if (stated == ColumnMap.RowKind.IGNORE || !isOwnCurrency(cells)) {
+        if (stated == ColumnMap.RowKind.IGNORE) {
             return null;
+        }
+        if (!isOwnCurrency(cells)) {
+            return inOtherCurrency(cells, stated);
         }
         final int column = columns.amountColumn(cells);
         final long signed = columns.amount(cells, column);
@@ -156,6 +165,25 @@ public final class MappedBill implements Bill {
         }
         requireNet(cells, refund ? -Math.abs(signed) : signed, addFees(cells));
         return ofOrder(cells, refund ? Kind.REFUND : Kind.PAYMENT, status(cells), signed);
+    }
+
+    /** A sale in another currency confirms none of ours, but money out can be of our order. Null = the row is left out. */
+    private BillRow inOtherCurrency(final Cells cells, final ColumnMap.RowKind stated) {
+        final boolean isSale = (stated == null || stated == ColumnMap.RowKind.PAYMENT)
+            && !cells.text(columns.amountColumn(cells)).contains("-");
+        if (isSale || status(cells) == Status.FAILED) {
+            return null;
+        }
+        final boolean hasOurAmount = isNet(cells) && Currencies.code(columns.text(cells, ColumnMap.FEE_CURRENCY)).equals(currency);
+        return otherCurrencies.isOurs(namedOrder(cells), hasOurAmount) && hasOurAmount ? beside(cells, Kind.OTHER) : null;
+    }
+
+    private boolean isNet(final Cells cells) {
+        return !(columns.text(cells, ColumnMap.NET_DEBIT) + columns.text(cells, ColumnMap.NET_CREDIT)).isEmpty();
+    }
+
+    private String namedOrder(final Cells cells) {
+        return columns.label(cells, columns.text(cells, ColumnMap.DISPUTED_NO).isEmpty() ? ColumnMap.MERCHANT_NO : ColumnMap.DISPUTED_NO);
     }
 
     private BillRow ofOrder(final Cells cells, final Kind kind, final Status status, final long signed) {
@@ -181,10 +209,14 @@ public final class MappedBill implements Bill {
 
     /** Reads a row that belongs to no order; null = it has moved no money in this currency, and can neither undo nor take any. */
     private BillRow beside(final Cells cells, final Kind kind) {
-        final boolean isNet = !(columns.text(cells, ColumnMap.NET_DEBIT) + columns.text(cells, ColumnMap.NET_CREDIT)).isEmpty();
+        final boolean isNet = isNet(cells);
         final String stated = columns.text(cells,
             isNet && columns.has(ColumnMap.FEE_CURRENCY) ? ColumnMap.FEE_CURRENCY : ColumnMap.CURRENCY);
         if (!stated.isEmpty() && !Currencies.code(stated).equals(currency)) {
+            if (kind == Kind.OTHER && (cells.text(columns.amountColumn(cells)).contains("-")
+                || !columns.text(cells, ColumnMap.NET_DEBIT).isEmpty())) {
+                otherCurrencies.isOurs(namedOrder(cells), false);
+            }
             return null;
         }
         final Status status = status(cells);
@@ -209,8 +241,7 @@ public final class MappedBill implements Bill {
         }
         return BillRow.beside(kind, received, columns.label(cells, ColumnMap.KIND), columns.label(cells, ColumnMap.CHANNEL_NO),
             columns.label(cells, ColumnMap.TIME), cells.line()).withStatus(status)
-            .naming(
-                columns.label(cells, columns.text(cells, ColumnMap.DISPUTED_NO).isEmpty() ? ColumnMap.MERCHANT_NO : ColumnMap.DISPUTED_NO));
+            .naming(namedOrder(cells));
     }
 
     private Status status(final Cells cells) {

@@ -8,12 +8,11 @@ import java.util.stream.Stream;
 
 /**
  * Counts the movements of one key that earlier bills have made and not failed. Equal pairs leave no trace, so the count is that of
- * the books, plus the differences of all items, open or decided. For one book date.
+ * the books, plus the differences of all items. For one book date.
  */
-final class Confirmations {
+final class BilledMovements {
     private final CarryOver.Earlier books;
     private final List<OpenItem> open;
-    private final Row any;
     /** Rows of this date's bill that have moved money back. */
     private final List<Row> undone = new ArrayList<>();
 
@@ -21,13 +20,11 @@ final class Confirmations {
      * Begins with the items that were open before the date.
      *
      * @param books null = nothing else is known
-     * @param any   row with the key
      */
-    Confirmations(final CarryOver.Earlier books, final List<OpenItem> open, final Row any) {
+    BilledMovements(final CarryOver.Earlier books, final List<OpenItem> open) {
         this.books = books;
         this.open = List.copyOf(open);
-        this.any = any;
-    }
+        }
 
     void onUndoing(final Row row) {
         undone.add(row);
@@ -45,19 +42,8 @@ final class Confirmations {
             .mapToInt(item -> theirs(item.theirs(), row)).sum() + undone(row) > 0;
     }
 
-    /** Returns true if both sides fail a movement that only the books had, and a person has decided that. The bill then moves nothing. */
-    boolean isUndoneOnlyByUs(final Match match) {
-        return Match.has(match.ours(), Status.UNDONE) && Match.has(match.theirs(), Status.UNDONE)
-            && decided().anyMatch(item -> item.isUndoneBy(match.ours())) && !has(match.theirs());
-    }
-
     private Stream<Match> items(final Row row) {
-        return Stream.concat(open.stream(), decided()).map(OpenItem::match).filter(item -> item.parts().fits(row.parts()));
-    }
-
-    private Stream<OpenItem> decided() {
-        return books == null ? Stream.empty()
-            : books.decided(any.carried()).stream().filter(item -> item.match().either().key().equals(any.key()));
+        return open.stream().map(OpenItem::match).filter(item -> item.parts().fits(row.parts()));
     }
 
     private int undone(final Row row) {
