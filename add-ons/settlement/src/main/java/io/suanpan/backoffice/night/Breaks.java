@@ -2,16 +2,13 @@ package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.input.BadInputException;
-import io.suanpan.backoffice.reconcile.OrderNumber;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.client.SuanpanClient;
-import io.suanpan.engine.command.Id128;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -66,8 +63,8 @@ public final class Breaks {
      * @throws SettleException   if the ledger declines a booking. Nothing is booked then
      */
     public String decide(final String id, final Choice choice) throws IOException {
-        final Id128 parsed = OrderNumber.ofText(id.strip().toLowerCase(Locale.ROOT));
-        final UUID wanted = parsed == null ? Finding.NO_POSTING : Corrections.uuid(parsed);
+        final UUID wanted = id.strip().matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}") ? UUID.fromString(id.strip())
+            : Finding.NO_POSTING;
         try (NightDirectory directory = NightDirectory.open(plan)) {
             final NightReport report = new NightReport(plan.firstDate(), today);
             final Channels channels = new Channels(books, plan, directory, report);
