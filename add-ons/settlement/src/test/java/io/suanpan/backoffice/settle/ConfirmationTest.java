@@ -103,7 +103,9 @@ class ConfirmationTest {
 
     @Test
     void shouldListASourceThatNobodyReconcilesUntilAPersonConfirmsIt() throws IOException {
-        shop.merchants(1).pay(1, 100);
+        shop.merchants(1);
+        night();
+        shop.pay(1, 100);
         transfer(source(1, 2004), 1, 20);
         transfer(shop.bank, 1, 3);
         final UUID mistake = transfer(source(2, 2901), 1, 4_000);
@@ -111,7 +113,7 @@ class ConfirmationTest {
         assertEquals(Map.of(1, 120L), night());
         assertEquals(Set.of(3L, 4_000L), Set.copyOf(confirmations().unreconciled().stream().map(Unreconciled::amount).toList()));
         shop.send(Acquirer.identified(Command.reverse(mistake)));
-        Confirmations.confirmSource(books, shop.bank, Acquirer.FIRST_DAY);
+        Confirmations.confirmSource(books, shop.bank, shop.today.minusDays(1));
         transfer(shop.bank, 1, 50);
 
         assertEquals(Map.of(1, 3L), night());

@@ -44,7 +44,7 @@ final class Confirmation {
     private final List<Row> rows = new ArrayList<>();
     private long withheld;
 
-    /** Null as date = it changes what is withheld. */
+    /** Null as date = it is of no sum. */
     private record Row(long source, LocalDate date, long change) {}
 
     /**
@@ -52,20 +52,21 @@ final class Confirmation {
      *
      * @param claims those on the account
      * @param closed a book date that is closed, and is not before the cutoff
+     * @param number that of the chain
      */
     Confirmation(final Account account, final Gains gains, final Sources sources, final List<Claim> claims, final SourceKinds kinds,
-        final LocalDate closed) {
+        final LocalDate closed, final int number) {
         this.account = account;
         this.gains = gains;
         this.sources = sources;
         this.kinds = kinds;
         this.closed = closed;
-        last = gains.chainRow == null ? new Checkpoint(-1, 0, LocalDate.EPOCH, 0) : Checkpoint.of(gains.chainRow);
+        last = gains.chainRow == null ? new Checkpoint(0, 0, LocalDate.EPOCH, 0) : Checkpoint.of(gains.chainRow);
         withheld = last.withheld();
         explain(gains.newest == null ? account.unconfirmed() : gains.newest.unconfirmed());
         confirm();
         withhold(claims);
-        write();
+        write(number);
     }
 
     /** Makes the sums agree with the balance. What others have confirmed is taken off them, so that nothing is confirmed twice. */
@@ -79,7 +80,7 @@ final class Confirmation {
             }
         });
         long excess = open.values().stream().reduce(withheld, Math::addExact) - unconfirmed;
-        if (excess < 0 && gains.isTruncated) {
+        if (excess < 0 && gains.truncatedAtNs != 0) {
             final LocalDate date = Collections.min(List.of(closed, Collections.max(List.of(gains.cutoff, LocalDate.EPOCH))));
             open.merge(new Gains.Key(date, kinds.of(kinds.forgotten)), -excess, Math::addExact);
         }
@@ -87,7 +88,7 @@ final class Confirmation {
         withheld -= Math.max(0, take(excess, _ -> true));
     }
 
-    /** Takes an amount off some sums, oldest first. Returns the rest. */
+    /** Takes an amount off some sums, oldest first, and returns the rest. Two rows that cancel each other tell that to the next reader. */
     private long take(final long amount, final Predicate<Gains.Key> which) {
         long rest = amount;
         for (final Map.Entry<Gains.Key, Long> sum : open.entrySet()) {
@@ -95,6 +96,8 @@ final class Confirmation {
                 final long part = Math.min(rest, sum.getValue());
                 sum.setValue(sum.getValue() - part);
                 rest -= part;
+                rows.add(new Row(sum.getKey().source(), null, part));
+                rows.add(new Row(sum.getKey().source(), sum.getKey().date(), -part));
             }
         }
         open.values().removeIf(left -> left == 0);
@@ -149,10 +152,10 @@ final class Confirmation {
         withheld = target;
     }
 
-    private void write() {
+    private void write(final int number) {
         final boolean lacksRows = open.keySet().stream().anyMatch(key -> key.source() == kinds.forgotten);
         final LocalDate first = Collections.min(Stream.concat(open.keySet().stream().map(Gains.Key::date), Stream.of(closed.plusDays(1))).toList());
-        final Checkpoint next = new Checkpoint(last.number() + 1, withheld,
+        final Checkpoint next = new Checkpoint(number, withheld,
             lacksRows ? last.firstOpen() : Collections.max(List.of(last.firstOpen(), first)), Math.max(last.version(), sources.version()));
         for (final Row row : rows) {
             commands.add(next.row(account, commands.size(), row.source, row.date, row.change));

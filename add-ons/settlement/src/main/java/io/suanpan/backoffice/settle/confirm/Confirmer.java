@@ -9,8 +9,10 @@ import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Flag;
 import io.suanpan.client.Outcome;
+import io.suanpan.client.Reason;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
+import io.suanpan.client.Transfer;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -125,7 +127,7 @@ public final class Confirmer {
         }
         List<Integer> left = IntStream.range(0, all.size()).filter(i -> results[i] == null).boxed().toList();
         for (int tries = 1; !left.isEmpty(); tries++) {
-            left = attempt(accounts, all, left, results, tries == TRIES);
+            left = attempt(accounts, all, left, results, tries);
             left.forEach(i -> all.set(i, again(all.get(i))));
         }
         return List.of(results);
@@ -133,7 +135,7 @@ public final class Confirmer {
 
     /** Returns the indexes of the accounts that another process has changed meanwhile. */
     private List<Integer> attempt(final List<Account> accounts, final List<Gains> all, final List<Integer> indexes, final Result[] results,
-        final boolean isLast) {
+        final int tries) {
         final List<Gains> own = indexes.stream().map(all::get).toList();
         read(own);
         // An older list could release what a newer one withholds.
@@ -143,7 +145,7 @@ public final class Confirmer {
         for (final int i : indexes) {
             final Gains gains = all.get(i);
             final Confirmation next = new Confirmation(accounts.get(i), gains, newest.sources,
-                newest.claims.getOrDefault(gains.account, List.of()), kinds, rules.closed);
+                newest.claims.getOrDefault(gains.account, List.of()), kinds, rules.closed, tries == 1 ? gains.nextNumber() : unusedNumber(gains));
             final String problem = next.commands.size() <= Checkpoint.MOST_ROWS ? gains.problem
                 : "has money from too many sources. List the codes of its payers in sources-without-bills";
             results[i] = problem == null ? new Result(next.change, next.waiting, null) : new Result(0, List.of(), problem);
@@ -160,7 +162,18 @@ public final class Confirmer {
                 failed.add(i);
             }
         }
-        return isLast ? List.of() : failed;
+        return tries == TRIES ? List.of() : failed;
+    }
+
+    /** The numbers begin again if the node has forgotten the rows of all chains, and it can remember their ids for longer. */
+    private int unusedNumber(final Gains gains) {
+        final long knownNs = gains.chainRow == null ? gains.truncatedAtNs : gains.chainRow.timestampNs();
+        for (int number = gains.nextNumber();; number++) {
+            final Transfer used = books.record(Checkpoint.firstId(gains.account, number));
+            if (used.result() == Reason.NOT_FOUND || (used.result() == Reason.OK && used.timestampNs() >= knownNs)) {
+                return number;
+            }
+        }
     }
 
     private Gains again(final Gains gains) {
@@ -191,7 +204,7 @@ public final class Confirmer {
         if (!gains.isDone() && page.next() == null && page.hasLostRows()) {
             gains.fail("the node has lost postings of the account, or cannot read them. Rebuild the history");
         } else if (page.next() == null) {
-            gains.end(page.truncatedAtNs() != 0);
+            gains.end(page.truncatedAtNs());
         }
     }
 

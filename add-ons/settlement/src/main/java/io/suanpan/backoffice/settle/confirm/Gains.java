@@ -46,7 +46,8 @@ public final class Gains {
     StatementRow chainRow;
     /** Null = the node has no row. */
     StatementRow newest;
-    boolean isTruncated;
+    /** The node lacks rows before this time; 0 = none that are needed. */
+    long truncatedAtNs;
     /** Reason why the sums are not known; null = they are. */
     String problem;
 
@@ -130,15 +131,15 @@ public final class Gains {
     /** Notes that it has had all rows from a time on, which include those from a book date on. */
     void endRecent(final long sinceNs, final LocalDate since) {
         if (newest != null && (sinceNs == 0 || (chainRow != null && !firstOpen.isBefore(since)))) {
-            end(false);
+            end(0);
         }
     }
 
     /** Notes that the node has no older rows. */
-    void end(final boolean hasForgotten) {
+    void end(final long forgottenNs) {
         if (!isDone) {
             endCommand();
-            isTruncated = hasForgotten;
+            truncatedAtNs = forgottenNs;
             isDone = true;
         }
     }
@@ -146,6 +147,11 @@ public final class Gains {
     void fail(final String why) {
         problem = why;
         isDone = true;
+    }
+
+    /** Number that follows that of the newest chain. */
+    int nextNumber() {
+        return chainRow == null ? 0 : Checkpoint.of(chainRow).number() + 1;
     }
 
     Stream<Long> payers() {

@@ -15,7 +15,7 @@ import java.util.UUID;
  * id lo         = binary 10 | bits 0 to 61 of the account
  * user_data_128 = withheld (64) | first open epoch day (64)
  * user_data_64  = version
- * user_data_32  = epoch day of the sum + 1; 0 = the row changes what is withheld
+ * user_data_32  = epoch day of the sum + 1; 0 = the row is of no sum
  * }</pre>
  *
  * @param withheld  part of {@code unconfirmed} that claims keep
@@ -42,9 +42,14 @@ public record Checkpoint(int number, long withheld, LocalDate firstOpen, long ve
             LocalDate.ofEpochDay(row.userData128().getLeastSignificantBits()), row.userData64());
     }
 
-    /** Book date of the sum of a chain's row; null = the row changes what is withheld. */
+    /** Book date of the sum of a chain's row; null = the row is of no sum. */
     public static LocalDate dateOf(final Transfer row) {
         return row.userData32() == 0 ? null : LocalDate.ofEpochDay(row.userData32() - 1L);
+    }
+
+    /** Id of the first row of a chain. */
+    public static UUID firstId(final long account, final int number) {
+        return id(PREFIX, number % NUMBERS, 0, account);
     }
 
     /** Command that gives an account the flag {@code needs_confirmation}. */
