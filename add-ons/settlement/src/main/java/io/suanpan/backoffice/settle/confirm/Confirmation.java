@@ -25,6 +25,8 @@ import java.util.stream.Stream;
  * of its claims. Unconfirmed money that neither explains stays as it is. It reads nothing. For one use.
  */
 final class Confirmation {
+    /** Forgotten postings have no date, so an operator's word on them counts for some days. */
+    private static final int FORGOTTEN_DAYS = 7;
     private static final Comparator<Gains.Key> OLDEST_FIRST = Comparator.comparing(Gains.Key::date).thenComparingLong(Gains.Key::source);
 
     /** Empty = nothing changes. */
@@ -81,7 +83,7 @@ final class Confirmation {
         });
         long excess = open.values().stream().reduce(withheld, Math::addExact) - unconfirmed;
         if (excess < 0 && gains.truncatedAtNs != 0) {
-            final LocalDate date = Collections.min(List.of(closed, Collections.max(List.of(gains.cutoff, LocalDate.EPOCH))));
+            final LocalDate date = Collections.min(List.of(closed.minusDays(FORGOTTEN_DAYS), Collections.max(List.of(gains.cutoff, LocalDate.EPOCH))));
             open.merge(new Gains.Key(date, kinds.of(kinds.forgotten)), -excess, Math::addExact);
         }
         excess = take(excess, key -> gains.confirmedByOthers.contains(key.source()) || regrouped.contains(key.date()));
@@ -117,7 +119,7 @@ final class Confirmation {
                 final Claim.Cause cause = sources.awaits(key.source(), key.date(), closed) ? Claim.Cause.BILL_AWAITED
                     : Claim.Cause.NOT_RECONCILED;
                 bySource.merge(List.of(key.source(), cause),
-                    Claim.ofDates(account.id(), open.get(key), cause, key.source(), key.date(), key.date()), Claim::plus);
+                    Claim.ofDates(account.id(), open.get(key), cause, key.source(), key.date(), key.source() == kinds.forgotten ? closed : key.date()), Claim::plus);
             } else if (isConfirmed(key) && rows.size() < Checkpoint.MOST_ROWS - 1) {
                 rows.add(new Row(key.source(), key.date(), -open.remove(key)));
             }
