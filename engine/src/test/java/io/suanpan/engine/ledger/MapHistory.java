@@ -175,7 +175,8 @@ public final class MapHistory implements RecordHistory {
 
     @Override
     public synchronized long after(final int account, final int side, final long timestamp) {
-        final Map.Entry<Long, Long> place = places.getOrDefault((long) account << 1 | side, new TreeMap<>()).higherEntry(timestamp);
+        final Map.Entry<Long, Long> place = places.getOrDefault((long) account << 1 | side, new TreeMap<>())
+            .higherEntry(Math.max(timestamp, keptSinceNs - 1)); // a file is deleted with its places
         return place == null || place.getValue() > written ? 0 : place.getValue();
     }
 
