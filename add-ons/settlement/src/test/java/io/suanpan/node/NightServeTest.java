@@ -1,7 +1,6 @@
 package io.suanpan.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.ring.Await;
@@ -57,23 +56,23 @@ class NightServeTest {
             night(node, 75);
             assertEquals(86_400, node.metric("suanpan_night_behind_seconds{step=\"settled\"}"));
             Files.copy(DOCS.resolve("examples/reconcile/wechat.csv"), home.resolve("bills/wechat-2026-11-24.csv"));
-            final String out = night(node, 0).out();
+            final String out = night(node, 4).out();
             assertShown(out.substring(out.lastIndexOf("book date  ")).replace(home + "/", "").replaceAll(" --node \\S+", ""));
             assertBreaksCanWait(node);
             assertEquals(List.of(0.0, 2.0),
                 List.of(node.metric("suanpan_night_behind_seconds{step=\"settled\"}"), node.metric("suanpan_open_differences")));
             assertTrue(Files.readString(home.resolve("nights/open-wechat.csv")).contains("\t=ORDER-4"));
-            assertCorrectionsAreThoseOfReconcile(node);
+            assertIdsAreThoseOfReconcile();
             send(node, "{'op':'day_cut','book_date':'2026-11-26'}", "{'op':'day_cut','book_date':'2026-11-27'}");
             assertEquals(2 * 86_400, node.metric("suanpan_night_behind_seconds{step=\"reconciled\"}"));
             Files.writeString(home.resolve("bank/camt-2026-11-24.xml"), statement());
-            assertFalse(night(node, 75, "--format", "json").out().contains("\"proved\":\"done\""), "two rows are carried over");
-            for (final String item : Files.readAllLines(home.resolve("nights/open-wechat.csv")).subList(1, 3)) {
-                night(node, 75, "--clear", item.replaceAll("[\"\t]|,.*", ""));
+            for (final String item : Files.readAllLines(home.resolve("nights/open-wechat.csv")).stream().skip(1).toList()) {
+                assertEquals(0, Program.ask("breaks", "--plan", home.resolve("night.conf").toString(), "--node", "127.0.0.1:" + node.port(),
+                    "--decide", item.replaceAll("[\"\t]|,.*", ""), "--as", "us").exitCode());
             }
-            assertShown(Files.readString(home.resolve("nights/2026-11-24/proof-156.txt")));
+            assertTrue(night(node, 75, "--format", "json").out().contains("\"proved\":\"done\""));
             assertEquals(0, node.metric("suanpan_open_differences"));
-            assertTrue(night(node, 2, "--accept", "2026-11-27").complaint().contains("must be a closed book date"));
+            assertTrue(night(node, 2, "--book-date", "2026-11-27").complaint().contains("must be a closed book date"));
             assertTrue(node.get("/v1/nights").body().contains("\"settled\":\"done\",\"settled_count\":1"));
         }
     }
@@ -89,7 +88,7 @@ class NightServeTest {
                 "{'op':'day_cut','book_date':'2026-11-23','flags':['far_ahead']}",
                 "{'op':'transfer','id':1,'reference':'ORDER-1','amount':100," + PAYS + "}", "{'op':'day_cut','book_date':'2026-11-24'}",
                 "{'op':'transfer','id':2,'reference':'ORDER-1','amount':100," + PAYS + "}", "{'op':'day_cut','book_date':'2026-11-25'}");
-            assertTrue(night(node, 0).out().contains("ORDER-1 was paid more than once"));
+            assertTrue(night(node, 4).out().contains("ORDER-1 was paid more than once"));
             assertEquals(1, node.metric("suanpan_night_stopped{step=\"differences\"}"));
             send(node, "{'op':'refund','id':3,'original_id':2}");
             night(node, 0);
@@ -130,17 +129,16 @@ class NightServeTest {
         }
     }
 
-    /** Both commands read our side in their own ways, and propose the same ids. The carried payments have no correction yet. */
-    private void assertCorrectionsAreThoseOfReconcile(final ServingNode node) throws IOException {
+    /** Both commands read our side in their own ways, and give an item the same id. */
+    private void assertIdsAreThoseOfReconcile() throws IOException {
         final Path all = home.resolve("all.ndjson");
         Await.until("the journal has the cut",
             () -> Program.ask("reconcile", "--data", home.resolve("data").toString(), "--book-date", "2026-11-24",
                 "--account", "10010001", "--format", "wechat", "--bill", home.resolve("bills/wechat-2026-11-24.csv").toString(),
                 "--corrections",
                 all.toString(), "--suspense", "29010001").exitCode() == 1);
-        final List<String> proposed = Files.readAllLines(home.resolve("nights/corrections-wechat.ndjson"));
-        assertEquals(Files.readAllLines(all).stream().filter(line -> !line.matches(".*\"amount\":(800|880),.*")).toList(), proposed);
-        send(node, proposed.toArray(String[]::new));
+        assertEquals(Files.readAllLines(all).stream().map(line -> line.replaceAll(".*?\"id\":\"([^\"]+).*", "$1")).toList(),
+            Files.readAllLines(home.resolve("nights/open-wechat.csv")).stream().skip(1).map(line -> line.replaceAll("[\"\t]|,.*", "")).toList());
     }
 
     private void writeFiles() throws IOException {
@@ -150,7 +148,7 @@ class NightServeTest {
         Files.createDirectories(home.resolve("bank/answers"));
         Files.writeString(home.resolve("merchants.csv"), "account,name,bank_account,terms\n20010001,Shop,001,default\n");
         Files.writeString(home.resolve("plan.conf"), "ledger = 156, bank-account = 10020001, control-account = 29090001, "
-            + "merchants = merchants.csv, output = out, missing-bill = wait, terms.default.cycle = \"T+0\"");
+            + "merchants = merchants.csv, output = out,  terms.default.cycle = \"T+0\"");
     }
 
     private static String statement() {

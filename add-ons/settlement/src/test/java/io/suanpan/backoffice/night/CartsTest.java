@@ -3,6 +3,7 @@ package io.suanpan.backoffice.night;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
@@ -130,7 +131,7 @@ class CartsTest {
                 cart.act(word);
             }
             final long paid = shop.held();
-            ACCOUNTS.forEach(account -> shop.move(Shop.BANK, account, SHARE, 1));
+            ACCOUNTS.forEach(account -> shop.move(Shop.WALLET, account, SHARE, 1));
             for (final String word : List.of("decide", ",", "decide", ",")) {
                 cart.act(word);
             }
@@ -265,8 +266,17 @@ class CartsTest {
             hasDecided = true;
             for (final Break each : shop.breaks().list()) {
                 if (shop.breaks().list().stream().anyMatch(open -> open.id().equals(each.id()))) {
-                    shop.breaks().decide(each.id().toString(), Breaks.Choice.MERCHANT);
+                    decide(each);
                 }
+            }
+        }
+
+        /** A seller who has been paid out has nothing to give yet. */
+        private void decide(final Break open) throws IOException {
+            try {
+                shop.breaks().decide(open.id().toString(), Breaks.Choice.MERCHANT);
+            } catch (final SettleException e) {
+                assertTrue(e.getMessage().contains("exceeds_credits"), e::getMessage);
             }
         }
 

@@ -1,5 +1,7 @@
 package io.suanpan.backoffice.night;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
@@ -14,31 +16,27 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 /** Captures that only the bill has, from the row to the payout. The order authorizes 1000 on the first day, and its fee is 10 %. */
 class ChannelCapturesTest {
     private static final long FEES = 4_001;
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        # rule | order    | first bill | second bill | channel owes | paid out | open items
-        true   | expired  | 1000       |             | 1000         | 900      | 0
-        true   | expired  |            | 1200        | 1200         | 1080     | 0
-        true   | failed   | 1000       |             | 1000         | 900      | 0
-        true   | captured | 1200       |             | 1200         | 1080     | 0
-        true   | expired  | 1000       | 1000        | 1000         | 900      | 1
-        true   | captured | 1000       | 1000        | 1000         | 900      | 1
-        true   | open     | 1000       |             | 0            | 0        | 1
-        true   | paid     | 1200       |             | 1000         | 900      | 1
-        true   | on top   | 1100       |             | 0            | 0        | 1
-        false  | expired  | 1000       |             | 0            | 0        | 1
-        false  | captured | 1200       |             | 1000         | 900      | 1
+        # order    | first bill | second bill | channel owes | paid out | open items
+        expired  | 1000       |             | 1000         | 900      | 0
+        expired  |            | 1200        | 1200         | 1080     | 0
+        failed   | 1000       |             | 1000         | 900      | 0
+        captured | 1200       |             | 1200         | 1080     | 0
+        expired  | 1000       | 1000        | 1000         | 900      | 1
+        captured | 1000       | 1000        | 1000         | 900      | 1
+        open     | 1000       |             | 0            | 0        | 1
+        paid     | 1200       |             | 1000         | 900      | 1
+        on top   | 1100       |             | 0            | 0        | 1
         """)
-    void shouldBookOnlyACaptureThatIsCertain(final boolean hasRule, final String order, final String first, final String second,
+    void shouldBookOnlyACaptureThatIsCertain(final String order, final String first, final String second,
         final long owed, final long paid, final int open, @TempDir final Path home) throws IOException {
         try (Shop shop = new Shop(home, Shop.SETTLES + "channels.pay { key = user_data_128, stop-above = 5000, carry-days = 1 }\n"
-            + "channels.pay.book { from = 2020-01-06, disputes = true, refunds = true, captures = " + hasRule + " }")) {
+            )) {
             shop.account(FEES);
             final Fee fee = Fee.to(FEES, 30).ratePpm(100_000);
             shop.send(Command.setRule("card", order.equals("on top") ? fee.onTop() : fee));
@@ -51,7 +49,8 @@ class ChannelCapturesTest {
                 final String amount = day == 0 ? first : day == 1 ? second : null;
                 shop.end(amount == null ? new String[0] : new String[] {"7," + amount});
                 shop.night();
-                assertEquals(NightReport.Outcome.DONE, shop.night().outcome());
+                assertEquals(shop.items().stream().anyMatch(item -> item.startsWith("difference")) ? NightReport.Outcome.STOPPED
+: NightReport.Outcome.DONE, shop.night().outcome());
             }
 
             assertEquals(List.of(owed, paid, (long) open), List.of(shop.client.execute(Account.read(Shop.CHANNEL)).debitsPosted(),
@@ -62,33 +61,33 @@ class ChannelCapturesTest {
     /** The days are separated by semicolons. A word that begins with a digit is a row of the bill. A later good sale shows any debt. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        # rule | days                                              | paid out of the order | gains
-        true   | C600 refund 1000 ; ; 1000,no                      | 0                     | 0
-        true   | C600 refund 1000 ; ; ; 1000,no                    | 0                     | 0
-        true   | C600 1000 ; ; 1000,no                             | 0                     | 0
-        true   | C600 1000 ; ; ; ; 1000,no                         | 0                     | 0
-        true   | 1000 ; ; 1000,no                                  | 0                     | 0
-        true   | 1000 ; ; 1000,no decide                           | 0                     | 0
-        true   | 1000 ; ; ; 1000,no decide                         | 0                     | 0
-        true   | C600 1000 ; ; 1000,no decide                      | 0                     | 0
-        false  | C600 600 ; G400 600,no                            | 0                     | 0
-        false  | 1000 ; ; 1000,no decide                           | 0                     | 0
-        false  | C600 1000 ; ; 1000,no decide                      | 0                     | 0
-        true   | 1000 ; ; ; G1000 1000                             | 1000                  | 1
-        true   | 1000 ; 1000 ; ; ; G1000                           | 1000                  | 1
-        true   | 1000 ; ; ; G1000 ; 1000                           | 1000                  | 1
-        true   | 400 ; ; ; G1000 ; 400                             | 400                   | 1
-        true   | 1000 ; G1000 1000                                 | 1000                  | 1
-        false  | ; G1000 1000 ; ; G1000 1000                       | 1000                  | 1
-        false  | C1000 1000 ; G1000 1000                           | 1000                  | 1
-        false  | C600 600 ; G400 400                               | 600                   | 1
-        false  | C600 400 ; G400 400                               | 400                   | 1
-        true   | ; G400 1000                                       | 1000                  | 0
+        # days                                              | paid out of the order | gains
+        C600 refund 1000 ; ; 1000,no                      | 0                     | 0
+        C600 refund 1000 ; ; ; 1000,no                    | 0                     | 0
+        C600 1000 ; ; 1000,no                             | 0                     | 0
+        C600 1000 ; ; ; ; 1000,no                         | 0                     | 0
+        1000 ; ; 1000,no                                  | 0                     | 0
+        1000 ; ; 1000,no decide                           | 0                     | 0
+        1000 ; ; ; 1000,no decide                         | 0                     | 0
+        C600 1000 ; ; 1000,no decide                      | 0                     | 0
+        C600 600 ; G400 600,no                            | 0                     | 0
+        1000 ; ; 1000,no decide                           | 0                     | 0
+        C600 1000 ; ; 1000,no decide                      | 0                     | 0
+        1000 ; ; ; G1000 1000                             | 1000                  | 1
+        1000 ; 1000 ; ; ; G1000                           | 1000                  | 1
+        1000 ; ; ; G1000 ; 1000                           | 1000                  | 1
+        400 ; ; ; G1000 ; 400                             | 400                   | 1
+        1000 ; G1000 1000                                 | 1000                  | 1
+        ; G1000 1000 ; ; G1000 1000                       | 1000                  | 1
+        C1000 1000 ; G1000 1000                           | 1000                  | 1
+        C600 600 ; G400 400                               | 600                   | 1
+        C600 400 ; G400 400                               | 400                   | 1
+        ; G400 1000                                       | 1000                  | 0
         """)
-    void shouldPayOnlyWhatTheChannelHasPaid(final boolean hasRule, final String days, final long paid, final long gains,
+    void shouldPayOnlyWhatTheChannelHasPaid(final String days, final long paid, final long gains,
         @TempDir final Path home) throws IOException {
         try (Shop shop = new Shop(home, Shop.SETTLES + "channels.pay { key = user_data_128, stop-above = 50000, carry-days = 1 }\n"
-            + "channels.pay.book { from = 2020-01-06, refunds = true, captures = " + hasRule + " }")) {
+            )) {
             shop.send(OrderCommand.pay("7", Shop.CHANNEL, Shop.MERCHANT, 1_000).authorize(3_600));
             for (final String day : (days + "; ; ; ; ").split(";", -1)) {
                 live(shop, List.of(day.strip().split(" ")));

@@ -10,6 +10,7 @@ import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.Payment;
 import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.file.FileTree;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nights that need a person although no row differs. The state {@code stopped} of a step rings an alert. */
 class ChannelExceptionsTest {
@@ -47,17 +50,22 @@ class ChannelExceptionsTest {
         shop.end();
         shop.end();
         final NightReport first = shop.night();
-        assertEquals(List.of(NightReport.Outcome.DONE, 100L), List.of(first.outcome(), shop.held()));
-        assertTrue(first.json().contains("has no totals"), first::json);
-        assertTrue(first.json().contains("night.conf --accept " + Shop.FIRST), first::json);
-        assertEquals("stopped stopped stopped", differences());
-        shop.night(run -> run.accepting(Shop.day(0)));
+        assertEquals(List.of(NightReport.Outcome.STOPPED, 0L), List.of(first.outcome(), shop.held()));
+        assertEquals(1, first.json().split("\"command\"", -1).length - 1, "the question of each night is asked once");
+        assertTrue(first.json().contains("add no-totals to channels.pay.ignore"), first::json);
+        assertEquals("stopped:1 stopped:1 stopped:1", differences());
+        final String id = shop.breaks().list().getFirst().id().toString();
+        assertThrows(BadInputException.class, () -> shop.breaks().decide(id, Breaks.Choice.MERCHANT));
+        shop.breaks().decide(id, Breaks.Choice.US);
+        FileTree.delete(shop.home.resolve("nights"));
+        shop.night();
+        assertEquals(100, shop.held());
         final Path bill = shop.bill(2);
         final byte[] text = Files.readAllBytes(bill);
         try (OutputStream packed = new GZIPOutputStream(Files.newOutputStream(bill))) {
             packed.write(text);
         }
-        assertEquals("done stopped done", differences());
+        assertEquals("done stopped:1 done", differences());
         shop.plan("channels.pay.ignore = [no-totals]");
         assertEquals("done done done", differences());
         shop.plan("channels.pay.ignore = [totals]");
@@ -70,7 +78,7 @@ class ChannelExceptionsTest {
         shop.write("bill-" + Shop.day(0) + ".csv", "no,amount,fee,in\nA,1.00,0.01,USD\n");
         pay(Command.transfer(), "A");
         shop.cut();
-        assertEquals("stopped", differences());
+        assertEquals("stopped:1", differences());
         shop.plan(BY_REFERENCE + "channels.pay.ignore = [no-totals, foreign-fees]");
         assertEquals("done", differences());
     }
@@ -81,9 +89,9 @@ class ChannelExceptionsTest {
         shop.end("A,100");
         final UUID second = pay(Command.transfer(), "A");
         shop.end("A,100");
-        assertEquals("done stopped", differences());
+        assertEquals("done stopped:1", differences());
         shop.refund(second, 1, 99);
-        assertEquals("done stopped", differences());
+        assertEquals("done stopped:1", differences());
         shop.refund(second, 2, 1);
         assertEquals("done done", differences());
     }
@@ -140,6 +148,51 @@ class ChannelExceptionsTest {
         assertTrue(shop.night().json().contains("not all references were searched"));
     }
 
+    @Test
+    void shouldWithholdOnlyTheRepeatedPaymentUntilItIsAccepted() throws IOException {
+        shop.plan(BY_REFERENCE + Shop.SETTLES);
+        List.of("A", "A", "B").forEach(reference -> pay(Command.transfer(), reference));
+        shop.end("A,100", "B,100");
+        shop.end("A,100");
+        shop.night();
+        assertEquals(200, shop.held());
+        shop.decideAll(Breaks.Choice.US);
+        shop.end();
+        assertEquals(List.of(NightReport.Outcome.DONE, 300L), List.of(shop.night().outcome(), shop.held()));
+    }
+
+    @Test
+    void shouldConfirmNoPostingWhoseCodeNoRowIsComparedWith() throws IOException {
+        shop.plan(BY_REFERENCE + Shop.SETTLES + "channels.pay.codes = [1]");
+        pay(Command.transfer(), "A");
+        shop.move(Shop.CHANNEL, Shop.MERCHANT, 600, 9);
+        shop.end("A,100");
+        assertEquals(List.of(NightReport.Outcome.STOPPED, 100L), List.of(shop.night().outcome(), shop.held()));
+        shop.decideAll(Breaks.Choice.US);
+        shop.end();
+        assertEquals(List.of(NightReport.Outcome.DONE, 700L), List.of(shop.night().outcome(), shop.held()));
+    }
+
+    /** The chargeback is in dollars. It counts with its net amount if that is ours; otherwise nobody knows what it has taken. */
+    @ParameterizedTest
+    @CsvSource({"1001, CNY, 80000, STOPPED", "1001, USD, 70000, STOPPED", "2002, CNY, 150000, DONE"})
+    void shouldNotDropARowInAnotherCurrencyThatNamesOurOrder(final String order, final String net, final long paid,
+        final NightReport.Outcome outcome) throws IOException {
+        shop.write("map.conf", "");
+        shop.plan(BY_REFERENCE + Shop.SETTLES + "channels.pay.format = adyen");
+        final String header = "Merchant Account,Psp Reference,Merchant Reference,Creation Date,Type,Gross Currency,Gross Debit (GC),"
+            + "Gross Credit (GC),Net Currency,Net Debit (NC),Net Credit (NC)\n";
+        shop.send(OrderCommand.pay("1001", Shop.CHANNEL, Shop.MERCHANT, 70_000));
+        shop.write("bill-" + Shop.day(0) + ".csv", header + "Shop,P1,1001," + Shop.day(0) + ",Settled,CNY,,700.00,CNY,,700.00\n");
+        shop.cut();
+        shop.night();
+        shop.send(OrderCommand.pay("1002", Shop.CHANNEL, Shop.MERCHANT, 80_000));
+        shop.write("bill-" + Shop.day(1) + ".csv", header + "Shop,P2,1002," + Shop.day(1) + ",Settled,CNY,,800.00,CNY,,800.00\n"
+            + "Shop,P1," + order + ',' + Shop.day(1) + ",Chargeback,USD,100.00,," + net + ",700.00,\n");
+        shop.cut();
+        assertEquals(List.of(outcome, paid), List.of(shop.night().outcome(), shop.held()));
+    }
+
     private UUID pay(final Command command, final String reference) {
         return shop.send(shop.posting(command, Shop.CHANNEL, Shop.MERCHANT, 100, 1).reference(reference));
     }
@@ -153,8 +206,8 @@ class ChannelExceptionsTest {
     }
 
     private List<String> repeats() throws IOException {
-        final NightReport report = shop.night();
-        assertEquals(NightReport.Outcome.DONE, report.outcome(), report::json);
-        return Pattern.compile("the reference (.+?) was paid").matcher(report.json()).results().map(found -> found.group(1)).toList();
+        shop.night();
+        return Pattern.compile("the reference (.+?) was paid").matcher(shop.breaks().list().toString()).results()
+            .map(found -> found.group(1)).toList();
     }
 }

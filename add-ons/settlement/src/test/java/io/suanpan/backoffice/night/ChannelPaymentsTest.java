@@ -1,5 +1,8 @@
 package io.suanpan.backoffice.night;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
@@ -16,8 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 /** Payments that only the bill has, from the row to the payout. The order has 1000, and its fee is 10 %. */
 class ChannelPaymentsTest {
     private static final long FEES = 4_001;
@@ -29,22 +30,20 @@ class ChannelPaymentsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        # rule | order      | bill | channel owes | paid out | open items | end of the call for a person
-        true   | plain      | 1000 | 1000         | 900      | 0          |
-        true   | authorized | 1000 | 1000         | 900      | 0          |
-        true   | no fees    | 1000 | 1000         | 1000     | 0          |
-        false  | plain      | 1000 | 0            | 0        | 1          |
-        true   | cancelled  | 1000 | 0            | 0        | 1          |
-        true   | plain      | 1200 | 0            | 0        | 1          | "payee":2001,"rule":"card"}
-        true   | new rate   | 1000 | 0            | 0        | 1          | "payee":2001,"rule":"card"}
-        true   | on top     | 1000 | 0            | 0        | 1          | "payee":2001,"rule":"card"}
-        true   | cart       | 1000 | 0            | 0        | 1          | PAYEES_AND_RULE}
-        false  | cart       | 1000 | 0            | 0        | 1          | PAYEES_AND_RULE}
-        true   | twice      | 1000 | 0            | 0        | 1          | PAYEES_AND_RULE}
+        # order      | bill | channel owes | paid out | open items | end of the call for a person
+        plain      | 1000 | 1000         | 900      | 0          |
+        authorized | 1000 | 1000         | 900      | 0          |
+        no fees    | 1000 | 1000         | 1000     | 0          |
+        cancelled  | 1000 | 0            | 0        | 1          |
+        plain      | 1200 | 0            | 0        | 1          | "payee":2001,"rule":"card"}
+        new rate   | 1000 | 0            | 0        | 1          | "payee":2001,"rule":"card"}
+        on top     | 1000 | 0            | 0        | 1          | "payee":2001,"rule":"card"}
+        cart       | 1000 | 0            | 0        | 1          | PAYEES_AND_RULE}
+        twice      | 1000 | 0            | 0        | 1          | PAYEES_AND_RULE}
         """)
-    void shouldBookADeclinedPaymentOnlyIfItsTermsAreKnown(final boolean hasRule, final String order, final long row, final long owed,
+    void shouldBookADeclinedPaymentOnlyIfItsTermsAreKnown(final String order, final long row, final long owed,
         final long paid, final long open, final String call) throws IOException {
-        try (Shop shop = open(hasRule)) {
+        try (Shop shop = open()) {
             shop.send(Command.setRule("card", order.equals("on top") ? Fee.to(FEES, 30).fixed(5).onTop() : FEE));
             shop.send(Command.freeze(Shop.MERCHANT, Command.Side.CREDIT));
             final OrderCommand sale = switch (order) {
@@ -70,10 +69,11 @@ class ChannelPaymentsTest {
 
     @Test
     void shouldEndTheBreakByTheCallOfAPerson() throws IOException {
-        try (Shop shop = open(false)) {
+        try (Shop shop = open()) {
             shop.send(Command.setRule("card", FEE));
             shop.send(Command.freeze(Shop.MERCHANT, Command.Side.CREDIT));
             shop.client.execute(sale("7"));
+            shop.send(Command.setRule("card", FEE, Fee.to(OTHER, 31).fixed(0))); // a new version leaves the row to a person
             runNights(shop, "7,1000");
             shop.send(sale("7").attempt(2).byChannel());
 
@@ -84,8 +84,8 @@ class ChannelPaymentsTest {
 
     @ParameterizedTest
     @CsvSource({"true", "false"})
-    void shouldNotBookWhatAPersonMayHaveTransferred(final boolean isDeclined) throws IOException {
-        try (Shop shop = open(true)) {
+    void shouldPayARowOnceThatAPersonHasAlsoTransferred(final boolean isDeclined) throws IOException {
+        try (Shop shop = open()) {
             shop.send(Command.setRule("card", FEE));
             shop.move(Shop.SUSPENSE, Shop.MERCHANT, 900, 99);
             if (isDeclined) {
@@ -93,15 +93,15 @@ class ChannelPaymentsTest {
             }
             shop.client.execute(sale("7").authorize(60));
             runNights(shop, "7,1000");
-
-            assertEquals(0, figures(shop).get(0));
+            assertEquals(List.of(1_000L, 900L, 0L), figures(shop));
+            assertTrue(shop.night().json().contains("--confirm-source " + Shop.SUSPENSE));
         }
     }
 
     @ParameterizedTest
     @CsvSource({"true", "false"})
     void shouldListTheRowOfAnOvertakenAuthorization(final boolean isPaidOtherwise) throws IOException {
-        try (Shop shop = open(true)) {
+        try (Shop shop = open()) {
             shop.send(Command.setRule("card", FEE));
             shop.send(sale("7").authorize(60));
             shop.ledger.advance(Duration.ofMinutes(2));
@@ -114,9 +114,9 @@ class ChannelPaymentsTest {
         }
     }
 
-    private Shop open(final boolean hasRule) throws IOException {
+    private Shop open() throws IOException {
         final Shop shop = new Shop(home, Shop.SETTLES + "channels.pay { key = user_data_128, stop-above = 5000, carry-days = 1 }\n"
-            + "channels.pay.book { from = 2020-01-06, captures = " + hasRule + " }");
+            );
         shop.account(FEES);
         shop.account(OTHER);
         return shop;

@@ -3,7 +3,6 @@ package io.suanpan.backoffice.night;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.backoffice.settle.SettleReport;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The control totals, against whole nights whose code lacks one rule. */
 class ChannelTotalTest {
@@ -82,7 +80,7 @@ class ChannelTotalTest {
     }
 
     static List<Object> twoSales(final Path home, final String scope, final String second) throws IOException {
-        try (Shop shop = new Shop(Files.createDirectory(home), Shop.SETTLES + "channels.pay { key = user_data_128, carry-up-to = 9000 }")) {
+        try (Shop shop = new Shop(Files.createDirectory(home), Shop.SETTLES + "channels.pay { key = user_data_128 }")) {
             shop.write("map.conf", Files.readString(home.resolve("map.conf")) + "\nscope = " + scope);
             shop.send(OrderCommand.pay("A", Shop.CHANNEL, Shop.MERCHANT, 600).scope("a"));
             shop.end("A,600");
@@ -115,15 +113,14 @@ class ChannelTotalTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void shouldHoldBackOnlyTheMoneyOfThatChannel(final boolean settlesFirst, @TempDir final Path home) throws Exception {
+    @Test
+    void shouldHoldBackOnlyTheMoneyOfThatChannel( @TempDir final Path home) throws Exception {
         new Mutant(home, "reconcile/Matcher", "ours.status() != theirs.status()", "false").call(getClass(), "twoChannels",
-            home.resolve(FAULT), settlesFirst);
+            home.resolve(FAULT));
     }
 
     /** The marketplace gets a tenth of each order. The fault shows while a bill has a failed row. */
-    static void twoChannels(final Path home, final boolean settlesFirst) throws IOException {
+    static void twoChannels(final Path home) throws IOException {
         try (Shop shop = new Shop(Files.createDirectory(home), Shop.SETTLES + "channels.pay.key = user_data_128\n"
             + "channels.other = ${channels.pay} { account = 11001, bill = \"other-{date}.csv\" }")) {
             List.of(OTHER_CHANNEL, MARKET).forEach(shop::account);
@@ -135,15 +132,11 @@ class ChannelTotalTest {
                 shop.send(OrderCommand.pay("B" + day, OTHER_CHANNEL, Shop.MERCHANT, 100).rule("market"));
                 shop.write("other-" + Shop.day(day) + ".csv", "no,amount,state\nB" + day + ",100,ok\n");
                 shop.end(day == 0 ? "A0,600,no" : "A1,600");
-                if (settlesFirst) {
-                    final SettleReport settled = shop.settlement().run(Shop.day(day));
-                    assertTrue(settled.holdsChannelsBack() && settled.json().contains("\"held_back_channels\":[\"1001\"]"), settled::json);
-                }
                 final NightReport report = shop.night();
 
                 assertEquals(NightReport.Outcome.STOPPED, report.outcome(), report::json);
                 assertTrue(Shop.states(report, Step.RECONCILED).startsWith("stopped"), report::json);
-                assertEquals(90 * (day + 1) + " 0", paid(shop), report::json);
+                assertEquals(90 * (day + 1) + " " + 10 * (day + 1), paid(shop), report::json);
             }
             final Path statements = home.resolve("out/statements-" + Shop.day(1) + ".csv");
             final String written = Files.readString(statements);

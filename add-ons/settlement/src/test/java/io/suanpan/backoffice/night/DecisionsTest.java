@@ -2,11 +2,12 @@ package io.suanpan.backoffice.night;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.night.Breaks.Choice;
+import io.suanpan.backoffice.reconcile.OpenItem;
+import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.client.Account;
 import io.suanpan.client.Batch;
 import io.suanpan.client.Command;
@@ -38,15 +39,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DecisionsTest {
     private static final long SELLER = 22_001;
     private static final long MARKET = Shop.MARKET;
-    private static final Map<String, Long> ACCOUNTS = Map.of("merchant", Shop.MERCHANT, "seller", SELLER, "market", MARKET, "suspense",
-        Shop.SUSPENSE, "costs", Shop.COSTS);
     private static final List<Long> PAID = List.of(Shop.MERCHANT, SELLER, MARKET);
     private static final long OTHER_CHANNEL = 11_001;
     private static final long NEW_SUSPENSE = 12_901;
     private static final long LARGE = 100_000;
     private static final String PLAN = Shop.SETTLES + """
         channels.pay { key = user_data_128, stop-above = 5000 }
-        channels.pay.book { from = 2020-01-06, disputes = true, refunds = true, failed-refunds = true }
         """;
 
     private Shop shop;
@@ -82,7 +80,6 @@ class DecisionsTest {
         bill P1000; pay; bill; bill P1000!                                                          |    0 |   0 |   0
         pay; bill P1000 R-300; refund; bill R-300!                                                  |  700 |   0 | 300
         # Rows and postings after a decision
-        pay; no-rules; bill P1000 R-300; refund; fail; bill; bill                                   |  490 |   0 | 210
         pay; refund; bill P1000; decide                                                             |  700 |   0 | 300
         pay; refund; bill P1000; decide; bill R-300!; bill                                          |  700 |   0 | 300
         pay; refund; bill P1000; decide; fail; bill R-300!                                          |  700 |   0 | 300
@@ -92,13 +89,13 @@ class DecisionsTest {
         pay; bill; decide; bill P1000!                                                              |    0 |   0 |   0
         pay; bill; decide; lose; bill P1000!                                                        |    0 |   0 |   0
         pay; bill; decide; bill P1000; decide; bill P1000!                                          |    0 |   0 |   0
-        pay; bill P1000; bill P1000!; correct; decide; bill P1000!                                  |    0 |   0 |   0
+        pay; bill P1000; bill P1000!; decide         ; bill P1000!                                  |    0 |   0 |   0
         pay; bill P700; decide; bill P700!                                                          |    0 |   0 |   0
         pay; bill; clear; bill P1000!                                                               |  700 |   0 | 300
         pay; refund; bill P1000 R-300 R-300!                                                        |  700 |   0 | 300
-        pay; refund; bill P1000; bill; correct; decide; bill R-300!                                 |  700 |   0 | 300
+        pay; refund; bill P1000; bill; decide         ; bill R-300!                                 |  700 |   0 | 300
         pay; bill P1000; bill C-300; bill C300; decide; replace 2                                   |  400 |   0 | 300
-        pay; refund; bill P1000 R-300?; bill R-300!; correct; lose                                  |  700 |   0 | 300
+        pay; refund; bill P1000 R-300?; bill R-300!; decide; lose                                   |  700 |   0 | 300
         # Replaced bills
         pay; bill P1300; decide; replace 0 P1000                                                    |  700 |   0 | 300
         pay; bill P1300; decide; replace 0 P1100                                                    |  770 |   0 | 330
@@ -107,8 +104,7 @@ class DecisionsTest {
         pay; bill P700; decide; lose; replace 0 P1000                                               |  700 |   0 | 300
         pay; bill P1000 O300; decide; bill; lose; replace 0 P1000                                   |  700 |   0 | 300
         pay; bill P1300; decide; replace 0 P1000; forget                                            |  700 |   0 | 300
-        pay; bill P1300; correct; lose; replace 0 P1000                                             |  700 |   0 | 300
-        pay; bill P1300; correct; move suspense merchant 300; night; lose; replace 0 P1000          |  700 |   0 | 300
+        pay; bill P1300; decide; lose ; replace 0 P1000                                             |  700 |   0 | 300
         # Carts
         cart; refund-merchant; bill P1000 R-600; bill O-400                                         |    0 | -120 | 120
         cart; refund-merchant; bill P1000 R-600; bill C-400                                         |    0 | -120 | 120
@@ -117,19 +113,15 @@ class DecisionsTest {
         cart; bill P1000!; refund-merchant; night                                                   |    0 |   0 |   0
         cart; refund-merchant; bill P1000                                                           |  420 | 280 | 300
         pay; refund-all-without-fees; bill P1000!                                                   |    0 |   0 |   0
-        # Transfers of persons
-        pay-fee; refund; bill P1000; bill; correct; move suspense merchant 294; move suspense costs 6    |  980 |   0 |   0
-        pay-fee; refund; bill P1000; bill; correct; move suspense merchant 300; move merchant costs 6    |  980 |   0 |   0
-        pay-fee; refund; bill P1000; bill; correct; move suspense merchant 200; move suspense merchant 94 |  980 |   0 |   0
-        pay; refund; bill P1000; bill; correct; move suspense merchant 210; move suspense market 90 |  700 |   0 | 300
-        pay; refund; bill P1000; bill; correct; move suspense merchant 300                          |  790 |   0 | 210
-        pay; refund; bill P1000; bill; move suspense merchant 210; fail; bill R-300!                |  700 |   0 | 300
-        pay; bill; bill; move merchant suspense 700; bill P1000                                     |  700 |   0 | 300
-        pay; bill; bill; move merchant suspense 700; night; lose; bill P1000                        |  700 |   0 | 300
-        pay; bill; bill; move merchant suspense 700; bill P1000; decide; bill; lose                 |  700 |   0 | 300
-        pay; bill P1300; correct; move suspense merchant 210; night; lose; replace 0 P1000          |  700 |   0 | 300
-        pay; move suspense merchant 50; bill P1000; move merchant suspense 50                       |  700 |   0 | 300
-        pay; move suspense merchant 50; bill P1000; clear                                           |  750 |   0 | 300
+        # Decisions that a late row or a new bill opens again
+        pay-fee; refund; bill P1000; bill; decide                                                   |  980 |   0 |   0
+        pay; refund; bill P1000; bill; decide; fail; bill R-300!                                    |  700 |   0 | 300
+        pay; bill; bill; decide; bill P1000                                                         |  700 |   0 | 300
+        pay; bill; bill; clear; bill P1000                                                          |  700 |   0 | 300
+        pay; bill P700; clear; lose; replace 0 P1000                                                |  700 |   0 | 300
+        pay; bill P700; clear; replace 0 P400                                                       |  490 |   0 | 210
+        pay; bill P700; decide; replace 0 P400; clear; replace 0 P1000                              |  700 |   0 | 300
+        pay; bill P700; decide; replace 0 P1000; decide; replace 0 P700                             |  490 |   0 | 210
         # Rows that concern an item which we have written off
         pay; bill P1000 C-300; bill; bill C-300; clear; bill C300; clear                            |  400 |   0 | 300
         pay; bill P1000 C-300; bill; bill C-300; clear; lose; bill C300; clear                      |  400 |   0 | 300
@@ -147,15 +139,12 @@ class DecisionsTest {
         # Amounts that only the ledger keeps
         pay; bill P1000; bill O-300; lose; none 1                                                   |  400 |   0 | 300
         pay; bill P1000; bill P1000!; lose; none 1                                                  |    0 |   0 |   0
-        pay-fee; bill P1000; no-rules; bill R-500; lose; none 1                                     |  490 |   0 |   0
+        pay-fee; bill P1000; bill R-500; lose; none 1                                     |  490 |   0 |   0
         # Rows in the bill of another channel
         two; pay; other R-300; bill P1000                                                           |  490 |   0 | 210
         two; pay; bill P1000; other C-300; bill                                                     |  400 |   0 | 300
         two; pay; bill P1000; other C-300; bill; decide; other C300; bill                           |  700 |   0 | 300
         # Another suspense account
-        pay-plain; bill; bill; correct; move merchant suspense 1000; night; lose; new-suspense      |    0 |   0 |   0
-        pay-plain; bill; bill; move merchant suspense 1000; lose; new-suspense                      |    0 |   0 |   0
-        pay-plain; bill P1000; move suspense merchant 50; lose; new-suspense                        | 1000 |   0 |   0
         pay; bill P1300; decide; lose; new-suspense; replace 0 P1000                                |  700 |   0 | 300
         # Keys for which the ledger has no index
         numbers; bill P1000; bill; bill P1000!                                                      |    0 |   0 |   0
@@ -165,7 +154,7 @@ class DecisionsTest {
     void shouldPayWhatHasReallyMoved(final String story, final long merchant, final long seller, final long market) throws IOException {
         play(story);
         final List<Long> real = List.of(LARGE + merchant, LARGE + seller, LARGE + market);
-        PAID.forEach(account -> shop.send(shop.posting(Command.transfer(), Shop.BANK, account, LARGE, 1)));
+        PAID.forEach(account -> shop.send(shop.posting(Command.transfer(), Shop.WALLET, account, LARGE, 1)));
         act("bill");
         for (int i = 0; i < PAID.size(); i++) {
             assertTrue(paid().get(i) <= real.get(i), paid() + " is paid for " + real);
@@ -176,45 +165,6 @@ class DecisionsTest {
         act("decide");
         act("bill");
         assertEquals(List.of(real, List.of()), List.of(paid(), shop.breaks().list()));
-    }
-
-    /** Order B has the price of A, and no commission. No bill has paid either, unless the story says so. */
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        # story                                                                                     | unexplained | merchant | market
-        pay; pay-b; bill; bill; move merchant suspense 1000                                         | 1 |    0 |   0
-        pay; pay-b; bill; bill; correct; move merchant suspense 1000                                | 1 |    0 |   0
-        pay; pay-b; bill; bill; correct; move merchant suspense 400; move merchant suspense 600     | 2 |    0 |   0
-        pay; pay-b; bill; bill; correct; move merchant suspense 1000; night; paid-b                 | 1 | 1000 |   0
-        pay; pay-b; bill; bill; move merchant suspense 1000; lose; paid-b                           | 1 | 1000 |   0
-        pay; bill; bill; correct; move merchant suspense 1000; move merchant suspense 700           | 2 |    0 |   0
-        pay; bill; bill; correct; move merchant suspense 1000                                       | 0 | -300 | 300
-        pay-plain; pay-b; bill; bill; correct; move merchant suspense 1000                          | 0 |    0 |   0
-        pay-plain; pay-b; bill; bill; correct; move merchant suspense 1000; bill; move merchant suspense 1000 | 0 | 0 | 0
-        pay-plain; bill; bill; correct; pay-b; bill; bill; move merchant suspense 1000              | 0 |    0 |   0
-        # Either of two equal losses can take a transfer, whichever of them ends later
-        pay-plain; pay-b; bill; bill; correct; move merchant suspense 1000; night; paid-b           | 0 | 1000 |   0
-        pay-plain; pay-b; bill; bill; correct; move merchant suspense 1000; night; replace 0 P1000  | 0 | 1000 |   0
-        # Breaks of another channel, kept ones, and a lost directory
-        two; pay; pay-other; bill; bill; correct; move merchant suspense 1000                       | 1 |    0 |   0
-        pay-b; bill; lose; skip; pay; bill; bill; correct; move merchant suspense 1000              | 1 |    0 |   0
-        pay; bill; bill; correct; pay-b; bill; bill; move merchant suspense 1000; night; paid-b; lose | 1 | 1000 |   0
-        pay-b; bill; pay-plain; bill; bill; move merchant suspense 1000; bill; lose; skip 1         | 0 |    0 |   0
-        """)
-    void shouldAdoptNoTransferByGuess(final String story, final long unexplained, final long merchant, final long market)
-        throws IOException {
-        play(story);
-        PAID.forEach(account -> shop.send(shop.posting(Command.transfer(), Shop.BANK, account, LARGE, 1)));
-        play("bill; bill");
-        final List<Break> transfers = shop.breaks().list().stream().filter(each -> each.subject().contains("no break explains")).toList();
-        assertEquals(unexplained, transfers.size());
-        assertTrue(paid().get(0) <= LARGE + merchant && paid().get(2) <= LARGE + market, paid()::toString);
-
-        for (final Break each : transfers) {
-            shop.breaks().decide(each.id().toString(), Choice.MERCHANT);
-        }
-        play("decide; bill; bill");
-        assertEquals(List.of(List.of(LARGE + merchant, LARGE, LARGE + market), List.of()), List.of(paid(), shop.breaks().list()));
     }
 
     /** A row with a question mark is pending. */
@@ -241,7 +191,7 @@ class DecisionsTest {
     void shouldWithholdMoneyOutThatIsPending(final String story, final int breaks, final long merchant, final long market)
         throws IOException {
         play("pay; " + story);
-        PAID.forEach(account -> shop.send(shop.posting(Command.transfer(), Shop.BANK, account, LARGE, 1)));
+        PAID.forEach(account -> shop.send(shop.posting(Command.transfer(), Shop.WALLET, account, LARGE, 1)));
         play("bill; bill");
 
         assertEquals(List.of(LARGE + merchant, LARGE, LARGE + market), paid());
@@ -250,65 +200,18 @@ class DecisionsTest {
 
     /** Books and bills both have the refund and its failure, on whichever dates. */
     @ParameterizedTest
-    @ValueSource(strings = {"bill P1000 R-300; fail; bill R-300!", "bill P1000 R-300; fail; bill; bill R-300!",
-        "no-rules; bill P1000 R-300; refund; fail; bill R-300!",
-        "no-rules; bill P1000 R-300; no-rules; bill R-300!; refund; fail; bill"})
+    @ValueSource(strings = {"bill P1000 R-300; fail; bill R-300!", "bill P1000 R-300; fail; bill; bill R-300!"})
     void shouldLeaveNoBreakForARefundThatFailsOnTheDateOfItsBooking(final String story) throws IOException {
         play("pay; " + story + "; bill");
 
         assertEquals(List.of(List.of(700L, 0L, 300L), List.of()), List.of(paid(), shop.breaks().list()));
     }
 
-    @Test
-    void shouldRefuseADecisionWhileATransferOfAPersonCountsForNothing() throws IOException {
-        act("pay");
-        act("bill", "P1000!");
-        act("move", "merchant", "suspense", "500");
-        act("bill");
-        act("bill");
-
-        assertTrue(assertThrows(BadInputException.class, () -> act("decide")).getMessage().contains("belongs to no break"));
-        act("move", "merchant", "suspense", "200");
-        act("decide");
-        assertEquals(List.of(0L, 0L, 0L), Stream.of(Shop.MERCHANT, MARKET, Shop.SUSPENSE).map(shop.ledger::balance).toList());
-    }
-
-    @Test
-    void shouldRefuseADecisionIfItsCorrectionIsOnAnUnknownAccount() throws IOException {
-        play("pay-plain; bill P1000!");
-        final UUID id = shop.breaks().list().get(0).id();
-        shop.send(shop.posting(Command.transfer(), Shop.COSTS, Shop.CHANNEL, 1_000, 70).id(id));
-        play("move merchant costs 1000; bill");
-
-        assertTrue(assertThrows(BadInputException.class, () -> act("decide")).getMessage().contains("not on a suspense account"));
-    }
-
-    @Test
-    void shouldBookNoRowThatAPersonMayHaveBorneADayEarly() throws IOException {
-        act("pay");
-        act("move", "merchant", "suspense", "300");
-        act("bill", "P1000");
-        act("bill", "C-300");
-
-        assertEquals(400, shop.ledger.balance(Shop.MERCHANT));
-        final String chargeback = shop.breaks().list().stream().filter(each -> each.owed() == -300).findAny().orElseThrow().id().toString();
-        assertThrows(BadInputException.class, () -> shop.breaks().decide(chargeback, Choice.MERCHANT));
-    }
-
-    @Test
-    void shouldNotTakeAKeptAmountThatAPersonHasTaken() throws IOException {
-        plan += "first-date = " + Shop.day(1);
-        play("pay-fee; bill P1000!; lose; bill; move merchant suspense 980; bill");
-
-        assertTrue(assertThrows(BadInputException.class, () -> act("decide")).getMessage().contains("belongs to no break"));
-        assertEquals(0, shop.ledger.balance(Shop.MERCHANT));
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"plan.conf, second.conf", "second.conf"})
     void shouldKeepAnAmountWhoseMerchantChangesItsPlan(final String plans) throws IOException {
         plan += "first-date = " + Shop.day(1);
-        play("pay; bill P1000!; lose; bill");
+        play("pay; bill P1000 P1000!; lose; bill");
         shop.account(12_909);
         Files.move(shop.home.resolve("merchants.csv"), shop.home.resolve("second.csv"));
         shop.write("merchants.csv", "account,name,bank_account,terms,reserve_account\n");
@@ -325,22 +228,79 @@ class DecisionsTest {
 
     @Test
     void shouldReturnNoKeptFeeByTransfer() throws IOException {
-        play("pay-kept; no-rules; bill P1000 R-500");
-
+        play("pay-kept; bill P1000 R-500?");
         assertEquals(List.of(Map.of(Shop.MERCHANT, 500L)), shop.breaks().list().stream().map(Break::dues).toList());
     }
 
     @Test
-    void shouldKeepATransferThatNobodyExplains() throws IOException {
-        play("move suspense merchant 50; bill");
+    void shouldInterpretNoTransferByItsAmount() throws IOException {
+        play("pay-plain; bill P1300");
+        shop.move(Shop.SUSPENSE, Shop.MERCHANT, 300, 70);
+        play("bill; decide; bill");
+        assertEquals(List.of(1_300L, 0L, 0L), paid());
+        assertTrue(shop.night().json().contains("--confirm-source " + Shop.SUSPENSE));
+    }
+
+    @Test
+    void shouldForgetADecidedItemAndKeepAnOpenOne() throws IOException {
+        play("pay; bill P700; decide; bill O-100");
         for (int days = 0; days <= Corrections.WATCHED_DAYS; days++) {
             write("bill", day++, Stream.of());
             shop.cut();
         }
-        play("night; bill; bill");
+        play("night; bill");
+        assertEquals(List.of(-100L), shop.breaks().list().stream().map(Break::owed).toList());
+        try (ItemFile items = new ItemFile(shop.home.resolve("nights/" + Shop.day(day - 1) + "/pay.items.gz"))) {
+            assertEquals(-100, items.next().owed());
+            assertNull(items.next());
+        }
+    }
 
-        assertEquals(List.of(0L, 0L, 0L), paid());
-        assertEquals(List.of(50L), shop.breaks().list().stream().map(Break::withheld).toList());
+    /** Release 0.7 has taken an item out of its results once it was corrected or cleared, and has kept it in a file of its own. */
+    @ParameterizedTest
+    @CsvSource({"cleared, 1000, 0", "charged, 700, 0", "by hand, 700, 0", "corrected, 700, 1", "waiting, 700, 1"})
+    void shouldKeepTheEffectOfADecisionOfTheLastRelease(final String decision, final long paid, final int open) throws IOException {
+        play("pay-plain; bill P700; bill");
+        final OpenItem item = writeAsLastRelease(decision);
+        final UUID id = Corrections.uuid(item.id());
+        final long tag = decision.equals("charged") ? 0x5E7724L << 40 | 4_711 : 0;
+        if (!List.of("cleared", "waiting").contains(decision)) {
+            shop.send(shop.posting(Command.transfer(), Shop.SUSPENSE, Shop.CHANNEL, 300, 70).id(id).userData64(tag));
+        }
+        if (List.of("charged", "by hand").contains(decision)) {
+            shop.move(Shop.WALLET, Shop.MERCHANT, 300, 1);
+            shop.send(Command.confirm().id(77_000).debitAccountId(Shop.COSTS).creditAccountId(Shop.MERCHANT).amount(300).ledger(156).code(1));
+            final UUID charge = shop.send(shop.posting(Command.transfer(), Shop.MERCHANT, Shop.SUSPENSE, 300, 70).userData64(tag)
+                .userData128(tag == 0 ? new UUID(0, 0) : id));
+            shop.send(Command.unconfirm().id(77_001).debitAccountId(Shop.COSTS).creditAccountId(Shop.MERCHANT).amount(300).ledger(156).code(1));
+            if (tag == 0) {
+                shop.send(shop.posting(Command.transfer(), 2909, Shop.COSTS, 0, 11).id(BillRules.id("suanpan bearing " + charge)).userData128(id));
+            }
+        }
+        final long other = decision.matches("charged|by hand") ? 300 : 0;
+        for (final String story : List.of("bill", "lose; bill")) {
+            play(story);
+            assertEquals(List.of(paid + other, open, decision.equals("waiting") ? -1_000L : -700L),
+                List.of(paid().getFirst(), shop.breaks().list().size(), shop.ledger.balance(Shop.CHANNEL)), story);
+            assertEquals(decision.equals("corrected"), shop.night().json().contains("--decide"), story);
+        }
+        play("replace 0 P1000; decide; bill");
+        assertEquals(List.of(1_000 + other, -1_000L), List.of(paid().getFirst(), shop.ledger.balance(Shop.CHANNEL)));
+    }
+
+    private OpenItem writeAsLastRelease(final String decision) throws IOException {
+        final Path last = shop.home.resolve("nights/" + Shop.day(1) + "/pay.items.gz");
+        try (ItemFile items = new ItemFile(last)) {
+            final OpenItem item = items.next();
+            shop.write("nights/decisions.txt", decision.matches("cleared|waiting") ? decision + ' ' + item.id() + " -300\n" : "");
+            if (!decision.equals("waiting")) {
+                shop.write("nights/corrected-pay.txt", (decision.equals("cleared") ? "ENDED  " : "STANDING  ") + item.line() + '\n');
+                try (ItemFile.Output empty = new ItemFile.Output(last, items.origin())) {
+                    empty.complete();
+                }
+            }
+            return item;
+        }
     }
 
     @Test
@@ -361,20 +321,9 @@ class DecisionsTest {
             final String report = shop.night().json();
             assertTrue(report.contains("failed-rows"), report);
             assertEquals(List.of(0L, 0L, 0L), paid());
-            shop.night(run -> run.accepting(Shop.day(1)));
+            play("clear; night");
             assertEquals(List.of(1_000L, 0L, 0L), paid());
         }
-    }
-
-    @Test
-    void shouldFindAProposedCorrectionThatANewBillDeniesAfterALostDirectory() throws IOException {
-        act("pay");
-        act("bill", "P700");
-        act("correct");
-        act("lose");
-        act("replace", "0", "P1000");
-
-        assertEquals(List.of(300L), shop.correct());
     }
 
     @Test
@@ -388,11 +337,11 @@ class DecisionsTest {
     @Test
     void shouldSettleNothingIfTheOwnerOfALossIsNotLookedUp() throws IOException {
         act("pay");
-        shop.write("bill-" + Shop.FIRST + ".csv", IntStream.range(0, 100_000).mapToObj(row -> "O,,,1,ok\n")
+        shop.write("bill-" + Shop.FIRST + ".csv", IntStream.range(0, 100_000).mapToObj(row -> "O,,,-1,ok\n")
             .collect(Collectors.joining("", "kind,no,step,amount,state\nP,A,,1000,no\n", "")));
         shop.cut();
 
-        assertTrue(shop.night(run -> run.accepting(Shop.FIRST)).json().contains("too many open items"));
+        assertTrue(shop.night().json().contains("too many open items"));
         assertEquals(List.of(0L, 0L, 0L), paid());
     }
 
@@ -409,24 +358,16 @@ class DecisionsTest {
             case "pay" -> shop.send(sale.rule("market"));
             case "pay-fee" -> shop.send(sale.rule("ours"));
             case "pay-plain" -> shop.send(sale);
-            case "pay-b" -> shop.send(OrderCommand.pay("B", Shop.CHANNEL, Shop.MERCHANT, 1_000));
-            case "paid-b" -> {
-                shop.write("bill-" + Shop.FIRST + ".csv", "kind,no,step,amount,state\nP,B,,1000,ok\n");
-                shop.night();
-            }
             case "two" -> {
                 shop.account(OTHER_CHANNEL);
                 change("channels.other = ${channels.pay} { account = 11001, bill = \"other-{date}.csv\" }");
             }
-            case "pay-other" -> shop.send(OrderCommand.pay("C", OTHER_CHANNEL, Shop.MERCHANT, 1_000));
             case "other" -> write("other", day, Stream.of(words).skip(1));
-            case "skip" -> change("first-date = " + Shop.day(words.length > 1 ? Integer.parseInt(words[1]) : day));
             case "new-suspense" -> {
                 shop.account(NEW_SUSPENSE);
                 change("channels.pay.suspense = " + NEW_SUSPENSE);
             }
             case "pay-kept" -> shop.send(sale.rule("kept"));
-            case "no-rules" -> shop.plan(plan + "channels.pay.book.refunds = false");
             case "none" -> {
                 final Path bill = shop.home.resolve("bill-" + Shop.day(Integer.parseInt(words[1])) + ".csv");
                 Files.delete(bill);
@@ -445,8 +386,6 @@ class DecisionsTest {
             case "refund-merchant" -> shop.send(refund.payee(Shop.MERCHANT));
             case "refund-all-without-fees" -> shop.send(refund.keepFees());
             case "fail" -> shop.send(OrderCommand.failRefund("A", "R"));
-            case "move" -> shop.move(ACCOUNTS.get(words[1]), ACCOUNTS.get(words[2]), Long.parseLong(words[3]), 70);
-            case "correct" -> shop.correct();
             case "lose" -> FileTree.delete(shop.home.resolve("nights"));
             case "forget" -> shop.plan(PLAN + "first-date = " + Shop.day(day));
             case "decide", "clear" -> decide(words[0].equals("decide") ? Choice.MERCHANT : Choice.US);
@@ -469,7 +408,11 @@ class DecisionsTest {
     private void decide(final Choice choice) throws IOException {
         shop.night();
         for (final Break each : shop.breaks().list()) {
-            shop.breaks().decide(each.id().toString(), choice);
+            try {
+                shop.breaks().decide(each.id().toString(), choice);
+            } catch (final SettleException e) { // the merchant has been paid out, so the break is left for later
+                assertTrue(e.getMessage().contains("exceeds_credits"), e::getMessage);
+            }
         }
     }
 

@@ -7,7 +7,6 @@ import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.PlanPublisher;
-import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
@@ -39,7 +38,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Nights with a bill that has more than payments, after a sale of 10.00 that has earned us 1.00. */
 class EveryRowTest {
     private static final String PLAN = Shop.SETTLES + Shop.PROVES + "channels.pay { format = stripe, key = user_data_128 }\n";
-    private static final String DISPUTES = "channels.pay.book { from = 2020-01-06, disputes = true }\n";
     private static final String SALE = "ch_1,,charge,10.00,0";
 
     private Shop shop;
@@ -62,24 +60,23 @@ class EveryRowTest {
     void shouldHoldBackAChargebackUntilTheBooksHaveIt() throws IOException {
         shop.statement(0);
         final NightReport report = night(0, SALE, "dp_1,ch_1,dispute,-3.00,0");
-        assertEquals(List.of(NightReport.Outcome.STOPPED, "waiting:1", 600L), List.of(report.outcome(), proved(report), shop.held()));
-        shop.send(shop.posting(Command.transfer(), Shop.MERCHANT, Shop.CHANNEL, 300, 60).reference("dp_1"));
+        assertEquals(List.of(NightReport.Outcome.STOPPED, 600L), List.of(report.outcome(), shop.held()));
+        shop.decideAll(Breaks.Choice.MERCHANT);
         shop.cut();
-        assertEquals("done waiting:1", proved(night(1)));
+        assertEquals(NightReport.Outcome.DONE, night(1).outcome());
         assertEquals(List.of(List.of(), 600L), List.of(shop.items(), shop.held()));
     }
 
-    /** The later refund is in no bill yet, so it waits for its own date. */
+    /** The later refund is in no bill yet, but has left the account. */
     @Test
     void shouldLetNoLaterSaleCoverAChargebackThatItBooks() throws IOException {
-        shop.plan(PLAN + DISPUTES);
         night(0, SALE);
         shop.send(OrderCommand.pay("ch_2", Shop.CHANNEL, Shop.MERCHANT, 2_000));
         shop.cut();
         shop.send(OrderCommand.pay("ch_3", Shop.CHANNEL, Shop.MERCHANT, 5_000));
         shop.send(OrderCommand.refund("ch_2", "re_1").amount(100));
         night(1, "ch_2,,charge,20.00,0", "dp_2,ch_2,dispute,-3.00,0");
-        assertEquals(900 + 1_700, shop.held());
+        assertEquals(900 + 1_600, shop.held());
 
         shop.cut();
         night(2, "ch_3,,charge,50.00,0", "re_1,ch_2,refund,-1.00,0");
@@ -88,10 +85,9 @@ class EveryRowTest {
 
     /** The chargeback is in the bill of the second day, and in the books of the third. The first day is a Monday. */
     @ParameterizedTest
-    @CsvSource({"T+1, 2600 7600 7600", "T+2, 900 2600 7600", "T+3, 0 900 2600", "weekly wednesday, 2600 2600 2600"})
+    @CsvSource({"T+1, 2600 7600 7600", "T+2, 600 2600 7600", "T+3, 0 600 2600", "weekly wednesday, 2600 2600 2600"})
     void shouldTakeAChargebackWithTheSalesOfItsBill(final String cycle, final String expected) throws IOException {
         shop.terms("terms.default.cycle = \"" + cycle + '"');
-        shop.plan(PLAN + DISPUTES);
         night(0, SALE);
         shop.send(OrderCommand.pay("ch_2", Shop.CHANNEL, Shop.MERCHANT, 2_000));
         shop.cut();
@@ -109,7 +105,6 @@ class EveryRowTest {
     /** The sale of the first day is no order, so the night cannot book its chargeback. */
     @Test
     void shouldTakeBothAChargebackThatItBooksAndOneThatItCannot() throws IOException {
-        shop.plan(PLAN + DISPUTES);
         night(0, SALE);
         shop.send(OrderCommand.pay("ch_2", Shop.CHANNEL, Shop.MERCHANT, 2_000));
         shop.cut();
@@ -128,15 +123,11 @@ class EveryRowTest {
         assertEquals(List.of(List.of("carried 1 only_ours 50.00/"), 600L), List.of(shop.items(), shop.held()));
     }
 
-    /** The plan does not know the code 99, so the statement has that posting as "other". */
-    @ParameterizedTest
-    @ValueSource(ints = {60, 99})
-    void shouldLetNoLaterSaleCoverAChargebackThatAPersonHasBookedAndCleared(final int code) throws IOException {
+    @Test
+    void shouldLetNoLaterSaleCoverAChargebackThatAPersonHasDecided() throws IOException {
         shop.terms("terms.default.cycle = \"T+2\"");
         night(0, SALE, "dp_1,ch_1,dispute,-3.00,0");
-        shop.move(Shop.MERCHANT, Shop.SUSPENSE, 300, code);
-        final String item = shop.open().get(0).get(0);
-        shop.night(run -> run.clearing(List.of(item)));
+        shop.decideAll(Breaks.Choice.MERCHANT);
         shop.send(OrderCommand.pay("ch_2", Shop.CHANNEL, Shop.MERCHANT, 2_000));
         shop.cut();
         night(1, "ch_2,,charge,20.00,0");
@@ -145,7 +136,7 @@ class EveryRowTest {
 
     @Test
     void shouldSettleNothingWhileNobodyKnowsWhoBearsAChargeback() throws IOException {
-        assertTrue(night(0, SALE, "dp_1,,dispute,-0.01,0").json().contains("no single merchant"));
+        assertTrue(night(0, SALE, "dp_1,,dispute,-0.01,0").json().contains("whose merchant is not known"));
         assertEquals(0, shop.held());
     }
 
@@ -180,20 +171,10 @@ class EveryRowTest {
     }
 
     @Test
-    void shouldNotWaitForTheBillOfAnotherCurrencyThatHasItsOwnPlan() throws IOException {
-        final String dollars = PLAN
-            + "channels.usd { account = 5, ledger = 840, format = stripe, bill = \"usd-{date}.csv\", stop-above = 0 }\n";
-        List.of(5L, 6L, 7L).forEach(id -> shop.send(Command.openAccount(id).ledger(840).code(1)));
-        shop.write("usd.csv", "account,name,bank_account\n4,Shop,001");
-        shop.write("usd.conf",
-            "ledger = 840, bank-account = 6, control-account = 7, merchants = usd.csv, output = usd, terms.default.cycle = \"T+0\"");
-        shop.plan(dollars);
-        assertEquals(List.of(NightReport.Outcome.WAITING, 0L), List.of(night(0, SALE).outcome(), shop.held()));
-
-        shop.plan(dollars + "settlement.plans = [plan.conf, usd.conf]");
-
-        assertEquals(List.of(NightReport.Outcome.WAITING, 900L), List.of(shop.night().outcome(), shop.held()));
-        assertEquals(List.of(), Runs.read(shop.client, 7).all());
+    void shouldNotWaitForTheBillOfAnotherCurrency() throws IOException {
+        shop.send(Command.openAccount(5).ledger(840).code(1));
+        shop.plan(PLAN + "channels.usd { account = 5, ledger = 840, format = stripe, bill = \"usd-{date}.csv\" }");
+        assertEquals(List.of(NightReport.Outcome.WAITING, 900L), List.of(night(0, SALE).outcome(), shop.held()));
     }
 
     @Test
@@ -241,7 +222,6 @@ class EveryRowTest {
     @ParameterizedTest
     @ValueSource(strings = {"a", "商户 with all of its 32 bytes."})
     void shouldReconcileAndSettleOrdersWithTheirRefundsAndDisputes(final String scope) throws IOException {
-        shop.plan(PLAN + DISPUTES);
         shop.terms("statement-files = html, statement-issuer = Us, terms.kept { cycle = \"T+0\", reserve { percent = 10, days = 9 } }");
         List.of(12_001L, 12_003L).forEach(shop::account);
         shop.merchants("12001,Partner,2,kept,12003");
@@ -274,7 +254,6 @@ class EveryRowTest {
 
     @Test
     void shouldBookNoDisputeThatCanBeAnotherOne() throws IOException {
-        shop.plan(PLAN + DISPUTES);
         shop.account(12_001);
         Stream.of(OrderCommand.pay("A", Shop.CHANNEL, Shop.MERCHANT, 100), OrderCommand.dispute("A", "our own").amount(30),
             OrderCommand.pay("B", Shop.CHANNEL, Shop.MERCHANT, 100), OrderCommand.pay("B", Shop.CHANNEL, 12_001, 100).scope("unknown"),
@@ -291,7 +270,6 @@ class EveryRowTest {
 
     @Test
     void shouldBookAndWinDisputesOfAnOrderWithMoreEventsThanItsTimeline() throws IOException {
-        shop.plan(PLAN + DISPUTES);
         shop.send(OrderCommand.pay("A", Shop.CHANNEL, Shop.MERCHANT, 500));
         shop.send(OrderCommand.dispute("A", "dp_1").amount(30));
         IntStream.range(0, 200).forEach(i -> shop.send(OrderCommand.refund("A", "R" + i).amount(1)));
@@ -318,7 +296,7 @@ class EveryRowTest {
         try (OutputStream packed = new GZIPOutputStream(Files.newOutputStream(bill))) {
             packed.write(rows.getBytes(StandardCharsets.UTF_8));
         }
-        assertTrue(shop.night().json().contains("the books lack chargebacks"));
+        assertTrue(shop.night().json().contains("chargeback (only theirs) ch_1"));
     }
 
     @Test

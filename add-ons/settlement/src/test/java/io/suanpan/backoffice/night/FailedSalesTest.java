@@ -57,12 +57,12 @@ class FailedSalesTest {
         cancel ; late 1000                       | 900           | 900         | 1000         | 0
         wallet again 1000 ; -200                 | 900           | 700         | 800          | 0
         ids 1000 ; -200                          | 900           | 700         | 1000         | 1
-        ids 1000 ; -200 decide                   | 900           | 700         | 800          | 0
+        ids 1000 ; -200 decide                   | 900           | 900         | 800          | 0
         """)
     void shouldPayOnlyWhatTheChannelKeeps(final String days, final long most, final long paid, final long owed, final long open,
         @TempDir final Path home) throws IOException {
         try (Shop shop = new Shop(home, Shop.SETTLES + "channels.pay { key = user_data_128, stop-above = 50000, carry-days = 2 }\n"
-            + "channels.pay.book { from = 2020-01-06, disputes = true, refunds = true, failed-refunds = true, captures = true }")) {
+            )) {
             shop.account(FEES);
             shop.account(WALLET);
             shop.send(Command.setRule("card", Fee.to(FEES, 30).ratePpm(100_000).kept()));
@@ -117,9 +117,8 @@ class FailedSalesTest {
         shop.end(words.stream().filter(word -> word.matches("[-0-9].*")).map(word -> "7," + word).toArray(String[]::new));
         shop.night();
         if (words.contains("decide")) {
-            for (final Break each : shop.breaks().list()) {
-                shop.breaks().decide(each.id().toString(), Breaks.Choice.MERCHANT);
-            }
+            shop.move(Shop.WALLET, Shop.MERCHANT, 200, 1); // the account is empty after its payout
+            shop.decideAll(Breaks.Choice.MERCHANT);
         }
     }
 }

@@ -5,10 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.night.Breaks.Choice;
+import io.suanpan.backoffice.settle.Tap;
+import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.SettleException;
+import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
+import io.suanpan.client.Flag;
 import io.suanpan.client.OrderCommand;
+import io.suanpan.client.Reason;
 import io.suanpan.engine.file.FileTree;
+import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
 import java.io.IOException;
@@ -32,15 +40,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Months with a channel that misbehaves, and an operator who changes plans, replaces bills, loses the night's directory and restores old
- * copies of it. The oracle knows only what money the channel has really moved, and reads the payouts from the bank files.
+ * Months with a channel that misbehaves, merchants who withdraw and share their money, and an operator who kills runs, changes plans,
+ * replaces bills, loses the night's directory and restores old copies of it. The oracle knows only the bills and the bank files, and checks
+ * two laws: no more leaves an account than the channel has confirmed, and confirmed money is paid on time.
  */
 @Tag(Campaign.SCALED)
 class MisbehavingChannelTest {
     private static final long SLOW = 12_001;
     /** Gets a tenth of some sales. */
     private static final long MARKET = 22_001;
-    private static final List<Long> MERCHANTS = List.of(Shop.MERCHANT, SLOW, MARKET);
+    /** Has only troubles that the bills explain, so they tell its money on each day. */
+    private static final long PLAIN = 32_001;
+    private static final List<Trouble> PLAIN_TROUBLES = List.of(Trouble.NONE, Trouble.FAILS, Trouble.IS_NEXT_DAY, Trouble.IS_SMALLER,
+        Trouble.IS_LACKING, Trouble.CHARGEBACK);
+    private static final List<Long> MERCHANTS = List.of(Shop.MERCHANT, SLOW, MARKET, PLAIN);
     private static final long PRICE = 1_000;
     private static final long PART = 300;
 
@@ -56,11 +69,14 @@ class MisbehavingChannelTest {
     private final List<String> story = new ArrayList<>();
     private Shop shop;
     private String plan;
-    private boolean paysWithoutBill;
     private int today;
+    /** Number of bills that a night has read. */
+    private int read;
 
     private enum Trouble {
-        NONE, FAILS, FAILS_TWICE, IS_LATE, IS_LACKING, IS_SMALLER, IS_LARGER, FAILS_LATER, IS_REPEATED, BOOKED_LATE, BOOKED_LATE_AND_FAILS,
+        NONE, FAILS, FAILS_TWICE, IS_LATE,
+        IS_NEXT_DAY,
+        IS_LACKING, IS_SMALLER, IS_LARGER, FAILS_LATER, IS_REPEATED, BOOKED_LATE, BOOKED_LATE_AND_FAILS,
         OUR_REFUND, OUR_REFUND_FAILS, REFUND_ONLY_OURS, REFUND_NEVER_MADE, PORTAL_REFUND, PORTAL_REFUND_FAILS,
         CHARGEBACK, WON_CHARGEBACK, TAKEN_BACK, REFUND_AND_CHARGEBACK,
         /** Two captures have a half each. If the channel has made only the first, its bill repeats that row. */
@@ -105,12 +121,14 @@ class MisbehavingChannelTest {
     }
 
     @ParameterizedTest
-    @MethodSource("plans")
-    void shouldPayEverybodyExactlyTheirMoney(final String settings, @TempDir final Path home) throws IOException {
+    @MethodSource("months")
+    void shouldPayEverybodyExactlyTheirMoney(final int month, @TempDir final Path home) throws IOException {
         try (Shop opened = new Shop(home, "")) {
-            begin(opened, settings);
-            while (today < Campaign.size(5, 16)) {
+            tell("month " + month);
+            begin(opened);
+            while (today < Campaign.size(6, 31)) {
                 IntStream.range(0, 5).forEach(i -> sell(Trouble.values()[random.nextInt(Trouble.values().length)], PRICE));
+                sell(PLAIN_TROUBLES.get(random.nextInt(PLAIN_TROUBLES.size())), List.of(PLAIN), PRICE, false);
                 closeDay();
                 for (int acts = 1 + random.nextInt(4); acts > 0; acts--) {
                     act();
@@ -120,26 +138,23 @@ class MisbehavingChannelTest {
         }
     }
 
-    private static List<String> plans() {
-        return Shop.inTurn(new String[] {"wait", "pay", "wait, by rules", "pay, by rules"});
+    private static IntStream months() {
+        return IntStream.range(0, Campaign.size(1, 3));
     }
 
-    private void begin(final Shop opened, final String settings) throws IOException {
+    private void begin(final Shop opened) throws IOException {
         shop = opened;
-        paysWithoutBill = settings.startsWith("pay");
-        List.of(SLOW, MARKET).forEach(shop::account);
+        List.of(SLOW, MARKET, PLAIN).forEach(account -> shop.account(account, Flag.NEEDS_CONFIRMATION));
         shop.send(Command.setRule("market", Fee.to(MARKET, 30).ratePpm(100_000)));
-        shop.terms("terms.slow.cycle = \"T+2\", missing-bill = " + (paysWithoutBill ? "pay" : "wait"));
-        shop.merchants(SLOW + ",Slow,2,slow,", MARKET + ",Market,3,default,");
+        shop.terms("terms.slow.cycle = \"T+2\"");
+        shop.merchants(SLOW + ",Slow,2,slow,", MARKET + ",Market,3,default,", PLAIN + ",Plain,4,default,");
         shop.write("map.conf", """
             columns { merchant-no = no, refund-no = step, dispute-no = step, amount = amount, kind = kind, status = state }
             columns.channel-no = id
             unit = minor, refunds = negative, statuses { ok = success, later = pending, no = failed }
             kinds { P = payment, R = refund, C = chargeback, O = other }
             """);
-        plan = Shop.SETTLES + "channels.pay { key = user_data_128, stop-above = 1000000, bill = \"bill-{date}\" }\n"
-            + (settings.endsWith("rules") ? "channels.pay.book { from = " + Shop.FIRST + ", disputes = true, refunds = true }\n"
-                + "channels.pay.book.failed-refunds = true\n" : "");
+        plan = Shop.SETTLES + "channels.pay { key = user_data_128, stop-above = 1000000, bill = \"bill-{date}\" }\n";
         shop.plan(plan);
         shop.night();
     }
@@ -164,8 +179,7 @@ class MisbehavingChannelTest {
         final int later = today + random.nextInt(3);
         tell(trouble + " " + sale + " later " + later);
         if (isInParts) {
-            // The oracle allows the money of a missing bill by the day of the sale.
-            addParts(sale, paysWithoutBill ? today : later, trouble == Trouble.PART_IS_REPEATED);
+            addParts(sale, later, trouble == Trouble.PART_IS_REPEATED);
             return;
         }
         addSaleRows(trouble, sale, later);
@@ -187,6 +201,7 @@ class MisbehavingChannelTest {
         switch (trouble) {
             case FAILS, FAILS_TWICE, CART_FAILS -> failed(sale, today, "P", sale.amount, 0);
             case IS_LACKING -> failed(sale, later + 1, "P", sale.amount, 0);
+            case IS_NEXT_DAY -> row(sale, today + 1, "P", sale.amount);
             case IS_LATE -> row(sale, later + 1, "P", sale.amount);
             case IS_SMALLER -> row(sale, today, "P", sale.amount - PART);
             case REVERSED_WITHOUT_ROWS -> call(later, OrderCommand.reverse(sale.number, "V"));
@@ -233,7 +248,8 @@ class MisbehavingChannelTest {
             }
         }
         final Sale last = sale.of(sale.sellers.size() - 1);
-        if (trouble.name().matches("(OUR|PORTAL)_REFUND.*|REFUND_NEVER_MADE|(WON_)?CHARGEBACK") && random.nextBoolean()) {
+        if (trouble.name().matches("(OUR|PORTAL)_REFUND.*|REFUND_NEVER_MADE|(WON_)?CHARGEBACK") && random.nextBoolean()
+            && !sale.sellers.contains(PLAIN)) {
             final String kind = trouble.name().endsWith("CHARGEBACK") ? "C" : "R";
             tell("pending first");
             rows.add(new Row(sale, today, kind, kind + sale.number, -PART, false, 0, Version.PENDING));
@@ -328,7 +344,7 @@ class MisbehavingChannelTest {
             case 3 -> nightWith("first-date = " + Shop.FIRST + '\n' + Shop.SETTLES);
             case 4 ->
                 nightWith(Files.readString(shop.home.resolve("night.conf")) + "\ndirectory = other-" + story.size() + ", first-date = "
-                    + Shop.day(random.nextInt(today)));
+                    + Shop.day(random.nextInt(Math.min(read + 1, today))));
             case 5, 6 -> {
                 tell("settle");
                 shop.settlement().run(Shop.day(today - 1));
@@ -338,10 +354,7 @@ class MisbehavingChannelTest {
                 night();
                 decide(2);
             }
-            case 9 -> {
-                night();
-                tell("proposals " + shop.correct());
-            }
+            case 9 -> killedNight();
             case 10, 11 -> {
                 night();
                 decide(Integer.MAX_VALUE);
@@ -356,22 +369,43 @@ class MisbehavingChannelTest {
             }
             case 14, 15 -> {
                 night();
-                transferByHand();
+                withdraw(MERCHANTS.get(1 + random.nextInt(3)));
             }
             default -> night();
         }
     }
 
-    /** The operator moves the money of one break, and leaves it to a later run to notice that. */
-    private void transferByHand() throws IOException {
-        final List<Break> open = shop.breaks().list().stream().filter(each -> each.state() == Break.State.DIFFERENCE && !isRepeat(each))
-            .filter(each -> Math.abs(each.owed()) > PART).toList();
-        if (!open.isEmpty()) {
-            final Break chosen = open.get(random.nextInt(open.size()));
-            tell("by hand " + chosen.text());
-            chosen.dues().forEach(
-                (account, due) -> shop.move(due > 0 ? account : Shop.SUSPENSE, due > 0 ? Shop.SUSPENSE : account, Math.abs(due), 70));
+    /** The merchant first asks for more than the bills have, and then moves some of its money away, or to the marketplace. */
+    private void withdraw(final long account) {
+        final long tooMuch = Math.max(0, most(account) - paid.getOrDefault(account, 0L)) + 1;
+        assertEquals(Reason.EXCEEDS_CREDITS, shop.client.execute(shop.posting(Command.transfer(), account, Shop.WALLET, tooMuch, 11)).reason(),
+            story::toString);
+        final long amount = shop.client.execute(Account.read(account)).available().orElseThrow() / 2;
+        final long target = account != MARKET && random.nextBoolean() ? MARKET : Shop.WALLET;
+        if (amount > 0) {
+            tell(account + " moves " + amount + " to " + target);
+            shop.move(account, target, amount, 1);
+            paid.merge(account, amount, Long::sum);
+            paid.merge(MARKET, target == MARKET ? -amount : 0, Long::sum);
         }
+    }
+
+    /** The connection ends at some request. The repeat can find no directory. */
+    private void killedNight() throws IOException {
+        final int request = random.nextInt(150);
+        tell("killed at " + request);
+        try (Tap tap = new Tap(shop.ledger.address(), request, own -> own.client.close())) {
+            try {
+                shop.night(tap.client, run -> run);
+            } catch (final IllegalStateException | SettleException e) {
+                assertTrue(e.getMessage().contains("closed"), e::getMessage);
+            }
+            Await.until("the last request has arrived", tap::isIdle);
+        }
+        if (random.nextBoolean()) {
+            delete("nights");
+        }
+        night();
     }
 
     private boolean isRepeat(final Break each) {
@@ -399,12 +433,27 @@ class MisbehavingChannelTest {
     private void nightWith(final String other) throws IOException {
         tell(other.contains("channels") ? other.substring(other.lastIndexOf("first-date")) : "no channel");
         shop.write("night.conf", other);
-        night();
+        run(other.contains("channels"));
         shop.plan(plan);
     }
 
     private void night() throws IOException {
+        final boolean wasSettled = isSettled();
+        run(true);
+        assertTrue(isSettled() || read < today, () -> "all bills have come, and the date is not settled " + story);
+        assertTrue(wasSettled || !isSettled() || paid.getOrDefault(PLAIN, 0L) >= most(PLAIN),
+            () -> "is paid late: " + paid + " for " + most(PLAIN) + story);
+    }
+
+    private boolean isSettled() {
+        return Channels.settled(new Books(shop.client), Plan.read(shop.home.resolve("plan.conf"))).equals(Shop.day(today - 1));
+    }
+
+    private void run(final boolean readsBills) throws IOException {
         tell("night");
+        while (readsBills && delivered.contains(read)) {
+            read++;
+        }
         final NightReport report = shop.night();
         assertTrue(report.outcome().compareTo(NightReport.Outcome.STOPPED) <= 0 && !report.json().contains("control total"),
             () -> report.json() + story);
@@ -414,16 +463,15 @@ class MisbehavingChannelTest {
     /** The operator asks the channel, which tells the truth. */
     private void decide(final int most) throws IOException {
         final List<Break> open = new ArrayList<>(shop.breaks().list());
-        // A kept gain does not name its order, so it can be a repeated row.
-        open.removeIf(each -> each.state() == Break.State.UNRECONCILED || (each.state() == Break.State.KEPT && each.owed() > 0));
+        open.removeIf(each -> each.state() == Break.State.CARRIED && each.dues().containsKey(PLAIN));
         Collections.shuffle(open, random);
         for (final Break each : open.subList(0, Math.min(most, open.size()))) {
             final Choice choice = isRepeat(each) ? Choice.US : most < open.size() && random.nextInt(4) == 0 ? Choice.WAIT : Choice.MERCHANT;
             tell(choice + " " + each.text());
             try {
                 shop.breaks().decide(each.id().toString(), choice);
-            } catch (final BadInputException e) { // the sale is not booked yet, or another break has ended it or comes first
-                assertTrue(e.getMessage().matches(".*(no merchant is known|is not the id of an open break|belongs to no break|pending).*"),
+            } catch (final BadInputException | SettleException e) { // the sale is not booked yet, or the merchant is paid out
+                assertTrue(e.getMessage().matches(".*(no merchant is known|is not the id of an open break|exceeds_credits|pending).*"),
                     () -> e + " " + story);
             }
         }
@@ -434,7 +482,7 @@ class MisbehavingChannelTest {
             final String file = "out/payouts-" + Shop.day(day) + ".csv";
             for (final List<String> payout : Files.exists(shop.home.resolve(file)) ? shop.rows(file) : List.<List<String>>of()) {
                 final long account = Long.parseLong(payout.get(0).substring(payout.get(0).indexOf('-') + 1));
-                final long most = most(account, day);
+                final long most = most(account);
                 assertTrue(paid.merge(account, Long.parseLong(payout.get(5).replace(".", "")), Long::sum) <= most,
                     () -> payout.get(0) + " is overpaid: " + paid + " for " + most + story);
             }
@@ -442,23 +490,16 @@ class MisbehavingChannelTest {
         }
     }
 
-    /** Money in counts once its bill has come. Money out counts up to the settled day, unless its bill is missing and may be. */
-    private long most(final long account, final int day) {
-        return rows.stream().filter(this::isShown)
-            .filter(
-                row -> delivered.contains(row.day) ? row.money > 0 || row.day <= day : !paysWithoutBill && row.money < 0 && row.day <= day)
-            .mapToLong(row -> row.share(account)).sum()
-            + sales.stream().filter(sale -> paysWithoutBill && !delivered.contains(sale.day))
-                .filter(sale -> rows.stream().filter(row -> row.sale.equals(sale) && delivered.contains(row.day))
-                    .mapToLong(Row::money).sum() != sale.amount)
-                .mapToLong(sale -> sale.share(account, sale.amount)).sum();
+    /** Money of an account in the bills that a night has read. */
+    private long most(final long account) {
+        return rows.stream().filter(row -> isShown(row) && row.day < read).mapToLong(row -> row.share(account)).sum();
     }
 
     /** Large sales end all debts, once the last row of a trouble has come. */
     private void end() throws IOException {
         for (int i = 0; i < 8; i++) {
             if (i == 3) {
-                MERCHANTS.stream().limit(2).forEach(merchant -> sell(Trouble.NONE, List.of(merchant), 1_000 * PRICE, true));
+                Stream.of(Shop.MERCHANT, SLOW, PLAIN).forEach(seller -> sell(Trouble.NONE, List.of(seller), 1_000 * PRICE, true));
             }
             closeDay();
             for (int day = 0; day < today; day++) {

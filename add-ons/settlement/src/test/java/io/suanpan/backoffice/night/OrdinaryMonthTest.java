@@ -1,7 +1,6 @@
 package io.suanpan.backoffice.night;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
@@ -9,9 +8,9 @@ import io.suanpan.client.Flag;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.engine.acts.NightNote;
-import io.suanpan.engine.file.FileTree;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -29,11 +28,9 @@ class OrdinaryMonthTest {
     private static final long INCOME = 4001;
     private static final String PLAN = Shop.SETTLES + Shop.PROVES + """
         channels.pay { key = user_data_128, stop-above = 0 }
-        channels.pay.book { from = 2020-01-06, fees = 5001, disputes = true, refunds = true, failed-refunds = true }
+        channels.pay.book { from = 2020-01-06, fees = 5001 }
         banks.156 { map = bank.conf, transit-days = 4, book { from = 2020-01-06, charges = 5001, interest = 4001 } }
         """;
-    private static final String REMITS = "banks.156.book.remittances = [pay]";
-
     private Shop shop;
     private int day;
 
@@ -56,88 +53,48 @@ class OrdinaryMonthTest {
     }
 
     @Test
-    void shouldBookRemittancesAndInterestOnce() throws IOException {
-        shop.plan(PLAN + REMITS);
-        night(sale("A", 1_000) + " F,,,-6");
-        night(sale("B", 1_000) + " F,,,-6", "994 - 财付通 已扣手续费");
-        night(sale("C", 500), "7 - 结息");
-        assertEquals("done done done done", proved(night(sale("D", 300), "1494")));
-        night("", "300");
-        shop.move(Shop.BANK, Shop.CHANNEL, 300, 20); // an old script has booked it too
-        shop.night();
-        assertEquals(0, shop.ledger.balance(Shop.CHANNEL));
-        FileTree.delete(shop.home.resolve("nights"));
-        shop.plan(PLAN + REMITS + "\nchannels.pay.codes = [1]");
-
-        assertEquals("done done done done done done", proved(night("")));
-        assertEquals(List.of(0L, 100_007L, -12L), Stream.of(Shop.CHANNEL, INCOME, Shop.COSTS).map(shop.ledger::balance).toList());
-    }
-
-    @Test
-    void shouldProveNothingWhileARemittanceIsOverdue() throws IOException {
-        shop.plan(PLAN + REMITS);
-        night(sale("A", 1_000));
-        for (int i = 0; i < 3; i++) {
-            night("");
-        }
-        assertEquals("stopped:1 waiting:1 waiting:1 waiting:1 waiting:1", proved(night("")));
-        assertEquals("done done done done done done", proved(night("", "1000")));
-    }
-
-    @Test
-    void shouldLetAnAcceptedDateHideNoMissingRemittance() throws IOException {
-        shop.plan(PLAN + REMITS);
-        night(sale("A", 1_000));
-        night(sale("B", 2_000));
-        shop.night(run -> run.accepting(Shop.day(1)));
-        night("");
-        night("");
-        assertEquals("stopped:1 waiting:1 waiting:1 waiting:1 waiting:1", proved(night("")));
-
-        shop.move(Shop.BANK, Shop.CHANNEL, 990, 20); // another amount has come for the first bill
-        assertEquals("done stopped:1 waiting:1 waiting:1 waiting:1 waiting:1", proved(night("", "990")));
-        assertEquals("done done done done done done done", proved(night("", "2000")));
-    }
-
-    @Test
-    void shouldCountARemittanceOnceThatAPersonHasBookedEarly() throws IOException {
-        shop.plan(PLAN + REMITS);
-        shop.move(Shop.BANK, Shop.CHANNEL, 1_000, 20);
-        night(sale("A", 1_000));
-        night("", "1000");
-
-        assertEquals(0, shop.ledger.balance(Shop.CHANNEL));
-    }
-
-    @Test
-    void shouldBookNoCreditByAWordInItsText() throws IOException {
-        night("");
-
-        assertEquals("done waiting:1", proved(night("", "900 - RETURN Point of Interest Tours", "5 - 退 利息")));
-        assertEquals(100_000, shop.ledger.balance(INCOME));
-    }
-
-    @Test
-    void shouldTakeBackTheProofOfAReplacedStatement() throws IOException {
-        night("");
-        assertEquals("done done", proved(night("")));
-        shop.statement(Shop.Form.TABLE, 1, "-5");
-
-        assertEquals("done stopped:1", proved(shop.night()));
-    }
-
-    @Test
-    void shouldTakeBackTheProofWhenACorrectionIsReversed() throws IOException {
+    void shouldOpenABreakAgainWhoseCorrectionIsReversed() throws IOException {
         sale("A", 1_000);
         night("P,A,,1100");
-        final UUID id = UUID.fromString(shop.open().get(0).get(0));
+        final UUID id = shop.breaks().list().getFirst().id();
         shop.correct();
-        assertEquals("done done", proved(night("")));
+        assertEquals(NightReport.Outcome.DONE, night("").outcome());
         shop.send(Command.reverse(id).id(999));
-
-        assertEquals("waiting:1 waiting:1", proved(shop.night()));
+        assertEquals(NightReport.Outcome.STOPPED, shop.night().outcome());
         assertEquals(List.of(100L), shop.correct());
         assertEquals("done done done", proved(night("")));
+    }
+
+    /** Sales around midnight, refunds, the channel's own facts and its fees. The bank pays each file on the next day. */
+    @Test
+    void shouldAskForNobodyInAnOrdinaryMonth() throws IOException {
+        shop.plan(PLAN + "banks.156.book.remittances = [pay]");
+        final List<String> lines = new ArrayList<>();
+        long billed = 0;
+        for (int date = 0; date < 31; date++) {
+            final List<String> rows = new ArrayList<>(List.of(sale("A" + date, 5_000), sale("B" + date, 900), "F,,,-6"));
+            sale("late" + date, 300);
+            shop.send(OrderCommand.refund("A" + date, "R" + date).amount(100));
+            rows.add("R,A" + date + ",R" + date + ",-100");
+            if (date > 0) {
+                rows.add("P,late" + (date - 1) + ",,300");
+            }
+            switch (date % 7) {
+                case 1 -> rows.add("C,B" + (date - 1) + ",case" + date + ",-900");
+                case 2 -> rows.add("R,B" + (date - 1) + ",portal" + date + ",-200");
+                case 3 -> rows.add("U,A" + (date - 1) + ",R" + (date - 1) + ",100");
+                case 4 -> rows.add("C,B" + (date - 4) + ",case" + (date - 3) + ",900");
+                default -> rows.add(sale("failed" + date, 700) + ",no");
+            }
+            final NightReport report = night(String.join(" ", rows), lines.toArray(String[]::new));
+            assertEquals(NightReport.Outcome.DONE, report.outcome(), report::json);
+            final long due = rows.stream().filter(row -> !row.endsWith("no")).mapToLong(row -> Long.parseLong(row.split(",", -1)[3])).sum();
+            final long payout = Long.parseLong(shop.rows("out/payouts-" + Shop.day(date) + ".csv").getFirst().get(5).replace(".", ""));
+            billed += due + 6 - payout;
+            assertEquals(date % 7 == 3 ? 100 : date % 7 == 4 ? 900 : 0, billed, "a gain that the run books is paid with the next date");
+            lines.clear();
+            lines.addAll(List.of(Long.toString(due), -payout + " " + Shop.payout(date)));
+        }
     }
 
     @Test
@@ -202,22 +159,6 @@ class OrdinaryMonthTest {
 
         assertEquals("done done done", proved(night("")), shop.items()::toString);
         assertEquals(List.of(470L, -500L), List.of(shop.held(), shop.ledger.balance(Shop.CHANNEL)));
-    }
-
-    @Test
-    void shouldLetOneTransferBearOneDifference() throws IOException {
-        night(sale("A", 700) + ",no " + sale("B", 700) + ",no " + sale("C", 2_000));
-        shop.plan(PLAN + "channels.pay.book.refunds = false");
-        shop.move(Shop.MERCHANT, Shop.SUSPENSE, 700, 70);
-        night(sale("D", 1_000));
-        shop.correct();
-        night("");
-        assertEquals(3_000, shop.held());
-
-        final List<String> other = shop.rows("nights/withheld-pay.csv").stream().map(row -> row.get(0)).toList();
-        assertTrue(shop.night(run -> run.clearing(other)).json().contains("RELEASED"));
-        night("");
-        assertEquals(3_700, shop.held());
     }
 
     /** The first bill has the sale A, which is due after the second. A failure before its sale is another attempt. */

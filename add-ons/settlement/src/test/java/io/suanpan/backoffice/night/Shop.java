@@ -2,7 +2,6 @@ package io.suanpan.backoffice.night;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.suanpan.backoffice.FlatJson;
 import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.input.AmountForm;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
@@ -33,7 +32,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
@@ -48,6 +46,8 @@ final class Shop implements AutoCloseable {
     static final long SUSPENSE = 2901;
     static final long COSTS = 5001;
     static final long MARKET = 12_001;
+    /** A source without bills. */
+    static final long WALLET = 992_004;
     /** A Monday. */
     static final LocalDate FIRST = LocalDate.of(2020, 1, 6);
     static final String CHARGE = "Bank charge";
@@ -77,7 +77,7 @@ final class Shop implements AutoCloseable {
     Shop(final Path home, final String settings, final SuanpanClient other) throws IOException {
         client = other == null ? ledger.client() : other;
         this.home = home;
-        List.of(CHANNEL, BANK, MERCHANT, SUSPENSE, COSTS, 2909L)
+        List.of(CHANNEL, BANK, MERCHANT, SUSPENSE, COSTS, WALLET, 2909L)
             .forEach(this::account);
         send(Command.dayCut(FIRST));
         Files.createDirectory(home.resolve("answers"));
@@ -250,6 +250,7 @@ final class Shop implements AutoCloseable {
         return options.apply(new NightRun(through,
             (currency, code, onlyInDebit, found) -> found.accept(accounts.stream().mapToLong(id -> id)
                 .filter(id -> id % 10_000 == code).toArray()),
+            _ -> found -> found.accept(accounts.stream().mapToLong(id -> id).toArray()),
             NightPlan.read(home.resolve("night.conf")), day(today), (task, rows, part, whole) -> {},
             SettleProgress.NONE)).run();
     }
@@ -258,8 +259,7 @@ final class Shop implements AutoCloseable {
     Settlement settlement() {
         final Plan plan = Plan.read(home.resolve("plan.conf"));
         final DayPostings days = new DayPostings(home.resolve("cache"), ReconcileProgress.NONE);
-        return new Settlement(client, plan, SettleProgress.NONE).reading(days)
-            .reconcilingWith(new DraftReconciliation(client, plan, days, ReconcileProgress.NONE));
+        return new Settlement(client, plan, SettleProgress.NONE).reading(days);
     }
 
     Breaks breaks() {
@@ -292,21 +292,20 @@ final class Shop implements AutoCloseable {
             .toList();
     }
 
-    /** Books the proposed corrections. Returns their effects on the channel's debt, sorted. */
+    /** Writes off each break that is not carried. Returns their effects on the channel's debt, sorted. */
     List<Long> correct() throws IOException {
-        final List<Long> amounts = new ArrayList<>();
-        for (final String line : Files.readAllLines(home.resolve("nights/corrections-pay.ndjson"))) {
-            final Map<String, String> command = FlatJson.of(line);
-            final String key = command.get("user_data_128");
-            final long debit = Long.parseLong(command.get("debit_account_id"));
-            final long amount = Long.parseLong(command.get("amount"));
-            send(posting(Command.transfer(), debit, Long.parseLong(command.get("credit_account_id")), amount,
-                Integer.parseInt(command.get("code")))
-                .id(UUID.fromString(command.get("id")))
-                .userData128(key.contains("-") ? UUID.fromString(key) : new UUID(0, Long.parseUnsignedLong(key))));
-            amounts.add(debit == CHANNEL ? amount : -amount);
+        final List<Break> open = breaks().list().stream().filter(each -> each.state() == Break.State.DIFFERENCE).toList();
+        for (final Break each : open) {
+            breaks().decide(each.id().toString(), Breaks.Choice.US);
         }
-        return amounts.stream().sorted().toList();
+        return open.stream().map(Break::owed).sorted().toList();
+    }
+
+    /** Decides all breaks that are open now, unless an earlier decision ends them. */
+    void decideAll(final Breaks.Choice choice) throws IOException {
+        for (final Break each : breaks().list()) {
+            breaks().decide(each.id().toString(), choice);
+        }
     }
 
     /** Sum of the payouts that wait for the bank. */

@@ -40,9 +40,7 @@ class SimulatedChannelTest {
     private static final long PRICE = 10_000;
     private static final long PART = 1_000;
     private static final int QUIET_DAYS = 5;
-    /** The oldest date without a proof needs a person after so many days. */
-    private static final int TRANSIT_DAYS = 7;
-
+    
     private final Random random = new Random(Seeds.next(getClass()));
     private final List<Sale> untouched = new ArrayList<>();
     private final List<Sale> refunded = new ArrayList<>();
@@ -56,11 +54,11 @@ class SimulatedChannelTest {
     private int day;
     /** Order that we have refunded by mistake, and the one that the channel has refunded; empty = there is no such mistake. */
     private List<Sale> slip = List.of();
-    private int slipDay;
+    private boolean hasSlipped;
 
     @ParameterizedTest
     @MethodSource("formats")
-    void shouldProveOnlyWhatTheChannelHasToo(final Format format, @TempDir final Path home) throws IOException {
+    void shouldBookWhatTheChannelHasDoneAndAskOnlyAboutASlip(final Format format, @TempDir final Path home) throws IOException {
         try (Shop opened = new Shop(home, "")) {
             begin(opened, format);
             while (day < Campaign.size(8, 45)) {
@@ -101,7 +99,7 @@ class SimulatedChannelTest {
         shop.merchants(MERCHANTS.stream().map(merchant -> merchant + ",Shop," + merchant + ",of" + merchant + ",").toArray(String[]::new));
         shop.write("map.conf", format.map);
         shop.plan(Shop.SETTLES + Shop.PROVES + "channels.pay { key = user_data_128, stop-above = 0, format = "
-            + format.name().toLowerCase(Locale.ROOT) + ", book { from = " + Shop.FIRST + ", disputes = true, failed-refunds = true } }");
+            + format.name().toLowerCase(Locale.ROOT) + " }");
     }
 
     /** The gateway hears nothing of these. */
@@ -135,7 +133,7 @@ class SimulatedChannelTest {
         }
         if (slip.isEmpty() && oneIn(4)) {
             slip = List.of(take(untouched), take(untouched));
-            slipDay = day;
+            hasSlipped = true;
             refund(slip.get(0));
             channel.book(Event.REFUND, slip.get(1), "1", PART);
         }
@@ -166,13 +164,11 @@ class SimulatedChannelTest {
         shop.cut();
         final NightReport report = shop.night();
         assertTrue(List.of(NightReport.Outcome.DONE, NightReport.Outcome.STOPPED).contains(report.outcome()), report::json);
-        if (!slip.isEmpty()) {
-            final boolean isOldestOpen = !report.note(Shop.day(slipDay - 1), Step.PROVED).state().isOpen();
-            final State expected = isOldestOpen && day - 1 - slipDay > TRANSIT_DAYS ? State.STOPPED : State.WAITING;
-            assertEquals(expected, report.note(Shop.day(slipDay), Step.PROVED).state(), report::json);
-        }
-        if (report.note(report.newest(), Step.PROVED).state() == State.DONE) {
+        if (slip.isEmpty()) {
             assertEquals(channel.books, ours(), report::json);
+        }
+        if (!hasSlipped) {
+            assertEquals(NightReport.Outcome.DONE, report.outcome(), report::json);
         }
         return report;
     }

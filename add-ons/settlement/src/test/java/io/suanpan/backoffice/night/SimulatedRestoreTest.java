@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.input.AmountForm;
 import io.suanpan.backoffice.night.Breaks.Choice;
-import io.suanpan.backoffice.settle.SettleReport;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
@@ -62,6 +61,8 @@ class SimulatedRestoreTest {
     private String folder = "nights";
     private int today;
     private int backupDay;
+    /** Number of bills that a night has read. */
+    private int read;
 
     /** Sale or chargeback, with the signed amounts of the gateway and of the channel, and who is to bear the difference. */
     private static final class Row {
@@ -215,15 +216,15 @@ class SimulatedRestoreTest {
                 delete("out/" + name + Shop.day(day) + ".csv");
             }
         }
-        for (final int day : paid.tailMap(known, false).keySet()) {
-            final SettleReport report = shop.settlement().run(Shop.day(day));
-            assertEquals(List.of(SettleReport.Outcome.SETTLED, 0L), List.of(report.outcome(), report.problems()),
-                () -> report.json() + story);
+        for (final int day : IntStream.rangeClosed(known + 1, sent).toArray()) {
+            final NightReport report = shop.night(run -> run.until(Shop.day(day)));
+            assertEquals(Shop.day(day), Channels.settled(new Books(shop.client), plan()), () -> report.json() + story);
             assertFalse(Files.exists(bankFile(day)), story::toString);
             for (final long merchant : MERCHANTS) {
                 bookAgain(day, merchant);
             }
         }
+        night(); // the ledger has lost what the later bills deny
         if (random.nextBoolean()) {
             backUp();
         }
@@ -231,7 +232,7 @@ class SimulatedRestoreTest {
 
     private void bookAgain(final int day, final long merchant) throws IOException {
         final Transfer record = new Books(shop.client).record(Step.PAYOUT.id(Shop.day(day), merchant));
-        final long real = paid.get(day).getOrDefault(merchant, 0L);
+        final long real = paid.getOrDefault(day, Map.of()).getOrDefault(merchant, 0L);
         if (record.amount() == real) {
             answer(day, merchant, real);
             return;
@@ -241,31 +242,29 @@ class SimulatedRestoreTest {
             assertEquals(0, shop.decide(number(day, merchant), Decision.REJECTED).problems(), story::toString);
         }
         if (real > 0) {
+            shop.send(Command.setLimit(merchant, 10_000_000));
             shop.move(merchant, Shop.BANK, real, 11);
+            shop.send(Command.setLimit(merchant, 0));
         }
     }
 
     private void nightWithoutChannel() throws IOException {
-        if (Files.exists(shop.home.resolve("out/.nights")) && story.lastIndexOf("night") > story.lastIndexOf("restore")) {
-            tell("no channel");
-            shop.write("night.conf", "first-date = " + Shop.FIRST + "\n" + Shop.SETTLES + "directory = " + folder);
-            shop.night();
-            sendBankFiles();
-            shop.plan(PLAN + "directory = " + folder);
-            night();
-        }
+        tell("no channel");
+        shop.write("night.conf", "first-date = " + Shop.FIRST + "\n" + Shop.SETTLES + "directory = " + folder);
+        shop.night();
+        sendBankFiles();
+        shop.plan(PLAN + "directory = " + folder);
     }
 
     private void settle() throws IOException {
-        if (story.contains("night")) { // a plan that no night has used pays by the books
-            tell("settle");
-            shop.settlement().run(Shop.day(today - 1));
-            sendBankFiles();
-        }
+        tell("settle");
+        shop.settlement().run(Shop.day(today - 1));
+        sendBankFiles();
     }
 
     private void night() throws IOException {
         tell("night");
+        read = today;
         final NightReport report = shop.night();
         assertTrue(Set.of(NightReport.Outcome.DONE, NightReport.Outcome.STOPPED).contains(report.outcome()), () -> report.json() + story);
         sendBankFiles();
@@ -328,7 +327,7 @@ class SimulatedRestoreTest {
     /** Money that the bills so far have moved, and the losses that a person has given to us. */
     private long owed(final long merchant) {
         final ToLongFunction<Row> amount = row -> row.isDecided && row.choice == Choice.US ? row.ours : row.theirs;
-        return rows.stream().filter(row -> row.merchant == merchant && row.billDay < today).mapToLong(amount).sum();
+        return rows.stream().filter(row -> row.merchant == merchant && row.billDay < read).mapToLong(amount).sum();
     }
 
     private void delete(final String name) throws IOException {
