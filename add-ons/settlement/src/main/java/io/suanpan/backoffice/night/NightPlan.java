@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** End-of-day plan, from a file in HOCON. Every setting is in docs/operate/end-of-day.md. Immutable. */
+/** End-of-day plan, from a file in HOCON. Every setting is in docs/reference/night.md. Immutable. */
 public final class NightPlan {
     private static final int MOST_CODE = 0xFFFF;
     private static final int MOST_DAYS = 31;
