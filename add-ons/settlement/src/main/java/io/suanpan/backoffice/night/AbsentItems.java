@@ -4,6 +4,8 @@ import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.stored.Books;
 import java.io.IOException;
 import java.time.LocalDate;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -43,7 +45,7 @@ final class AbsentItems {
             .collect(Collectors.groupingBy(Claim::item, LinkedHashMap::new, Collectors.toList()));
         final Iterator<Corrections.History> histories = corrections(reviews.getFirst()).of(List.copyOf(rest.keySet())).iterator();
         for (final List<Claim> claims : rest.values()) {
-            final Claim claim = claims.getFirst();
+            final Claim claim = Collections.max(claims, Comparator.comparingLong(each -> Math.abs(each.owed())));
             final Corrections.History history = histories.next();
             final boolean isCompared = isCompared(claim.item(), claim.changed());
             final long owed = isCompared ? 0 : claim.owed();
@@ -51,8 +53,10 @@ final class AbsentItems {
             final boolean hasEnded = isCompared && history.records().isEmpty() && history.next().equals(claim.item());
             if (hasEnded || history.decides(owed) || reviews.getFirst().decisions().has(Decisions.accepted(claim.item()))) {
                 judged.add(claim.item());
+            } else if (isCompared && !history.records().isEmpty()) {
+                reopen(reviews.getFirst(), claim.item(), claim.changed());
             } else {
-                keep(claims, history, owed);
+                keep(claim, claims, history, owed);
             }
         }
         return judged;
@@ -76,13 +80,12 @@ final class AbsentItems {
         }
     }
 
-    /** A claim can be larger than the account's share. Nobody is charged then, because only the bill tells the shares. */
-    private void keep(final List<Claim> claims, final Corrections.History history, final long owed) {
-        final Claim claim = claims.getFirst();
+    /** If the claims add up to more than the item, only its bill tells the shares, so nobody is charged. */
+    private void keep(final Claim claim, final List<Claim> claims, final Corrections.History history, final long owed) {
         final Map<Long, Long> dues = new LinkedHashMap<>();
-        claims.stream().filter(each -> each.account() != 0).forEach(each -> dues.merge(each.account(), each.amount(), Long::sum));
+        claims.stream().filter(each -> each.account() != 0 && each.owed() == claim.owed()).forEach(each -> dues.merge(each.account(), each.amount(), Long::sum));
         final long uncorrected = owed - history.amount();
-        final boolean isOfTransfer = owed == 0 && !history.next().equals(claim.item());
+        final boolean isOfTransfer = history.records().isEmpty() && !history.next().equals(claim.item());
         if (!isOfTransfer && Math.abs(Weights.sum(dues)) > Math.abs(owed)) {
             dues.clear();
         }

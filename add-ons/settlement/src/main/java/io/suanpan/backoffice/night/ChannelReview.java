@@ -67,6 +67,9 @@ final class ChannelReview {
         /** Null = they are not known. */
         Owners.Shares shares;
         boolean hasOwner;
+        /** Amounts that merchants have still to give, and the most that they can lose; negative = they get money. */
+        Map<Long, Long> dues = Map.of();
+        Map<Long, Long> withheld = Map.of();
 
         Entry(final OpenItem item) {
             this.item = item;
@@ -93,6 +96,8 @@ final class ChannelReview {
         entries.stream().filter(Entry::isOpen).filter(entry -> entry.history.records().isEmpty()).forEach(entry -> book(entry, mayBook));
         final List<Entry> open = entries.stream().filter(Entry::isOpen).toList();
         open.forEach(this::divide);
+        open.forEach(this::offset);
+        open.forEach(this::coverShortfall);
         final LocalDate stop = stop(open);
         open.forEach(entry -> findings.add(finding(entry, lacksOwner(entry) && stop.isBefore(LocalDate.MAX), stop)));
         findings.addAll(reconciliation.exceptions().review(decisions, reconciliation.next(), judged));
@@ -200,6 +205,8 @@ final class ChannelReview {
         if (!entry.hasOwner) {
             entry.shares = owners.ofOtherChannel(entry.item, Math.abs(entry.loss));
         }
+        entry.dues = lessTaken(entry, entry.shares == null ? Map.of() : entry.shares.charged());
+        entry.withheld = entry.loss > 0 && entry.shares != null ? lessTaken(entry, entry.shares.withheld()) : new LinkedHashMap<>(entry.dues);
     }
 
     /**
@@ -226,24 +233,34 @@ final class ChannelReview {
         final OpenItem item = entry.item;
         final boolean stops = isInExcess && !item.since().isBefore(stop);
         final boolean isCarried = entry.history.records().isEmpty() && (entry.awaitsRule || (item.mayArrive() && isYoung(item)));
-        final Map<Long, Long> dues = lessTaken(entry, entry.shares == null ? Map.of() : entry.shares.charged());
-        final Map<Long, Long> withheld = entry.loss > 0 && entry.shares != null ? lessTaken(entry, entry.shares.withheld())
-            : new LinkedHashMap<>(dues);
-        offset(entry, withheld);
-        withheld.values().removeIf(amount -> amount == 0 || (amount < 0 && isCarried));
-        if (withheld.isEmpty() && !isCarried) {
-            withheld.put(0L, 0L); // the ledger then has the break, also if its bill is lost
-        }
-        final List<Claim> claims = withheld.entrySet().stream()
-            .map(each -> new Claim(each.getKey(), each.getValue(), cause(item, isCarried),
-                entry.shares == null ? item.since() : entry.shares.date(), entry.shares == null ? Finding.NO_POSTING : entry.shares.posting(),
-                channel.account(), entry.id, item.owed(), item.since()))
-            .toList();
+        final List<Claim> claims = claims(entry, isCarried);
         final String subject = item.describe() + (entry.history.records().isEmpty() ? "" : " after its correction")
             + (stops ? ", whose merchant is not known" : "");
         return new Finding(new Break(entry.history.next(), channel.name(), isCarried ? Break.State.CARRIED : Break.State.DIFFERENCE,
-            item.since(), subject, channel.money().ledger(), shownAmount(entry), dues, Finding.withheld(claims), entry.isWaiting && !stops),
+            item.since(), subject, channel.money().ledger(), shownAmount(entry), entry.dues, Finding.withheld(claims), entry.isWaiting && !stops),
             entry.id, item, item.owed() - entry.history.amount(), claims, stops);
+    }
+
+    /** Only the claims that a decision would move have the item's amount. The ledger so knows a break whose bill is lost. */
+    private List<Claim> claims(final Entry entry, final boolean isCarried) {
+        final List<Claim> claims = new ArrayList<>();
+        final boolean hasAllDues = entry.dues.entrySet().stream()
+            .allMatch(due -> entry.withheld.getOrDefault(due.getKey(), 0L) >= due.getValue());
+        entry.withheld.forEach((account, amount) -> {
+            final long due = hasAllDues ? entry.dues.getOrDefault(account, 0L) : 0;
+            claims.add(claim(entry, isCarried, account, due, entry.item.owed()));
+            claims.add(claim(entry, isCarried, account, amount - due, 0));
+        });
+        claims.removeIf(claim -> claim.amount() == 0 || (claim.amount() < 0 && isCarried));
+        if (claims.stream().allMatch(claim -> claim.owed() == 0) && !(isCarried && claims.isEmpty())) {
+            claims.add(claim(entry, isCarried, 0, 0, entry.item.owed()));
+        }
+        return claims;
+    }
+
+    private Claim claim(final Entry entry, final boolean isCarried, final long account, final long amount, final long owed) {
+        return new Claim(account, amount, cause(entry.item, isCarried), entry.shares == null ? entry.item.since() : entry.shares.date(),
+            entry.shares == null ? Finding.NO_POSTING : entry.shares.posting(), channel.account(), entry.id, owed, entry.item.since());
     }
 
     /** Amounts that merchants have still to give of their shares; negative = to get. */
@@ -257,12 +274,37 @@ final class ChannelReview {
     }
 
     /** If no row confirms any of an order, the refunds that only the books have are part of the same loss. */
-    private void offset(final Entry entry, final Map<Long, Long> withheld) {
-        if (entry.item.hasOurSale() && entry.loss == entry.item.ourAmount() && entry.hasOwner && entry.shares.isOneSale()) {
+    private void offset(final Entry entry) {
+        if (entry.loss > 0 && entry.hasOwner && entry.shares.isWholeSale(entry.item)) {
             ofOrder(entry).filter(other -> other.isOpen() && other.item.isUndoingOfOurs() && other.hasOwner && other.loss < 0)
                 .forEach(other -> other.shares.charged()
-                    .forEach((account, back) -> withheld.computeIfPresent(account, (_, amount) -> Math.max(0, amount - back))));
+                    .forEach((account, back) -> entry.withheld.computeIfPresent(account, (_, amount) -> Math.max(0, amount - back))));
         }
+    }
+
+    /**
+     * A seller of a cart can owe more than it holds of the order, for example after a refund. The channel has then not covered what the
+     * others hold, so each of them waits with up to that shortfall. The order's first loss withholds that.
+     */
+    private void coverShortfall(final Entry entry) {
+        final BillOrders.Found order = entry.loss > 0 && entry.hasOwner ? entry.shares.order() : null;
+        if (order == null || (order.order().payees().size() == 1 && order.sales().count() <= 1)
+            || !entry.equals(ofOrder(entry).filter(each -> each.loss > 0 && each.hasOwner).findFirst().orElse(null))) {
+            return;
+        }
+        final Map<Long, Long> held = owners.holdings(order, reconciliation.next());
+        final Map<Long, Long> owing = new HashMap<>();
+        final Map<Long, Long> withheld = new HashMap<>();
+        ofOrder(entry).forEach(each -> {
+            decisions.taken(each.id).forEach((account, taken) -> held.merge(account, -taken, Long::sum));
+            each.dues.forEach((account, due) -> owing.merge(account, Math.max(0, due), Long::sum));
+            each.withheld.forEach((account, amount) -> withheld.merge(account, Math.max(0, amount), Long::sum));
+        });
+        final long shortfall = owing.entrySet().stream()
+            .mapToLong(due -> Math.max(0, due.getValue() - Math.max(0, held.getOrDefault(due.getKey(), 0L)))).sum();
+        held.keySet().removeIf(account -> !reconciliation.merchants().isPayee(account));
+        held.forEach((account, amount) -> entry.withheld.merge(account,
+            Math.clamp(amount - withheld.getOrDefault(account, 0L), 0, shortfall), Long::sum));
     }
 
     /** Postings of an item's order that no bill has. */

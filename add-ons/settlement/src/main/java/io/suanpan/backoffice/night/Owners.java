@@ -35,9 +35,17 @@ record Owners(Books books, BillOrders orders, long channel) {
      * @param date      its book date
      * @param charged   parts that a decision moves
      * @param withheld  most that each account can lose, however the item is booked
-     * @param isOneSale whether the order has no other capture
+     * @param order     null = the money is of no order
      */
-    record Shares(UUID posting, LocalDate date, Map<Long, Long> charged, Map<Long, Long> withheld, boolean isOneSale) {}
+    record Shares(UUID posting, LocalDate date, Map<Long, Long> charged, Map<Long, Long> withheld, BillOrders.Found order) {
+        /** Returns true if an item takes all that its order has captured. */
+        boolean isWholeSale(final OpenItem item) {
+            if (item.isUndoneSale()) {
+                return order == null || -item.owed() == order.order().net() + order.order().fee();
+            }
+            return item.hasOurSale() && -item.owed() == item.ourAmount() && (order == null || order.sales().count() <= 1);
+        }
+    }
 
     /**
      * Divides an amount of an item; null = nothing tells whose money it is.
@@ -67,7 +75,7 @@ record Owners(Books books, BillOrders orders, long channel) {
         final Map<Long, Long> withheld = new LinkedHashMap<>(charged);
         Weights.ofAll(books.legs(sale.id()), Set.of(channel), Set.of())
             .forEach((account, got) -> withheld.putIfAbsent(account, Weights.part(Math.min(amount, sale.amount()), got, sale.amount())));
-        return new Shares(sale.id(), date(sale.bookDate()), charged, withheld, true);
+        return new Shares(sale.id(), date(sale.bookDate()), charged, withheld, null);
     }
 
     /** The same for money out whose order another channel has paid. */
@@ -96,6 +104,14 @@ record Owners(Books books, BillOrders orders, long channel) {
         return Weights.ofPayees(legs(steps), found.order().payers().keySet(), found.order().payees().keySet());
     }
 
+    /** Amounts that the steps of an order have left each account. Money in counts only before a date. */
+    Map<Long, Long> holdings(final BillOrders.Found found, final LocalDate end) {
+        final Map<Long, Long> held = new LinkedHashMap<>();
+        Stream.concat(found.sales(), returns(found)).forEach(step -> Weights.ofAll(books.legs(step.id()), found.order().payers().keySet(), Set.of())
+            .forEach((account, moved) -> held.merge(account, date(step.bookDate()).isBefore(end) ? moved : Math.min(0, moved), Long::sum)));
+        return held;
+    }
+
     /** Each account has the part that the posting's command has given it, or taken from it. */
     private Shares ofPosting(final OpenItem item, final UUID id, final long amount) {
         final Transfer own = books.read(Transfer.readAllNamed(List.of(id))).getFirst();
@@ -122,7 +138,7 @@ record Owners(Books books, BillOrders orders, long channel) {
             weights = hasOtherPayer || item.kind().isDispute() ? gross : net;
         }
         final Map<Long, Long> parts = Weights.divide(amount, weights);
-        return new Shares(id, date(own.bookDate()), parts, parts, found == null || found.sales().count() <= 1);
+        return new Shares(id, date(own.bookDate()), parts, parts, found);
     }
 
     /** Postings that make up our side of an item; null = not all are found. With {@code add-legs}, several commands have made them. */
@@ -154,14 +170,22 @@ record Owners(Books books, BillOrders orders, long channel) {
         gone.replaceAll((account, share) -> share - left.get(account));
         Weights.divide(amount - Weights.sum(before), Weights.sum(gone) > 0 ? gone : gross)
             .forEach((account, part) -> before.merge(account, part, Long::sum));
-        final Map<Long, Long> after = item.kind() == Kind.PAYMENT ? Weights.divide(amount, net) : lessFees(before, gross, net);
+        final Map<Long, Long> after = item.kind() == Kind.PAYMENT ? ofSale(found, before, net) : lessFees(before, gross, net);
         final boolean returnsFees = item.kind() == Kind.PAYMENT || (item.kind() == Kind.REFUND && (!undone.isEmpty() || keepsNoFee(found)));
         final Map<Long, Long> withheld = new LinkedHashMap<>(after);
         if (item.kind() != Kind.PAYMENT || (sales.size() > 1 && gross.size() > 1)) { // the row does not say which seller it concerns
             before.forEach((account, part) -> withheld.put(account, Math.max(part, Math.min(amount, left.get(account)))));
         }
-        return new Shares(steps.getFirst().id(), date(steps.getFirst().bookDate()), returnsFees ? after : before, withheld,
-            found.sales().count() <= 1);
+        return new Shares(steps.getFirst().id(), date(steps.getFirst().bookDate()), returnsFees ? after : before, withheld, found);
+    }
+
+    /** A capture has its own fees. If a later one has shared a fee with it, all pay in proportion. */
+    private Map<Long, Long> ofSale(final BillOrders.Found found, final Map<Long, Long> parts, final Map<Long, Long> net) {
+        final List<OrderEvent> all = found.sales().toList();
+        final List<Transfer> legs = found.isCart() ? legs(all) : List.of();
+        final int rounding = found.order().timeline().size(); // a unit for each step
+        return legs.stream().noneMatch(leg -> leg.kind().equals("refund") && leg.amount() > rounding) ? Weights.divide(Weights.sum(parts), net)
+            : lessFees(parts, gross(found, all), Weights.ofAll(legs, found.order().payers().keySet(), Set.of()));
     }
 
     /** The refund or dispute whose money a row gives back; empty = there is no such. */
@@ -177,11 +201,14 @@ record Owners(Books books, BillOrders orders, long channel) {
 
     /** Amounts that the payees had left of some sales at the end of a date, before fees. */
     private Map<Long, Long> left(final BillOrders.Found found, final Map<Long, Long> sold, final LocalDate last) {
-        final Map<Long, Long> moved = sold.size() == 1 ? Map.of() : gross(found, RETURNS.stream().flatMap(found::done)
-            .filter(step -> !step.id().equals(Finding.NO_POSTING) && !date(step.bookDate()).isAfter(last)).toList());
+        final Map<Long, Long> moved = sold.size() == 1 ? Map.of() : gross(found, returns(found).filter(step -> !date(step.bookDate()).isAfter(last)).toList());
         final Map<Long, Long> left = new LinkedHashMap<>(sold);
         left.replaceAll((account, share) -> Math.clamp(share + moved.getOrDefault(account, 0L), 0, Math.max(0, share)));
         return left;
+    }
+
+    private static Stream<OrderEvent> returns(final BillOrders.Found found) {
+        return RETURNS.stream().flatMap(found::done).filter(step -> !step.id().equals(Finding.NO_POSTING));
     }
 
     /** Moves the fees of the payees' parts to their receivers, in proportion. */

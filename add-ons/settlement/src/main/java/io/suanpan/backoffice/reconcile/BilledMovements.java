@@ -42,6 +42,13 @@ final class BilledMovements {
             .mapToInt(item -> theirs(item.theirs(), row)).sum() + undone(row) > 0;
     }
 
+    /** Returns true if our failure is that of an earlier row, which this row only repeats. The bill then moves nothing. */
+    boolean isRepeatedFailure(final Match match) {
+        return Match.has(match.ours(), Status.UNDONE) && Match.has(match.theirs(), Status.UNDONE) && items(match.theirs())
+            .anyMatch(item -> item.ours() == null && Match.has(item.theirs(), Status.UNDONE) && item.theirAmount() == match.theirAmount())
+            && !has(match.theirs());
+    }
+
     private Stream<Match> items(final Row row) {
         return open.stream().map(OpenItem::match).filter(item -> item.parts().fits(row.parts()));
     }

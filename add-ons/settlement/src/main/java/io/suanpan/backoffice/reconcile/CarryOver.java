@@ -181,6 +181,7 @@ public final class CarryOver implements Match.Listener {
         }
         final BilledMovements confirmed = new BilledMovements(books, items);
         matches.removeIf(match -> Match.has(match.ours(), Status.UNDONE) && endsItsRefund(match.ours()));
+        matches.replaceAll(match -> confirmed.isRepeatedFailure(match) ? match.onlyOurs(match.place()) : match);
         matches.replaceAll(this::withoutAwaitedRefund);
         matches.stream().filter(match -> Match.has(match.theirs(), Status.UNDONE)).forEach(match -> onUndoing(match.theirs(), confirmed));
         // A failure on both sides still takes back a row that the books have never had.

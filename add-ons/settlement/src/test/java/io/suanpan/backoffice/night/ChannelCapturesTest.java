@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.night;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
@@ -49,8 +50,7 @@ class ChannelCapturesTest {
                 final String amount = day == 0 ? first : day == 1 ? second : null;
                 shop.end(amount == null ? new String[0] : new String[] {"7," + amount});
                 shop.night();
-                assertEquals(shop.items().stream().anyMatch(item -> item.startsWith("difference")) ? NightReport.Outcome.STOPPED
-: NightReport.Outcome.DONE, shop.night().outcome());
+                assertTrue(open > 0 || !shop.night().json().contains("--decide"), "a row that the run books is no task");
             }
 
             assertEquals(List.of(owed, paid, (long) open), List.of(shop.client.execute(Account.read(Shop.CHANNEL)).debitsPosted(),

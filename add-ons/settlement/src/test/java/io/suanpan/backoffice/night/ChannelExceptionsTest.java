@@ -58,16 +58,14 @@ class ChannelExceptionsTest {
         assertThrows(BadInputException.class, () -> shop.breaks().decide(id, Breaks.Choice.MERCHANT));
         shop.breaks().decide(id, Breaks.Choice.US);
         FileTree.delete(shop.home.resolve("nights"));
-        shop.night();
-        assertEquals(100, shop.held());
         final Path bill = shop.bill(2);
         final byte[] text = Files.readAllBytes(bill);
         try (OutputStream packed = new GZIPOutputStream(Files.newOutputStream(bill))) {
             packed.write(text);
         }
         assertEquals("done stopped:1 done", differences());
-        shop.plan("channels.pay.ignore = [no-totals]");
-        assertEquals("done done done", differences());
+        shop.plan(Shop.SETTLES);
+        assertEquals(List.of("done done done", 100L), List.of(differences(), shop.held()));
         shop.plan("channels.pay.ignore = [totals]");
         assertThrows(BadInputException.class, shop::night);
     }

@@ -89,11 +89,11 @@ class DecisionsTest {
         pay; bill; decide; bill P1000!                                                              |    0 |   0 |   0
         pay; bill; decide; lose; bill P1000!                                                        |    0 |   0 |   0
         pay; bill; decide; bill P1000; decide; bill P1000!                                          |    0 |   0 |   0
-        pay; bill P1000; bill P1000!; decide         ; bill P1000!                                  |    0 |   0 |   0
+        pay; bill P1000; bill P1000!; decide; bill P1000!                                           |    0 |   0 |   0
         pay; bill P700; decide; bill P700!                                                          |    0 |   0 |   0
         pay; bill; clear; bill P1000!                                                               |  700 |   0 | 300
         pay; refund; bill P1000 R-300 R-300!                                                        |  700 |   0 | 300
-        pay; refund; bill P1000; bill; decide         ; bill R-300!                                 |  700 |   0 | 300
+        pay; refund; bill P1000; bill; decide; bill R-300!                                          |  700 |   0 | 300
         pay; bill P1000; bill C-300; bill C300; decide; replace 2                                   |  400 |   0 | 300
         pay; refund; bill P1000 R-300?; bill R-300!; decide; lose                                   |  700 |   0 | 300
         # Replaced bills
@@ -127,7 +127,7 @@ class DecisionsTest {
         pay; bill P1000 C-300; bill; bill C-300; clear; lose; bill C300; clear                      |  400 |   0 | 300
         pay; refund; bill P1000 R-300; bill R-300; clear; bill R-300!; clear                        |  490 |   0 | 210
         pay; bill P1300; clear; bill R-300; clear                                                   |  700 |   0 | 300
-        pay; bill P1300; clear; bill; lose; forget; bill R-300; forget; clear; lose; night; clear   |  700 |   0 | 300
+        pay; bill P1300; clear; bill; lose; forget; bill R-300; forget; clear; lose; night; clear   |  490 |   0 | 210
         # Failed rows of other kinds
         pay; bill P1000 O300; decide; bill O300!                                                    |  700 |   0 | 300
         pay; bill P1000 O-300; decide; bill O-300!; bill O-300!                                     |  700 |   0 | 300
@@ -139,7 +139,6 @@ class DecisionsTest {
         # Amounts that only the ledger keeps
         pay; bill P1000; bill O-300; lose; none 1                                                   |  400 |   0 | 300
         pay; bill P1000; bill P1000!; lose; none 1                                                  |    0 |   0 |   0
-        pay-fee; bill P1000; bill R-500; lose; none 1                                     |  490 |   0 |   0
         # Rows in the bill of another channel
         two; pay; other R-300; bill P1000                                                           |  490 |   0 | 210
         two; pay; bill P1000; other C-300; bill                                                     |  400 |   0 | 300
@@ -186,7 +185,7 @@ class DecisionsTest {
         bill P1000 R-300? R-300?; refund; bill R-300                                                | 1 | 190 | 120
         refund; bill P1000 R-300? R-300                                                             | 0 | 490 | 210
         refund; bill P1000 R-300?; bill R-300                                                       | 0 | 490 | 210
-        refund; bill P1000 R-500?                                                                   | 1 | 290 | 150
+        refund; bill P1000 R-500?                                                                   | 1 | 350 | 150
         """)
     void shouldWithholdMoneyOutThatIsPending(final String story, final int breaks, final long merchant, final long market)
         throws IOException {

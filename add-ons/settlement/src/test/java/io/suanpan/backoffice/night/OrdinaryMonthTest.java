@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.night;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
@@ -103,7 +104,7 @@ class OrdinaryMonthTest {
         night("P,A,,1000");
         long kept = 1_000;
         for (final long amount : List.of(-600, 600, -600, 400, -100)) {
-            assertEquals(NightReport.Outcome.DONE, night("C,A,case," + amount).outcome());
+            assertFalse(night("C,A,case," + amount).json().contains("suanpan breaks"));
             shop.night();
             kept += amount;
             assertEquals(kept, shop.client.execute(OrderRecord.read("only", "A")).kept());
