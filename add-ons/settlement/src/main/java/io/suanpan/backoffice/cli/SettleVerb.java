@@ -193,7 +193,7 @@ public final class SettleVerb extends Verb {
             out().println(report.json(tasks));
         } else {
             report.print(out());
-            tasks.forEach((text, command) -> out().printf("To do: %s%n    %s%n", text, command));
+            tasks.forEach((text, command) -> out().println("To do: " + text + "\n    " + command));
         }
         if (report.problems() > 0 && rewrite == null) {
             return ExitCode.FAILED;
