@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 public final class CsvRecords implements Closeable {
     /** Line that is added behind the text. The library takes an open quote as closed at the end; it then swallows this line. */
     private static final String END = "\uffff";
-    private static final Pattern LINE = Pattern.compile("started in line (\\d+)");
+    private static final Pattern LINE = Pattern.compile("line (\\d+)");
     private static final String QUOTE_CURE = "; put the cell between quotes, and double each quote in it";
 
     private final String file;
@@ -88,7 +88,7 @@ public final class CsvRecords implements Closeable {
             return known;
         }
         final Matcher line = LINE.matcher(fault.getMessage());
-        final String cause = String.valueOf(fault.getCause());
+        final String cause = fault.getMessage();
         final String what;
         if (cause.contains("closing quote")) {
             what = "a quote is not closed, or text follows the closing quote" + QUOTE_CURE;
