@@ -3,6 +3,8 @@ package io.suanpan.spring;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.beans.PropertyDescriptor;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,12 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.BeanWrapperImpl;
-import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.boot.json.BasicJsonParser;
-import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
-import org.springframework.core.type.filter.AnnotationTypeFilter;
 import org.springframework.util.ClassUtils;
 
 /** Compares the settings in the code with the metadata for IDEs, and with the tables of the manual. */
@@ -35,12 +34,12 @@ class MetadataTest {
 
     @Test
     void shouldDescribeEverySetting() throws Exception {
-        final ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false);
-        scanner.addIncludeFilter(new AnnotationTypeFilter(ConfigurationProperties.class));
-        for (final BeanDefinition found : scanner.findCandidateComponents("io.suanpan.spring")) {
-            final Class<?> type = Class.forName(found.getBeanClassName());
-            final ConfigurationProperties prefix = type.getAnnotation(ConfigurationProperties.class);
-            add(prefix.value() + prefix.prefix(), BeanUtils.instantiateClass(type));
+        // The scanner of Spring Boot 2.7 cannot read the class files of the tests.
+        for (final JavaClass found : new ClassFileImporter().importPackages("io.suanpan.spring")) {
+            if (found.isAnnotatedWith(ConfigurationProperties.class)) {
+                final ConfigurationProperties prefix = found.getAnnotationOfType(ConfigurationProperties.class);
+                add(prefix.value() + prefix.prefix(), BeanUtils.instantiateClass(found.reflect()));
+            }
         }
         final Map<String, String> knownTypes = new TreeMap<>();
         final Map<String, String> knownDefaults = new TreeMap<>();
