@@ -18,6 +18,7 @@ import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.wire.OrderFrames;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -60,6 +61,8 @@ final class ModelOrder {
     private final Set<Long> givingBack = new HashSet<>();
     /** Payers of all attempts, as far as their records tell. */
     private final Set<Long> payers = new HashSet<>();
+    /** Attempts that were made, and that another one has followed. */
+    private final List<Authorization> replaced = new ArrayList<>();
     private ModelOrder beforeTakeBack;
     private long lastReversalNs;
     private boolean isRetried;
@@ -719,6 +722,9 @@ final class ModelOrder {
         }
         if (note.isAttemptToPay()) {
             noteOldAuthorization();
+            if (isMade()) {
+                replaced.add(authorization());
+            }
             if (!note.isDone()) {
                 payers.add(note.asked().debit());
             }
@@ -801,6 +807,30 @@ final class ModelOrder {
             metadata = itsMetadata;
             raisedDueNs = dueNs;
         };
+    }
+
+    /** The amounts are those of the holds, with their raises. */
+    private record Authorization(ModelFeeRules.Version rule, List<ModelMove> holds, List<Long> amounts) {
+        boolean has(final long payer, final long payee) {
+            return holds.stream().anyMatch(
+                hold -> hold.role() == ModelMove.SALE && (payer == 0 || hold.debit() == payer) && (payee == 0 || hold.credit() == payee));
+        }
+
+        List<Object> terms(final boolean namesAmount) {
+            return Arrays.asList(rule, holds.stream().map(hold -> List.of(hold.debit(), hold.credit())).toList(),
+                namesAmount && holds.size() == 1 ? null : amounts);
+        }
+    }
+
+    private Authorization authorization() {
+        return new Authorization(rule(), List.copyOf(holds), holds.stream().map(hold -> hold.amount() + raised(hold)).toList());
+    }
+
+    /** Returns true if a capture can mean an earlier authorization, which would book it in another way. */
+    boolean mayMeanOtherAuthorization(final long payer, final long payee, final boolean namesAmount) {
+        final Authorization present = authorization();
+        return replaced.stream().filter(earlier -> earlier.has(payer, payee))
+            .anyMatch(earlier -> !present.has(payer, payee) || !earlier.terms(namesAmount).equals(present.terms(namesAmount)));
     }
 
     /** Returns true if the channel can capture an attempt of it. */

@@ -315,6 +315,10 @@ final class ModelOrderCall {
         if (!isPayment && !hasNamedParties()) {
             return isAfterSecondSale() ? ResultCode.CAPTURE_NEEDS_NEW_ORDER : ResultCode.PARTY_NOT_FOUND;
         }
+        if (state.rules() >= 8 && isAfterSecondSale()
+            && order.mayMeanOtherAuthorization(command.debitAccountId(), terms.stepPayee(), command.amount() != CommandFrame.ALL)) {
+            return ResultCode.CAPTURE_NEEDS_NEW_ORDER;
+        }
         return switch (command.operation()) {
             case PAY_ORDER -> planPayment(planner);
             case RAISE_ORDER -> planRaise(planner);

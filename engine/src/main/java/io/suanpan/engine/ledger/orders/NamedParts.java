@@ -1,7 +1,9 @@
 package io.suanpan.engine.ledger.orders;
 
+import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.ledger.books.AccountTable;
+import io.suanpan.engine.ledger.books.Mixing;
 import io.suanpan.engine.ledger.books.Roles;
 import io.suanpan.engine.ledger.rules.Leg;
 import io.suanpan.engine.ledger.rules.Legs;
@@ -33,6 +35,23 @@ final class NamedParts {
 
     boolean has(final Leg leg) {
         return isOf(step, leg);
+    }
+
+    /**
+     * Hash of all that decides how a capture of the present authorization is booked: its accounts and its fee rule. Its amounts count
+     * only if the capture names none, or if they divide the capture. 0 = it has no part of the named parties.
+     */
+    long termsOfHolds() {
+        final boolean hasAmounts = step.asked == CommandFrame.ALL || order.holds.count() > 1;
+        boolean isNamed = false;
+        long terms = Mixing.mix(order.rule);
+        for (int i = 0; i < order.holds.count(); i++) {
+            final Leg hold = order.holds.get(i);
+            isNamed |= has(hold);
+            terms = Mixing.mix(terms, (long) hold.debit << Integer.SIZE | hold.credit);
+            terms = Mixing.mix(terms, hasAmounts ? hold.amount + hold.raised : 0);
+        }
+        return isNamed ? terms | 1 : 0;
     }
 
     private boolean isOf(final Step event, final Leg leg) {

@@ -72,6 +72,10 @@ final class Order {
     long lastPayer;
     /** Whether it, or one of its attempts, has another payer too. */
     boolean hasSeveralPayers;
+    /** {@linkplain NamedParts#termsOfHolds Terms} of the replaced authorizations that the call can mean; 0 = there is none. */
+    long replacedTerms;
+    /** Whether those have had different terms. */
+    boolean hasReplacedSeveralTerms;
     /** Whether a reversal has freed a part of what its last attempt has reserved. */
     boolean hasReversal;
     /** Time of the last reversal that has taken back paid money; 0 = none has. */
@@ -149,6 +153,8 @@ final class Order {
         hasOldAuthorization = false;
         lastPayer = 0;
         hasSeveralPayers = false;
+        replacedTerms = 0;
+        hasReplacedSeveralTerms = false;
         lastReversalNs = 0;
         undone = 0;
         disputed = 0;
@@ -241,6 +247,18 @@ final class Order {
     void notePayer(final long account) {
         hasSeveralPayers |= lastPayer != 0 && lastPayer != account;
         lastPayer = account;
+    }
+
+    void noteReplaced(final long terms) {
+        if (terms != 0) {
+            hasReplacedSeveralTerms |= replacedTerms != 0 && replacedTerms != terms;
+            replacedTerms = terms;
+        }
+    }
+
+    /** Returns true if the call can mean a replaced authorization that has other terms than these. */
+    boolean hasReplacedOtherThan(final long terms) {
+        return hasReplacedSeveralTerms || (replacedTerms != 0 && replacedTerms != terms);
     }
 
     /** Lets a part of a posting count as never paid. */

@@ -42,6 +42,7 @@ final class OrderReader implements NamedRecords.Visitor {
     private final Confinement confinement;
     private final Call call;
     private final Order order;
+    private final NamedParts parts;
     private final OrderWalk walk;
     private final FeeAmounts fees;
     private final Ruling figures = new Ruling();
@@ -81,6 +82,7 @@ final class OrderReader implements NamedRecords.Visitor {
         this.call = call;
         this.order = order;
         this.fees = fees;
+        this.parts = new NamedParts(books.accounts, call.step, order);
         this.walk = new OrderWalk(call.ids, this, word -> records.words[at + word]);
     }
 
@@ -502,6 +504,7 @@ final class OrderReader implements NamedRecords.Visitor {
             order.opening.amount = order.holds.amount(Roles.SALE);
             order.noteExpiry(true);
             compareOldAuthorization();
+            order.noteReplaced(parts.termsOfHolds());
         }
         order.clearAttempt();
         order.opening = event;

@@ -133,6 +133,9 @@ final class StepRules {
         if (!parts.exist()) {
             return order.hasOvertakenAuthorization() ? ResultCode.CAPTURE_NEEDS_NEW_ORDER : ResultCode.PARTY_NOT_FOUND;
         }
+        if (books.rules().has(RuleChange.FACTS_HAVE_ONE_MEANING) && order.hasReplacedOtherThan(parts.termsOfHolds())) {
+            return ResultCode.CAPTURE_NEEDS_NEW_ORDER;
+        }
         final boolean isOpen = parts.firstOpenHold() != null;
         final long freed = parts.weighFreed();
         final long reserved = parts.weighLeft(order.holds);
