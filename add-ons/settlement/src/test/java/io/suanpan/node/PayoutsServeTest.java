@@ -39,12 +39,16 @@ class PayoutsServeTest {
                 {"brought_forward":0,"payments":16000,"refunds":-1000,"fees":-150,"chargebacks":0,"other":0,"payouts_returned":0,"holds":0,
                  "reserve_released":0,"reserve_kept":-1600,"withheld":-5940,"carried_forward":0}"""), payout.get("lines"));
             assertEquals("7310 written 2026-11-30", payout.get("amount") + " " + payout.get("state") + ' ' + payout.get("payday"));
-            assertEquals(ApiDescription.json("""
-                [{"cause":"sale_not_yet_confirmed","amount":5940,"since":"2026-11-27","source_account_id":1,"order_number":"B","scope":"tea"}]"""),
+            assertEquals(ApiDescription.json(
+                """
+                    [{"cause":"sale_not_yet_confirmed","amount":5940,"since":"2026-11-27","source_account_id":1,
+                    "order_number":"B","scope":"tea"}]"""),
                 payout.get("withheld_for"));
-            assertEquals(ApiDescription.json("""
-                {"available":0,"unconfirmed":5940,"not_due":0,"waiting":5940,"waiting_for":[
-                {"cause":"sale_not_yet_confirmed","amount":5940,"since":"2026-11-27","source_account_id":1,"order_number":"B","scope":"tea"}]}"""),
+            assertEquals(ApiDescription.json(
+                """
+                    {"available":0,"unconfirmed":5940,"not_due":0,"waiting":5940,"waiting_for":[
+                    {"cause":"sale_not_yet_confirmed","amount":5940,"since":"2026-11-27","source_account_id":1,
+                    "order_number":"B","scope":"tea"}]}"""),
                 read("?account_id=21").get("money"));
             assertEquals(List.of(payout), read("?limit=1&next=" + read("?limit=1").get("next")).get("payouts"));
             assertEquals(List.of(List.of(), List.of()), List.of(ids("?to_date=2026-11-26"), ids("?account_id=21&from_date=2026-11-28")));

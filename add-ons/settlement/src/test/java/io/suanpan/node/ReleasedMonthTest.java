@@ -55,7 +55,8 @@ class ReleasedMonthTest {
 
         assertEquals(own, carried);
         for (final int merchant : MERCHANTS) {
-            final long sales = IntStream.range(0, TRADING_DAYS).mapToLong(day -> amount(day, merchant)).sum() + (merchant == 22 ? DECIDED : 0);
+            final long sales = IntStream.range(0, TRADING_DAYS).mapToLong(day -> amount(day, merchant)).sum()
+                + (merchant == 22 ? DECIDED : 0);
             assertEquals(sales - sales / 100, carried.entrySet().stream().filter(payout -> payout.getKey().endsWith("-" + merchant))
                 .mapToLong(Map.Entry::getValue).sum(), "merchant " + merchant);
         }
@@ -103,10 +104,11 @@ class ReleasedMonthTest {
             ledger = 156, bank-account = 2, control-account = 3, merchants = merchants.csv, output = out, missing-bill = wait
             terms { default.cycle = "T+1", slow.cycle = "T+3", weekly.cycle = "weekly wednesday" }
             terms.kept { cycle = "T+0", reserve { percent = 10, days = 6 } }""");
-        Files.writeString(home.resolve("night.conf"), "first-date = " + FIRST + """
-            , settlement.plans = [plan.conf]
-            channels.pay { account = 1, ledger = 156, format = csv, map = map.conf, bill = "{date}.csv", suspense = 5, ignore = [no-totals] }
-            channels.pay.stop-above = 1000000""");
+        Files.writeString(home.resolve("night.conf"), "first-date = " + FIRST
+            + """
+                , settlement.plans = [plan.conf]
+                channels.pay { account = 1, ledger = 156, format = csv, map = map.conf, bill = "{date}.csv", suspense = 5 }
+            channels.pay { stop-above = 1000000, ignore = [no-totals] }""");
     }
 
     private void open() throws IOException {
@@ -164,8 +166,10 @@ class ReleasedMonthTest {
 
     /** An open break, or a bank that does not answer, may ask for an operator. */
     private String run(final String verb, final String... more) throws IOException {
-        final String[] words = Stream.concat(Stream.of(verb, "--plan", home.resolve("night.conf").toString(), "--node", "127.0.0.1:" + node.port()),
-            Stream.of(more)).toArray(String[]::new);
+        final String[] words = Stream
+            .concat(Stream.of(verb, "--plan", home.resolve("night.conf").toString(), "--node", "127.0.0.1:" + node.port()),
+                Stream.of(more))
+            .toArray(String[]::new);
         final Program.Ended ended = build.equals(Build.THIS) ? Program.ask(words) : runReleased(words);
         assertTrue(List.of(0, 4, 75).contains(ended.exitCode()), ended::toString);
         return ended.out();

@@ -56,9 +56,10 @@ class SettleFailingReadsTest extends FailingReads {
         if (merchant > 0) {
             disk.copy("office/" + CACHE + FIRST_CONTROL, "office/" + CACHE + control);
         }
-        Files.writeString(disk.path("office/plan.conf"), "ledger = 156, bank-account = 4, merchants = merchants.csv, missing-bill = pay, start = " + DATE
-            + ", control-account = " + control + ", output = payouts-" + control
-            + "\nterms { default.cycle = \"T+0\", late.cycle = \"T+30\" }");
+        Files.writeString(disk.path("office/plan.conf"),
+            "ledger = 156, bank-account = 4, merchants = merchants.csv, missing-bill = pay, start = " + DATE
+                + ", control-account = " + control + ", output = payouts-" + control
+                + "\nterms { default.cycle = \"T+0\", late.cycle = \"T+30\" }");
         Files.writeString(disk.path("office/merchants.csv"),
             "account,name,bank_account,terms\n" + (FIRST_MERCHANT + merchant) + ",Tea,6222020200000001,\n5,Books,6222020200000002,late\n");
         return "settle --plan %office/plan.conf --wait 60 --node " + node.tcpAddress() + " --book-date " + DATE;

@@ -66,7 +66,8 @@ public final class SettleVerb extends Verb {
         description = "Let this merchant be paid to a bank account that is new, or that the bank has called closed.")
     private Long payee;
 
-    @Option(names = "--bank-account", paramLabel = "NUMBER", description = "With --confirm-payee: the number that the merchant has confirmed.")
+    @Option(names = "--bank-account", paramLabel = "NUMBER",
+        description = "With --confirm-payee: the number that the merchant has confirmed.")
     private String bankAccount;
 
     @Option(names = "--confirm-source", paramLabel = "ACCOUNT",
@@ -144,7 +145,8 @@ public final class SettleVerb extends Verb {
             throw usage("--dry-run, --changed-plan and --rewrite need --book-date, and cannot be combined");
         }
         if (paysUnreconciled) {
-            throw usage("--unreconciled no longer exists: a late bill delays only its own money. A plan without bills needs missing-bill = pay");
+            throw usage(
+                "--unreconciled no longer exists: a late bill delays only its own money. A plan without bills needs missing-bill = pay");
         }
         if (rewrite != null && !rewrite.matches("statements|bank-file")) {
             throw usage("--rewrite: must be statements or bank-file, is " + rewrite);

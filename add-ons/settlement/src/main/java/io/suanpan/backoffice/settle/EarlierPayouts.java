@@ -51,7 +51,8 @@ final class EarlierPayouts {
             return settlement;
         }
         return settlement.failed(UnpaidReason.UNCLEAR_PAYOUT, read(dates, merchant).stream().filter(Payout::holdsBackMerchant).findFirst()
-            .map(payout -> "payout " + payout.number + " of the plan with control-account " + payout.controlAccount() + ": " + payout.problem())
+            .map(payout -> "payout " + payout.number + " of the plan with control-account " + payout.controlAccount() + ": "
+                + payout.problem())
             .orElse(null));
     }
 

@@ -98,8 +98,9 @@ final class MerchantChunk {
     List<MerchantSettlement> settle(final List<Merchant> merchants, final MerchantRows recent, final int number) throws IOException {
         final Worklist due = selectDue(merchants);
         final Map<Long, Gains> gains = new HashMap<>();
-        due.active(_ -> true).forEach(settlement -> gains.put(settlement.merchant().account(), confirmer.begin(settlement.merchant().account(),
-            settlement.merchant().terms().cycle().cutoff(schedule.date, plan.calendar()), plan.start())));
+        due.active(_ -> true)
+            .forEach(settlement -> gains.put(settlement.merchant().account(), confirmer.begin(settlement.merchant().account(),
+                settlement.merchant().terms().cycle().cutoff(schedule.date, plan.calendar()), plan.start())));
         final Worklist withProceeds = postings.read(due, recent, number, account -> {
             final Gains own = gains.get(account);
             return (row, _, origin) -> confirmer.onRecent(own, row, origin);
@@ -147,7 +148,8 @@ final class MerchantChunk {
         if (cutoff == null) {
             return settlement;
         }
-        final String obstacle = schedule.unclear.getOrDefault(settlement.merchant().account(), List.of()).stream().filter(Payout::holdsBackMerchant)
+        final String obstacle = schedule.unclear.getOrDefault(settlement.merchant().account(), List.of()).stream()
+            .filter(Payout::holdsBackMerchant)
             .reduce((older, newer) -> newer).map(payout -> "payout " + payout.number + ": " + payout.problem()).orElse(null);
         return settlement.with(Proceeds.upTo(schedule, settlement.merchant().account(), cutoff, isOverdue))
             .failed(UnpaidReason.UNCLEAR_PAYOUT, obstacle);
@@ -199,7 +201,8 @@ final class MerchantChunk {
         final List<MerchantSettlement> confirmed = Worklist.zip(of,
             confirmer.confirm(of.stream().map(MerchantSettlement::account).toList(),
                 of.stream().map(settlement -> gains.get(settlement.merchant().account())).toList()),
-            (settlement, result) -> settlement.with(result).failed(UnpaidReason.BAD_ACCOUNT, settlement.isBooked() ? null : result.problem()));
+            (settlement, result) -> settlement.with(result).failed(UnpaidReason.BAD_ACCOUNT,
+                settlement.isBooked() ? null : result.problem()));
         return Worklist.zip(confirmed, books.accounts(of.stream().mapToLong(settlement -> settlement.merchant().account()).toArray()),
             MerchantSettlement::with);
     }
@@ -207,9 +210,11 @@ final class MerchantChunk {
     /** Only the process that has calculated the amounts has seen what was available. */
     private MerchantSettlement withStatement(final MerchantSettlement settlement) {
         final Calculation figures = settlement.figures();
-        final boolean isStored = settlement.amounts().lacking() < 0 && figures.due() + figures.released() - figures.kept() > figures.payout();
+        final boolean isStored = settlement.amounts().lacking() < 0
+            && figures.due() + figures.released() - figures.kept() > figures.payout();
         return settlement.with(new MerchantStatement(settlement,
-            isStored ? Breakdown.read(books, plan.controlAccount(), new PayoutNumber(schedule.date, settlement.merchant().account(), false)) : null,
+            isStored ? Breakdown.read(books, plan.controlAccount(), new PayoutNumber(schedule.date, settlement.merchant().account(), false))
+                : null,
             schedule.date));
     }
 

@@ -30,7 +30,8 @@ import java.util.UUID;
  * @param failure   reason why the merchant is not settled; null = there is none
  * @param statement only if the payout is booked
  */
-record MerchantSettlement(Merchant merchant, Proceeds proceeds, Account account, Reserve reserve, Confirmer.Result confirmed, Amounts amounts,
+record MerchantSettlement(Merchant merchant, Proceeds proceeds, Account account, Reserve reserve, Confirmer.Result confirmed,
+    Amounts amounts,
     Failure failure, MerchantStatement statement) {
 
     /**
@@ -135,7 +136,8 @@ record MerchantSettlement(Merchant merchant, Proceeds proceeds, Account account,
         final PayoutRecord data = PayoutRecord.of(record);
         final Booking booking = new Booking(record.kind().equals("hold") && !record.isOpen(),
             data.hasPayee() && data.payee() != merchant.party().fingerprint());
-        return with(new Amounts(new Calculation(data.due(), amount(release), amount(keep), record.amount()), amounts.held, amounts.lacking, booking));
+        return with(new Amounts(new Calculation(data.due(), amount(release), amount(keep), record.amount()), amounts.held, amounts.lacking,
+            booking));
     }
 
     /** Returns true if the merchant has a payday, and no step has failed. */
@@ -157,7 +159,8 @@ record MerchantSettlement(Merchant merchant, Proceeds proceeds, Account account,
 
     /** Oldest book date whose money waits for its source, or null. The next run then tries again, even without a payday. */
     LocalDate waitsSince() {
-        return confirmed.waiting().stream().filter(claim -> claim.cause().isOfSource()).map(Claim::since).min(LocalDate::compareTo).orElse(null);
+        return confirmed.waiting().stream().filter(claim -> claim.cause().isOfSource()).map(Claim::since).min(LocalDate::compareTo)
+            .orElse(null);
     }
 
     /** Returns true if a statement would show anything. */

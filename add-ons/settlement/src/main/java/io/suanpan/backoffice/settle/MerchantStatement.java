@@ -22,7 +22,8 @@ final class MerchantStatement {
         final List<Claim> waiting = settlement.confirmed().waiting();
         final long lacking = settlement.amounts().lacking() < 0 ? Claim.sum(waiting) : settlement.amounts().lacking();
         withheld = stored != null ? stored.withheld() : Math.clamp(-line(Line.CARRIED_FORWARD), 0, lacking);
-        final Claim rest = Claim.ofDates(settlement.merchant().account(), withheld - Claim.sum(waiting), Claim.Cause.LATER_DEBIT, 0, date, date);
+        final Claim rest = Claim.ofDates(settlement.merchant().account(), withheld - Claim.sum(waiting), Claim.Cause.LATER_DEBIT, 0, date,
+            date);
         claims = Stream.concat(waiting.stream(), Stream.of(rest)).filter(claim -> withheld > 0 && claim.amount() > 0).toList();
     }
 

@@ -34,7 +34,6 @@ final class Schedule {
     final Map<Long, List<Payout>> unclear;
     final Confirmer.Rules rules;
 
-
     private final Map<String, LocalDate> cutoffs = new HashMap<>();
     private final Map<String, Long> settledNs = new HashMap<>();
     private final Map<String, LocalDate> unsettled = new HashMap<>();

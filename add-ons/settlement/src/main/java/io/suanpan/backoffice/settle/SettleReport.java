@@ -49,7 +49,8 @@ public final class SettleReport {
         this.files = List.copyOf(files);
     }
 
-    static SettleReport of(final Outcome outcome, final Plan plan, final LocalDate date, final SettlementPass pass, final List<Path> files) {
+    static SettleReport of(final Outcome outcome, final Plan plan, final LocalDate date, final SettlementPass pass,
+        final List<Path> files) {
         return new SettleReport(outcome, plan, date, null, pass, files);
     }
 

@@ -164,8 +164,9 @@ public final class Settlement {
             throw new BadInputException("--confirm-payee: " + plan.merchants() + " has no valid row for account " + account);
         }
         if (!rows.getFirst().party().account().equalsIgnoreCase(bankAccount.replace(" ", ""))) {
-            throw new BadInputException("--bank-account: " + plan.merchants() + " has " + rows.getFirst().party().account() + " for account "
-                + account + ". Nothing was confirmed. Fix the one that is wrong");
+            throw new BadInputException(
+                "--bank-account: " + plan.merchants() + " has " + rows.getFirst().party().account() + " for account "
+                    + account + ". Nothing was confirmed. Fix the one that is wrong");
         }
         Payees.confirm(books, plan.ledger(), rows.getFirst());
     }

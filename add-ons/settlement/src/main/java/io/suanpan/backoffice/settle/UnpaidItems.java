@@ -153,7 +153,8 @@ public final class UnpaidItems {
 
     /** An operator can have confirmed a bank account since the run, or entered another. */
     private void listPayees(final Map<Long, Item> items) throws IOException {
-        for (final Merchant merchant : items.isEmpty() ? List.<Merchant>of() : MerchantList.find(plan, row -> items.containsKey(row.account()))) {
+        for (final Merchant merchant : items.isEmpty() ? List.<Merchant>of()
+            : MerchantList.find(plan, row -> items.containsKey(row.account()))) {
             final Item item = items.get(merchant.account());
             final Payees.Status status = Payees.read(books, List.of(merchant)).getFirst();
             final String reason = switch (status) {

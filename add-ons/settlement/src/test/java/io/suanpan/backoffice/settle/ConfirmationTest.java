@@ -224,10 +224,12 @@ class ConfirmationTest {
         night();
         shop.pay(1, 100);
         transfer(shop.bank, 1, 40);
-        shop.send(Acquirer.identified(Command.confirm()).debitAccountId(shop.channel).creditAccountId(shop.account(1)).amount(60).ledger(156).code(10));
+        shop.send(Acquirer.identified(Command.confirm()).debitAccountId(shop.channel).creditAccountId(shop.account(1)).amount(60)
+            .ledger(156).code(10));
         assertEquals(Map.of(1, 100L), night());
 
-        shop.send(Acquirer.identified(Command.unconfirm()).debitAccountId(shop.control).creditAccountId(shop.account(1)).amount(9).ledger(156).code(10));
+        shop.send(Acquirer.identified(Command.unconfirm()).debitAccountId(shop.control).creditAccountId(shop.account(1)).amount(9)
+            .ledger(156).code(10));
         shop.pay(1, 10);
         assertEquals(List.of(Map.of(1, 1L), 49L), List.of(night(), unconfirmed(1)));
     }
@@ -251,7 +253,8 @@ class ConfirmationTest {
         shop.merchants(1).list(List.of(shop.rows().getFirst(), wallet + ",Wallet,77,,"));
         night();
 
-        assertEquals(List.of(true, false), books.accounts(shop.account(1), wallet).stream().map(each -> each.has(Flag.NEEDS_CONFIRMATION)).toList());
+        assertEquals(List.of(true, false),
+            books.accounts(shop.account(1), wallet).stream().map(each -> each.has(Flag.NEEDS_CONFIRMATION)).toList());
     }
 
     /** A sale comes, or the run is killed, before each request of the run that gives the flag. */
@@ -263,7 +266,8 @@ class ConfirmationTest {
             shop = new Acquirer(ledger, directory, shop.today.plusDays(1), BY_BILLS).merchants(1);
             shop.pay(1, 700);
             final LocalDate date = shop.cut();
-            confirmations().report(shop.channel, date, shop.today, List.of(claim(1, 600, Claim.Cause.SALE_NOT_CONFIRMED, date)), _ -> false);
+            confirmations().report(shop.channel, date, shop.today, List.of(claim(1, 600, Claim.Cause.SALE_NOT_CONFIRMED, date)),
+                _ -> false);
             try (Tap tap = new Tap(ledger.address(), request, own -> {
                 shop.pay(1, 20);
                 if (isKilled) {
@@ -303,7 +307,8 @@ class ConfirmationTest {
                 final long payer = payers.get(random.nextInt(4));
                 final long amount = random.nextInt(1, 1_000);
                 final UUID id = transfer(payer, merchant, amount);
-                open.add(new Claim(shop.account(merchant), amount, Claim.Cause.SALE_NOT_CONFIRMED, shop.today, id, payer, id, 0, shop.today));
+                open.add(
+                    new Claim(shop.account(merchant), amount, Claim.Cause.SALE_NOT_CONFIRMED, shop.today, id, payer, id, 0, shop.today));
                 gained += amount;
                 if (payers.indexOf(payer) < 2 && random.nextInt(4) == 0) {
                     claims.add(open.getLast());
@@ -313,7 +318,8 @@ class ConfirmationTest {
             claims.removeIf(_ -> random.nextInt(5) == 0);
             for (final long channel : payers.subList(0, 2)) {
                 next.merge(channel, shop.today, (old, today) -> channel != shop.channel && random.nextBoolean() ? old : today);
-                confirmations().report(channel, Acquirer.FIRST_DAY, next.get(channel), claims.stream().filter(each -> each.source() == channel).toList(), _ -> true);
+                confirmations().report(channel, Acquirer.FIRST_DAY, next.get(channel),
+                    claims.stream().filter(each -> each.source() == channel).toList(), _ -> true);
             }
             if (random.nextInt(6) == 0) {
                 Confirmations.confirmSource(books, payers.get(3), date);
@@ -323,7 +329,8 @@ class ConfirmationTest {
             shop.plan("missing-bill = wait, calendar.weekend = [], terms.default.cycle = \"T+" + lag + '"');
             confirmOthers();
             shop.settlement().run(date);
-            open.removeIf(sale -> !sale.since().isAfter(date.minusDays(lag - 1)) && sale.since().isBefore(next.getOrDefault(sale.source(), LocalDate.MIN)));
+            open.removeIf(sale -> !sale.since().isAfter(date.minusDays(lag - 1))
+                && sale.since().isBefore(next.getOrDefault(sale.source(), LocalDate.MIN)));
             assertEquals(Stream.concat(open.stream(), claims.stream()).distinct().mapToLong(Claim::amount).sum(),
                 unconfirmed(1) + unconfirmed(2) + unconfirmed(3), date::toString);
             assertTrue(shop.held() <= gained - Claim.sum(open), date::toString);
@@ -363,7 +370,8 @@ class ConfirmationTest {
 
         assertTrue(show(1).contains("\"carried_because\":\"below_minimum\""), () -> show(1));
         assertTrue(show(2).contains("\"carried_because\":\"debt\""), () -> show(2));
-        assertTrue(show(3).contains("\"carried_because\":\"withheld\",\"withheld_for\":[{\"cause\":\"later_debit\",\"amount\":80"), () -> show(3));
+        assertTrue(show(3).contains("\"carried_because\":\"withheld\",\"withheld_for\":[{\"cause\":\"later_debit\",\"amount\":80"),
+            () -> show(3));
     }
 
     /** Closes the date, reconciles it with some claims, and returns its payouts. */

@@ -181,7 +181,8 @@ class ForgottenPostingsTest {
     @Test
     void shouldAskForAPersonsWordOnForgottenSalesThatNeedABill() throws IOException {
         try (ForgetfulLedger ledger = new ForgetfulLedger(1_000)) {
-            final Acquirer shop = new Acquirer(ledger.client, directory, Acquirer.FIRST_DAY, "missing-bill = wait, terms.default.cycle = paused")
+            final Acquirer shop = new Acquirer(ledger.client, directory, Acquirer.FIRST_DAY,
+                "missing-bill = wait, terms.default.cycle = paused")
                 .merchants(1);
             final Books books = new Books(ledger.client);
             shop.pay(1, 4_000);

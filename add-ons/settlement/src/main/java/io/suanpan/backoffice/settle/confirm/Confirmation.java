@@ -83,7 +83,8 @@ final class Confirmation {
         });
         long excess = open.values().stream().reduce(withheld, Math::addExact) - unconfirmed;
         if (excess < 0 && gains.truncatedAtNs != 0) {
-            final LocalDate date = Collections.min(List.of(closed.minusDays(FORGOTTEN_DAYS), Collections.max(List.of(gains.cutoff, LocalDate.EPOCH))));
+            final LocalDate date = Collections
+                .min(List.of(closed.minusDays(FORGOTTEN_DAYS), Collections.max(List.of(gains.cutoff, LocalDate.EPOCH))));
             open.merge(new Gains.Key(date, kinds.of(kinds.forgotten)), -excess, Math::addExact);
         }
         excess = take(excess, key -> gains.confirmedByOthers.contains(key.source()) || regrouped.contains(key.date()));
@@ -119,7 +120,9 @@ final class Confirmation {
                 final Claim.Cause cause = sources.awaits(key.source(), key.date(), closed) ? Claim.Cause.BILL_AWAITED
                     : Claim.Cause.NOT_RECONCILED;
                 bySource.merge(List.of(key.source(), cause),
-                    Claim.ofDates(account.id(), open.get(key), cause, key.source(), key.date(), key.source() == kinds.forgotten ? closed : key.date()), Claim::plus);
+                    Claim.ofDates(account.id(), open.get(key), cause, key.source(), key.date(),
+                        key.source() == kinds.forgotten ? closed : key.date()),
+                    Claim::plus);
             } else if (isConfirmed(key) && rows.size() < Checkpoint.MOST_ROWS - 1) {
                 rows.add(new Row(key.source(), key.date(), -open.remove(key)));
             }
@@ -148,7 +151,8 @@ final class Confirmation {
             target = Math.max(target, withheld);
         }
         // A row of each date keeps the withheld amount in a history that forgets.
-        if (target != withheld || (rows.isEmpty() && (gains.chainRow == null || (target > 0 && !gains.chainRow.bookDate().isAfter(closed))))) {
+        if (target != withheld
+            || (rows.isEmpty() && (gains.chainRow == null || (target > 0 && !gains.chainRow.bookDate().isAfter(closed))))) {
             rows.add(new Row(kinds.unbilled, null, target - withheld));
         }
         withheld = target;
@@ -156,7 +160,8 @@ final class Confirmation {
 
     private void write(final int number) {
         final boolean lacksRows = open.keySet().stream().anyMatch(key -> key.source() == kinds.forgotten);
-        final LocalDate first = Collections.min(Stream.concat(open.keySet().stream().map(Gains.Key::date), Stream.of(closed.plusDays(1))).toList());
+        final LocalDate first = Collections
+            .min(Stream.concat(open.keySet().stream().map(Gains.Key::date), Stream.of(closed.plusDays(1))).toList());
         final Checkpoint next = new Checkpoint(number, withheld,
             lacksRows ? last.firstOpen() : Collections.max(List.of(last.firstOpen(), first)), Math.max(last.version(), sources.version()));
         for (final Row row : rows) {

@@ -16,6 +16,7 @@ import io.suanpan.backoffice.settle.stored.Sources;
 import io.suanpan.client.Account;
 import io.suanpan.client.Flag;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.Collection;
 import java.util.Collections;
@@ -23,7 +24,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -122,8 +122,10 @@ public final class Confirmations {
 
     /** Text that changes when {@link #confirm} has new work. */
     public String version() {
-        return today + " " + Objects.hash(sources().ranges().toString(), sources().claims().stream().filter(claim -> !claim.cause().isOfSource()).toList().toString())
-            + plans.stream().map(Plan::sourcesWithoutBills).toList();
+        final String evidence = List.of(sources().ranges(),
+            sources().claims().stream().filter(claim -> !claim.cause().isOfSource()).toList(),
+            plans.stream().map(Plan::sourcesWithoutBills).toList()).toString();
+        return today + " " + UUID.nameUUIDFromBytes(evidence.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Withholds the claims on all flagged accounts. Confirms the money of those that are in no plan, which is due at once. */
@@ -160,7 +162,8 @@ public final class Confirmations {
         merchants.rewind();
         for (List<Merchant> rows = merchants.next(Books.BATCH); !rows.isEmpty(); rows = merchants.next(Books.BATCH)) {
             // The flag stays for ever, so a mistyped number must not get it. The settlement checks any other account first.
-            final List<Account> lacking = books.accounts(rows.stream().filter(row -> row.fault() == null).mapToLong(Merchant::account).toArray())
+            final List<Account> lacking = books
+                .accounts(rows.stream().filter(row -> row.fault() == null).mapToLong(Merchant::account).toArray())
                 .stream().filter(account -> account != null && account.ledger() == ledger && !account.has(Flag.NEEDS_CONFIRMATION)
                     && plan.kinds().guarded().isMerchant(account.code()))
                 .toList();
@@ -225,14 +228,17 @@ public final class Confirmations {
             recent.load(books, days, LocalDate.MAX, false);
             Workers.run(Math.ceilDiv(ids.size(), MerchantRows.CHUNK), chunk -> {
                 final Confirmer confirmer = new Confirmer(books, rules, false);
-                final List<Account> accounts = books.accounts(IntStream.range(chunk * MerchantRows.CHUNK, ids.size()).limit(MerchantRows.CHUNK)
-                    .mapToLong(ids::getLong).toArray()).stream()
+                final List<Account> accounts = books
+                    .accounts(IntStream.range(chunk * MerchantRows.CHUNK, ids.size()).limit(MerchantRows.CHUNK)
+                        .mapToLong(ids::getLong).toArray())
+                    .stream()
                     .filter(account -> account != null && account.ledger() == ledger && account.has(Flag.NEEDS_CONFIRMATION)).toList();
                 final List<Gains> all = accounts.stream().map(account -> confirmer.begin(account.id(), cutoff, start)).toList();
                 final Map<Long, MerchantRows.Reader> readers = new HashMap<>();
                 all.forEach(gains -> readers.put(gains.account, (row, _, origin) -> confirmer.onRecent(gains, row, origin)));
                 recent.read(chunk, true, readers);
-                return check(accounts, confirmer.confirm(accounts, all.stream().map(gains -> confirmer.endRecent(gains, recent, false)).toList()),
+                return check(accounts,
+                    confirmer.confirm(accounts, all.stream().map(gains -> confirmer.endRecent(gains, recent, false)).toList()),
                     start == null);
             }, results -> results.forEach(result -> addUnreconciled(result.waiting(), unreconciled)));
         }
@@ -240,7 +246,8 @@ public final class Confirmations {
     }
 
     /** The settlement reports the problem of a merchant. Nothing else would report that of another account. */
-    private static List<Confirmer.Result> check(final List<Account> accounts, final List<Confirmer.Result> results, final boolean isUnlisted) {
+    private static List<Confirmer.Result> check(final List<Account> accounts, final List<Confirmer.Result> results,
+        final boolean isUnlisted) {
         for (int i = 0; isUnlisted && i < results.size(); i++) {
             if (results.get(i).problem() != null) {
                 throw new SettleException("account " + accounts.get(i).id() + ": " + results.get(i).problem());

@@ -139,13 +139,15 @@ public final class Confirmer {
         final List<Gains> own = indexes.stream().map(all::get).toList();
         read(own);
         // An older list could release what a newer one withholds.
-        final Rules newest = own.stream().anyMatch(gains -> gains.chainRow != null && Checkpoint.of(gains.chainRow).version() > rules.sources.version())
-            ? Rules.of(rules.ledger, Sources.read(books, rules.ledger), rules.unbilled, rules.closed) : rules;
+        final Rules newest = own.stream()
+            .anyMatch(gains -> gains.chainRow != null && Checkpoint.of(gains.chainRow).version() > rules.sources.version())
+                ? Rules.of(rules.ledger, Sources.read(books, rules.ledger), rules.unbilled, rules.closed) : rules;
         final Map<Integer, List<Command>> chains = new LinkedHashMap<>();
         for (final int i : indexes) {
             final Gains gains = all.get(i);
             final Confirmation next = new Confirmation(accounts.get(i), gains, newest.sources,
-                newest.claims.getOrDefault(gains.account, List.of()), kinds, rules.closed, tries == 1 ? gains.nextNumber() : unusedNumber(gains));
+                newest.claims.getOrDefault(gains.account, List.of()), kinds, rules.closed,
+                tries == 1 ? gains.nextNumber() : unusedNumber(gains));
             final String problem = next.commands.size() <= Checkpoint.MOST_ROWS ? gains.problem
                 : "has money from too many sources. List the codes of its payers in sources-without-bills";
             results[i] = problem == null ? new Result(next.change, next.waiting, null) : new Result(0, List.of(), problem);
@@ -188,7 +190,7 @@ public final class Confirmer {
             for (int i = 0; i < left.size(); i++) {
                 pages.get(i).rows().stream().filter(left.get(i)::needsOrigin).forEach(credits::add);
             }
-            final Map<StatementRow, Long> origins = new IdentityHashMap<>();
+            final IdentityHashMap<StatementRow, Long> origins = new IdentityHashMap<>();
             final Iterator<Long> found = Origins.read(books, credits).iterator();
             credits.forEach(credit -> origins.put(credit, found.next()));
             for (int i = 0; i < left.size(); i++) {
@@ -199,7 +201,7 @@ public final class Confirmer {
         all.forEach(Gains::fold);
     }
 
-    private static void onPage(final Gains gains, final Statement.Page page, final Map<StatementRow, Long> origins) {
+    private static void onPage(final Gains gains, final Statement.Page page, final IdentityHashMap<StatementRow, Long> origins) {
         page.rows().forEach(row -> gains.onRow(row, origins.getOrDefault(row, row.debitAccountId())));
         if (!gains.isDone() && page.next() == null && page.hasLostRows()) {
             gains.fail("the node has lost postings of the account, or cannot read them. Rebuild the history");

@@ -52,7 +52,8 @@ final class Origins {
             final List<StatementRow> some = credits.subList(first, Math.min(credits.size(), first + MerchantRows.CHUNK));
             final List<List<StatementRow>> pages = books.pages(some.stream().map(credit -> upTo(credit, FIRST_ROWS)).toList()).stream()
                 .map(Statement.Page::rows).toList();
-            final List<StatementRow> brought = IntStream.range(0, some.size()).mapToObj(i -> brought(books, some.get(i), pages.get(i))).toList();
+            final List<StatementRow> brought = IntStream.range(0, some.size()).mapToObj(i -> brought(books, some.get(i), pages.get(i)))
+                .toList();
             final Iterator<Long> earlier = read(books, brought.stream().filter(row -> row != null && !isSale(row)).toList()).iterator();
             for (int i = 0; i < some.size(); i++) {
                 final StatementRow row = brought.get(i);

@@ -89,7 +89,8 @@ public final class Plan {
         kinds = kinds(plan.section("account-codes", "merchants", "reserves"),
             Stream.of("account-codes", "statement-issuer", "statement-language").anyMatch(plan::has)
                 || Stream.of("wait-days", "check-digits", "map", "answers-map", "sepa").anyMatch(plan.section("bank")::has));
-        sourcesWithoutBills = plan.list("sources-without-bills", Stream.concat(USUAL_SOURCES_WITHOUT_BILLS.stream(), kinds.merchants().stream()).toList(),
+        sourcesWithoutBills = plan.list("sources-without-bills",
+            Stream.concat(USUAL_SOURCES_WITHOUT_BILLS.stream(), kinds.merchants().stream()).toList(),
             Plan::code, "must be account codes from 1 to " + MOST_CODE);
         final Section all = plan.section("terms");
         for (final String name : all.names()) {

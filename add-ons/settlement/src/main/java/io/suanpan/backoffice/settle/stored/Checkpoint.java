@@ -38,7 +38,7 @@ public record Checkpoint(int number, long withheld, LocalDate firstOpen, long ve
         if (hi >>> 40 != PREFIX) {
             return null;
         }
-        return new Checkpoint((int) (hi >>> 16) & NUMBERS - 1, row.userData128().getMostSignificantBits(),
+        return new Checkpoint((int) (hi >>> 16) & (NUMBERS - 1), row.userData128().getMostSignificantBits(),
             LocalDate.ofEpochDay(row.userData128().getLeastSignificantBits()), row.userData64());
     }
 

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** Confirmations that stand in one chain with a posting of settlement or of the end-of-day run. Their ids follow from that of the posting. */
+/** Confirmations in one chain with a posting of settlement or of the end-of-day run. Their ids follow from the posting's. */
 public final class OwnCredits {
     private static final long OLD_DECISION = 0x5E7724;
     private static final long CREDIT = 0x5E7726;
@@ -22,7 +22,8 @@ public final class OwnCredits {
     public static List<Command> confirm(final Books books, final UUID posting, final long source, final long account, final long amount,
         final int code) {
         final Account found = books.accounts(account).getFirst();
-        return found == null || !found.has(Flag.NEEDS_CONFIRMATION) ? List.of() : List.of(confirm(found, posting, source, amount).code(code));
+        return found == null || !found.has(Flag.NEEDS_CONFIRMATION) ? List.of()
+            : List.of(confirm(found, posting, source, amount).code(code));
     }
 
     /** The same for an account with the flag. */
@@ -34,9 +35,10 @@ public final class OwnCredits {
     public static List<Command> charge(final Books books, final UUID posting, final Command transfer, final long account, final long other,
         final long amount, final int code) {
         final Account found = books.accounts(account).getFirst();
-        final long loan = found == null ? 0 : found.unconfirmed(); // its other unconfirmed money can have made the available balance negative
+        final long loan = found == null ? 0 : found.unconfirmed(); // all, because the available balance can be negative
         return amount == 0 || loan == 0 ? List.of(transfer)
-            : lend(found, posting, other, loan, List.of(transfer)).stream().map(each -> each.equals(transfer) ? each : each.code(code)).toList();
+            : lend(found, posting, other, loan, List.of(transfer)).stream().map(each -> each.equals(transfer) ? each : each.code(code))
+                .toList();
     }
 
     /** Chain in which some debits may take an amount of unconfirmed money. */
@@ -69,6 +71,6 @@ public final class OwnCredits {
 
     private static UUID id(final long prefix, final UUID posting) {
         final UUID hash = UUID.nameUUIDFromBytes(posting.toString().getBytes(StandardCharsets.UTF_8));
-        return new UUID(prefix << 40 | hash.getMostSignificantBits() & -1L >>> 24, hash.getLeastSignificantBits());
+        return new UUID(prefix << 40 | (hash.getMostSignificantBits() & -1L >>> 24), hash.getLeastSignificantBits());
     }
 }

@@ -165,8 +165,10 @@ public final class PayoutView {
 
     /** The open claims, and the sources for which the newest settlement has waited. */
     private List<Claim> waiting(final long account, final int ledger, final LocalDate today) {
-        final Sources sources = Sources.ofAccount(books, books.credits(NoteAccount.author(ledger), 0, 1).stream().findAny().orElse(null), account);
-        final Stream<Claim> ofSources = IntStream.rangeClosed(1, NEWEST_DATES).mapToObj(days -> new PayoutNumber(today.minusDays(days), account, false))
+        final Sources sources = Sources.ofAccount(books, books.credits(NoteAccount.author(ledger), 0, 1).stream().findAny().orElse(null),
+            account);
+        final Stream<Claim> ofSources = IntStream.rangeClosed(1, NEWEST_DATES)
+            .mapToObj(days -> new PayoutNumber(today.minusDays(days), account, false))
             .map(number -> books.record(number.holdId())).filter(record -> record.result() == Reason.OK).limit(1)
             .map(record -> Breakdown.read(books, PayoutRecord.of(record).controlAccount(), PayoutNumber.ofStep(record.id(), account)))
             .filter(Objects::nonNull).flatMap(parts -> parts.claims().stream())

@@ -191,12 +191,12 @@ public record Sources(long version, List<Range> ranges, List<Claim> claims, List
         final long account = in.get();
         final long amount = in.get();
         final long word = in.get();
-        return new Claim(account, amount, Claim.Cause.values()[(int) (word >>> 2 * DATE_BITS)], date(word >>> DATE_BITS),
+        return new Claim(account, amount, Claim.Cause.values()[(int) (word >>> (2 * DATE_BITS))], date(word >>> DATE_BITS),
             new UUID(in.get(), in.get()), in.get(), new UUID(in.get(), in.get()), in.get(), date(word));
     }
 
     private static LocalDate date(final long word) {
-        return LocalDate.ofEpochDay(word & (1 << DATE_BITS) - 1);
+        return LocalDate.ofEpochDay(word & ((1 << DATE_BITS) - 1));
     }
 
     /** Writes the list, and tries to let its mark follow that of another list. */
