@@ -230,6 +230,7 @@ class BankAnswersTest extends OnLedger {
         assertWaits();
         if (decision == null) {
             transfers.forEach(id -> books.send(Acquirer.identified(Command.reverse(id))));
+            new BankAnswers(books.client, books.plan()).confirm(null); // as the end-of-day run does
         } else {
             decide(decision);
             decide(decision);

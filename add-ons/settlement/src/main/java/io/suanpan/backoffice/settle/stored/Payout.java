@@ -221,8 +221,8 @@ public final class Payout {
     /** Matter for an operator; null = there is none. */
     public String problem() {
         if (isReturnedByHand()) {
-            return "has come back, and transfer " + byHand.getFirst() + " from the bank account may have given it back already. If so, run "
-                + "settle --decide " + number + " --as paid. If that is other money, use --as returned";
+            return "counts as paid if transfer " + byHand.getFirst() + " from the bank account has booked its return, and as returned if "
+                + "that is other money. Run settle --decide " + number + " --as paid or returned";
         }
         if (!isBooked()) {
             return "is " + state.text() + ", but that cannot be booked" + (obstacle == null ? "" : ": " + obstacle);

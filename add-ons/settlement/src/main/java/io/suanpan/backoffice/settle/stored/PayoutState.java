@@ -3,7 +3,7 @@ package io.suanpan.backoffice.settle.stored;
 import java.util.List;
 import java.util.Locale;
 
-/** Life of a payout once its bank file is written. docs/operate/settle.md has the table. Ledgers store the positions of the constants. */
+/** Life of a payout once its bank file is written. docs/reference/bills.md has the table. Ledgers store the ordinals. */
 public enum PayoutState {
     WRITTEN("the bank has not answered"),
     ACCEPTED("the bank has accepted it, and not paid yet"),

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class PayoutStateTest {
     @Test
     void shouldFollowTheTableOfTheManual() throws IOException {
-        final String page = Files.readString(Path.of("../../docs/operate/settle.md"));
+        final String page = Files.readString(Path.of("../../docs/reference/bills.md"));
         for (final PayoutState state : EnumSet.complementOf(EnumSet.of(PayoutState.MISMATCHED))) {
             final String row = EnumSet.range(Evidence.ACCEPTED, Evidence.CREDIT).stream().map(state::after)
                 .map(next -> next == state ? " |" : ' ' + next.text() + " |")
