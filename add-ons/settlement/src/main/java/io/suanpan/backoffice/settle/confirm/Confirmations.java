@@ -107,7 +107,7 @@ public final class Confirmations {
     }
 
     /**
-     * Notes that a channel has reconciled the dates from {@code first} to the one before {@code next}. Returns the earlier claims that stay.
+     * Notes that a channel has reconciled the dates from {@code first} to the one before {@code next}. Returns the claims that it keeps.
      *
      * @param open     claims that replace the earlier ones of their items
      * @param hasEnded whether any other earlier claim is released

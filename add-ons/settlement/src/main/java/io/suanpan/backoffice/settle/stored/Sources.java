@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * before, so of two processes only one can replace it. Immutable.
  *
  * @param version time of the mark; 0 = there is none
- * @param claims  in the order of their accounts. Those with {@code NOT_RECONCILED} are sums that a plan has found, under its control account
+ * @param claims  in the order of their accounts. Those with {@code NOT_RECONCILED} are sums of a plan, under its control account
  * @param adopted control accounts whose {@link Withholding} it has taken over
  */
 public record Sources(long version, List<Range> ranges, List<Claim> claims, List<Long> adopted) {
