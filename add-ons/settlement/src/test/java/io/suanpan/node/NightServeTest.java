@@ -38,7 +38,7 @@ class NightServeTest {
         writeFiles();
         try (ServingNode node = new ServingNode(home, home.resolve("data"))) {
             assertTrue(night(node, 1).complaint().contains("has no book date yet"));
-            for (final long account : new long[] {10010001, 10020001, 20010001, 29010001, 29090001}) {
+            for (final long account : new long[] {10010001, 10020001, 20010001, 29010001, 29090001, 30010001}) {
                 send(node, "{'op':'open_account','id':" + account + ",'ledger':156,'code':" + account / 10_000 + "}");
             }
             send(node, "{'op':'day_cut','book_date':'2026-11-23','flags':['far_ahead']}",
@@ -52,7 +52,9 @@ class NightServeTest {
                 "{'op':'refund','id':10,'reference':'REFUND-2','original_id':3,'amount':300}",
                 "{'op':'transfer','id':11,'debit_account_id':10020001,'credit_account_id':10010001,'amount':30000,'ledger':156,'code':20}",
                 "{'op':'transfer','id':12,'debit_account_id':20010001,'credit_account_id':10010001,'amount':214,'ledger':156,'code':21}",
+                "{'op':'transfer','id':13,'debit_account_id':10020001,'credit_account_id':30010001,'amount':1000,'ledger':156,'code':80}",
                 "{'op':'day_cut','book_date':'2026-11-25'}");
+
             night(node, 75);
             assertEquals(86_400, node.metric("suanpan_night_behind_seconds{step=\"settled\"}"));
             Files.copy(DOCS.resolve("examples/reconcile/wechat.csv"), home.resolve("bills/wechat-2026-11-24.csv"));
@@ -66,6 +68,8 @@ class NightServeTest {
             send(node, "{'op':'day_cut','book_date':'2026-11-26'}", "{'op':'day_cut','book_date':'2026-11-27'}");
             assertEquals(2 * 86_400, node.metric("suanpan_night_behind_seconds{step=\"reconciled\"}"));
             Files.writeString(home.resolve("bank/camt-2026-11-24.xml"), statement());
+            night(node, 4);
+            assertShown(Files.readString(home.resolve("nights/2026-11-24/proof-156.txt")));
             for (final String item : Files.readAllLines(home.resolve("nights/open-wechat.csv")).stream().skip(1).toList()) {
                 assertEquals(0, Program.ask("breaks", "--plan", home.resolve("night.conf").toString(), "--node", "127.0.0.1:" + node.port(),
                     "--decide", item.replaceAll("[\"\t]|,.*", ""), "--as", "us").exitCode());
@@ -152,10 +156,10 @@ class NightServeTest {
     }
 
     private static String statement() {
-        final String amount = "<Amt Ccy='CNY'>300</Amt><CdtDbtInd>CRDT</CdtDbtInd>";
+        final String amount = "<Amt Ccy='CNY'>310</Amt><CdtDbtInd>CRDT</CdtDbtInd>";
         final String balance = "<Bal><Tp><CdOrPrtry><Cd>TYPE</Cd></CdOrPrtry></Tp>" + amount + "<Dt><Dt>2026-11-24</Dt></Dt></Bal>";
         return "<Document xmlns='urn:iso:std:iso:20022:tech:xsd:camt.053.001.02'><BkToCstmrStmt><Stmt><Id>1</Id><Acct><Id><Othr><Id>110022</Id>"
-            + "</Othr></Id></Acct>" + balance.replace("TYPE", "OPBD").replace("300", "0") + balance.replace("TYPE", "CLBD") + "<Ntry>"
+            + "</Othr></Id></Acct>" + balance.replace("TYPE", "OPBD").replace("310", "0") + balance.replace("TYPE", "CLBD") + "<Ntry>"
             + amount
             + "<Sts>BOOK</Sts></Ntry></Stmt></BkToCstmrStmt></Document>";
     }

@@ -72,7 +72,8 @@ final class AbsentItems {
         final Map<Long, Long> dues = new LinkedHashMap<>(review.decisions().taken(item));
         dues.replaceAll((_, taken) -> -taken);
         dues.values().removeIf(due -> due == 0);
-        final List<Claim> claims = dues.entrySet().stream().map(due -> new Claim(due.getKey(), due.getValue(),
+        // Without a merchant, a claim of nobody keeps the break in the ledger.
+        final List<Claim> claims = (dues.isEmpty() ? Map.of(0L, 0L) : dues).entrySet().stream().map(due -> new Claim(due.getKey(), due.getValue(),
             Claim.Cause.SALE_NOT_CONFIRMED, since, Finding.NO_POSTING, review.reconciliation.channel().account(), item, 0, since)).toList();
         if (history.amount() != 0 || !dues.isEmpty()) {
             add(review, item, history, Break.State.DIFFERENCE, since, "decided break " + item + ", which the bills no longer have",

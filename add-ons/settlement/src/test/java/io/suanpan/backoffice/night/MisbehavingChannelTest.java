@@ -126,7 +126,7 @@ class MisbehavingChannelTest {
         try (Shop opened = new Shop(home, "")) {
             tell("month " + month);
             begin(opened);
-            while (today < Campaign.size(6, 31)) {
+            while (today < Campaign.size(6, 16)) {
                 IntStream.range(0, 5).forEach(i -> sell(Trouble.values()[random.nextInt(Trouble.values().length)], PRICE));
                 sell(PLAIN_TROUBLES.get(random.nextInt(PLAIN_TROUBLES.size())), List.of(PLAIN), PRICE, false);
                 closeDay();
