@@ -142,7 +142,8 @@ class NightServeTest {
                 "--corrections",
                 all.toString(), "--suspense", "29010001").exitCode() == 1);
         assertEquals(Files.readAllLines(all).stream().map(line -> line.replaceAll(".*?\"id\":\"([^\"]+).*", "$1")).toList(),
-            Files.readAllLines(home.resolve("nights/open-wechat.csv")).stream().skip(1).map(line -> line.replaceAll("[\"\t]|,.*", "")).toList());
+            Files.readAllLines(home.resolve("nights/open-wechat.csv")).stream().skip(1).map(line -> line.replaceAll("[\"\t]|,.*", ""))
+                .toList());
     }
 
     private void writeFiles() throws IOException {

@@ -43,10 +43,11 @@ public final class NightVerb extends Verb {
         try (SuanpanClient client = night.connect(nights);
             TaskReports progress = new TaskReports(isInteractive());
             ProgressReport settling = ProgressReport.ofThings("settling", "merchants", isInteractive())) {
-            final NightRun run = new NightRun(client, nights::accounts, nights::withUnconfirmed, plan, nights.today(), progress, (done, all) -> {
-                progress.end();
-                settling.onProgress(0, done, done, all);
-            }).naming(night.ofNode());
+            final NightRun run = new NightRun(client, nights::accounts, nights::withUnconfirmed, plan, nights.today(), progress,
+                (done, all) -> {
+                    progress.end();
+                    settling.onProgress(0, done, done, all);
+                }).naming(night.ofNode());
             if (last != null) {
                 run.until(last);
             }

@@ -73,8 +73,10 @@ final class AbsentItems {
         dues.replaceAll((_, taken) -> -taken);
         dues.values().removeIf(due -> due == 0);
         // Without a merchant, a claim of nobody keeps the break in the ledger.
-        final List<Claim> claims = (dues.isEmpty() ? Map.of(0L, 0L) : dues).entrySet().stream().map(due -> new Claim(due.getKey(), due.getValue(),
-            Claim.Cause.SALE_NOT_CONFIRMED, since, Finding.NO_POSTING, review.reconciliation.channel().account(), item, 0, since)).toList();
+        final List<Claim> claims = (dues.isEmpty() ? Map.of(0L, 0L) : dues).entrySet().stream()
+            .map(due -> new Claim(due.getKey(), due.getValue(),
+                Claim.Cause.SALE_NOT_CONFIRMED, since, Finding.NO_POSTING, review.reconciliation.channel().account(), item, 0, since))
+            .toList();
         if (history.amount() != 0 || !dues.isEmpty()) {
             add(review, item, history, Break.State.DIFFERENCE, since, "decided break " + item + ", which the bills no longer have",
                 -history.amount(), dues, claims);
@@ -84,7 +86,8 @@ final class AbsentItems {
     /** If the claims add up to more than the item, only its bill tells the shares, so nobody is charged. */
     private void keep(final Claim claim, final List<Claim> claims, final Corrections.History history, final long owed) {
         final Map<Long, Long> dues = new LinkedHashMap<>();
-        claims.stream().filter(each -> each.account() != 0 && each.owed() == claim.owed()).forEach(each -> dues.merge(each.account(), each.amount(), Long::sum));
+        claims.stream().filter(each -> each.account() != 0 && each.owed() == claim.owed())
+            .forEach(each -> dues.merge(each.account(), each.amount(), Long::sum));
         final long uncorrected = owed - history.amount();
         final boolean isOfTransfer = history.records().isEmpty() && !history.next().equals(claim.item());
         if (!isOfTransfer && Math.abs(Weights.sum(dues)) > Math.abs(owed)) {
@@ -98,7 +101,8 @@ final class AbsentItems {
         final LocalDate since, final String subject, final long uncorrected, final Map<Long, Long> dues, final List<Claim> claims) {
         final Channel channel = review.reconciliation.channel();
         review.findings.add(new Finding(new Break(history.next(), channel.name(), state, since, subject, channel.money().ledger(),
-            uncorrected, dues, Finding.withheld(claims), review.decisions().has(Decisions.waiting(history.next(), uncorrected))), item, null,
+            uncorrected, dues, Finding.withheld(claims), review.decisions().has(Decisions.waiting(history.next(), uncorrected))), item,
+            null,
             uncorrected, claims, false));
     }
 

@@ -30,7 +30,7 @@ record BillRules(LocalDate from, Map<Kind, Long> accounts, SortedMap<Integer, Ki
 
     /** The settings that decide which rows match. */
     String essence() {
-        return "BillRules[from=" + from + ", accounts=" + accounts  + ", kinds=" + kinds + ']';
+        return "BillRules[from=" + from + ", accounts=" + accounts + ", kinds=" + kinds + ']';
     }
 
     Set<Kind> booked(final LocalDate date) {

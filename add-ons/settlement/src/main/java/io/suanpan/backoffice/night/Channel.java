@@ -19,7 +19,7 @@ import java.util.SortedSet;
  */
 record Channel(String name, LocalDate firstDate, long account, Money money, SortedSet<DatedPath> bill, BillChoice format, boolean isDated,
     SortedSet<Integer> codes,
-    int correctionCode, ReconcileSettings.Keys keys, long suspense, int carryDays, long stopAbove,  BillRules rules,
+    int correctionCode, ReconcileSettings.Keys keys, long suspense, int carryDays, long stopAbove, BillRules rules,
     SortedSet<String> ignored, Path shops, int cluster) {
 
     ReconcileSettings settings(final LocalDate date, final Path work) {

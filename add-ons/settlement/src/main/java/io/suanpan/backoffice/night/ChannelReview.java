@@ -206,7 +206,8 @@ final class ChannelReview {
             entry.shares = owners.ofOtherChannel(entry.item, Math.abs(entry.loss));
         }
         entry.dues = lessTaken(entry, entry.shares == null ? Map.of() : entry.shares.charged());
-        entry.withheld = entry.loss > 0 && entry.shares != null ? lessTaken(entry, entry.shares.withheld()) : new LinkedHashMap<>(entry.dues);
+        entry.withheld = entry.loss > 0 && entry.shares != null ? lessTaken(entry, entry.shares.withheld())
+            : new LinkedHashMap<>(entry.dues);
     }
 
     /**
@@ -237,7 +238,8 @@ final class ChannelReview {
         final String subject = item.describe() + (entry.history.records().isEmpty() ? "" : " after its correction")
             + (stops ? ", whose merchant is not known" : "");
         return new Finding(new Break(entry.history.next(), channel.name(), isCarried ? Break.State.CARRIED : Break.State.DIFFERENCE,
-            item.since(), subject, channel.money().ledger(), shownAmount(entry), entry.dues, Finding.withheld(claims), entry.isWaiting && !stops),
+            item.since(), subject, channel.money().ledger(), shownAmount(entry), entry.dues, Finding.withheld(claims),
+            entry.isWaiting && !stops),
             entry.id, item, item.owed() - entry.history.amount(), claims, stops);
     }
 

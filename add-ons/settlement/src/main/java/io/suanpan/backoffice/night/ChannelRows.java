@@ -53,7 +53,8 @@ final class ChannelRows implements Movement.Source {
     private Movement.Listener listener;
 
     /** Without {@code days}, it reads the account's statement. */
-    ChannelRows(final Books books, final Channel channel, final List<Channel> siblings, final LocalDate date, final DayPostings days, final DuplicatePayments repeats,
+    ChannelRows(final Books books, final Channel channel, final List<Channel> siblings, final LocalDate date, final DayPostings days,
+        final DuplicatePayments repeats,
         final ChannelTotal total, final ReconcileProgress progress) {
         this.isCompared = comparedBy(channel, date);
         this.isComparedBy = siblings.stream().map(each -> comparedBy(each, date)).toList();

@@ -106,14 +106,16 @@ final class Channels {
         byAccount.forEach((account, siblings) -> {
             final Channel first = siblings.getFirst().channel();
             report.attempt(first.name(), Step.DIFFERENCES, report::newest, () -> {
-                if (siblings.stream().anyMatch(each -> (mayBook && !each.isChecked()) || each.next().isBefore(unconfirmed(each.channel())))) {
+                if (siblings.stream()
+                    .anyMatch(each -> (mayBook && !each.isChecked()) || each.next().isBefore(unconfirmed(each.channel())))) {
                     return;
                 }
                 final List<ChannelReview> own = new ArrayList<>();
                 for (final ChannelReconciliation each : siblings) {
                     own.add(new ChannelReview(books, each, report).run(mayBook));
                 }
-                ended.put(account, new AbsentItems(books, own).review(confirmations(first.money().ledger()).claims(account), report.today()));
+                ended.put(account,
+                    new AbsentItems(books, own).review(confirmations(first.money().ledger()).claims(account), report.today()));
                 reviews.addAll(own);
             });
         });
@@ -134,7 +136,8 @@ final class Channels {
             final LocalDate first = siblings.stream().map(each -> each.channel().firstDate()).min(LocalDate::compareTo).orElseThrow();
             final LocalDate next = halted.test(account) ? first
                 : own.stream().map(ChannelReview::next).min(LocalDate::compareTo).orElse(first);
-            final List<Claim> claims = own.stream().flatMap(each -> each.findings.stream()).flatMap(each -> each.claims().stream()).toList();
+            final List<Claim> claims = own.stream().flatMap(each -> each.findings.stream()).flatMap(each -> each.claims().stream())
+                .toList();
             report.attempt(channel.name(), Step.RECONCILED, report::newest, () -> confirmations(channel.money().ledger()).report(account,
                 first, next, claims, claim -> ended.getOrDefault(account, Set.of()).contains(claim.item())));
         });

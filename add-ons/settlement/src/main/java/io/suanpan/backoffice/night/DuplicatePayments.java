@@ -88,7 +88,7 @@ final class DuplicatePayments {
             if (isPayment(record) && (record.bookDate() == null || !record.bookDate().isAfter(date)) && isPaid(record, all)) {
                 payments.computeIfAbsent(new Receiver(record.creditAccountId(), record.code(),
                     records.getOrDefault(origin(record), record).scope()), _ -> new HashMap<>())
-.merge(record.step() == null ? origin(record) : ORDER, record.amount() - record.refunded(), Long::sum);
+                    .merge(record.step() == null ? origin(record) : ORDER, record.amount() - record.refunded(), Long::sum);
             }
         }
         final Map<Long, Long> surplus = new TreeMap<>();

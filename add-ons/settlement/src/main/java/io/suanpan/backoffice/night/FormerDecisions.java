@@ -33,7 +33,8 @@ record FormerDecisions(Books books, NightDirectory directory, NightReport report
     /** Does nothing if the directory has no such files. */
     void carryOver(final List<ChannelReconciliation> all) throws IOException {
         final List<Path> files = Stream.concat(Stream.of(directory.file(DECISIONS)), all.stream()
-            .flatMap(each -> Stream.of("corrected-%.txt", "corrections-%.ndjson", "withheld-%.csv").map(name -> file(name, each.channel()))))
+            .flatMap(
+                each -> Stream.of("corrected-%.txt", "corrections-%.ndjson", "withheld-%.csv").map(name -> file(name, each.channel()))))
             .filter(FileLookup::exists).toList();
         if (files.isEmpty()) {
             return;
@@ -115,10 +116,11 @@ record FormerDecisions(Books books, NightDirectory directory, NightReport report
             if (lines.contains("cleared " + item.id() + ' ' + item.owed())) {
                 decisions.book(history.next(), id, item.since(), Breaks.Choice.US, uncorrected, Map.of());
                 report.add(NightReport.Outcome.DONE, item.since() + " " + channel.name() + ": the cleared " + item.describe() + " is now "
-                    + "booked on suspense account " + channel.suspense() + ", with " + channel.money().text(BigInteger.valueOf(item.owed())));
+                    + "booked on suspense account " + channel.suspense() + ", with "
+                    + channel.money().text(BigInteger.valueOf(item.owed())));
             } else if (history.decidedFormerly(item.owed(), hasTransfers) && channel.suspense() != 0) {
                 decisions.book(history.next(), id, item.since(), hasTransfers ? Breaks.Choice.MERCHANT : Breaks.Choice.US, 0, Map.of());
-            } else if (lines.contains("waiting " + item.id() + ' ' + item.owed()) 
+            } else if (lines.contains("waiting " + item.id() + ' ' + item.owed())
                 || !item.changed().plusDays(item.mayArrive() ? channel.carryDays() : 0).isAfter(accepted)) {
                 decisions.note(Decisions.waiting(history.next(), uncorrected == 0 ? item.owed() : uncorrected));
             }

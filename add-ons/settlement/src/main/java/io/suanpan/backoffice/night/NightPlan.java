@@ -58,7 +58,8 @@ public final class NightPlan {
             "has two plans with the same control-account");
         answers = settlement.has("answers") ? settlement.value("answers", null, this::path, PATH) : null;
         for (final Plan each : plans) {
-            settlement.require(!each.paysWithoutBills() || channels.stream().noneMatch(channel -> channel.money().ledger() == each.ledger()),
+            settlement.require(
+                !each.paysWithoutBills() || channels.stream().noneMatch(channel -> channel.money().ledger() == each.ledger()),
                 "plans", each.file() + " has missing-bill = pay, but a channel has bills of its currency. Remove that setting");
         }
         searchesUnlisted = settlement.value("unlisted", "report", Map.of("report", true, "ignore", false)::get, "must be report or ignore");
@@ -160,7 +161,7 @@ public final class NightPlan {
             format,
             given.value("bill-date", "same", Map.of("same", true, "any", false)::get, "must be same or any"),
             codes, correctionCode, keys(given), suspense, (int) given.number("carry-days", "1", 0, MOST_DAYS), stopAbove,
-             rules(given, account),
+            rules(given, account),
             given.list("ignore", List.of(), word -> ChannelExceptions.KINDS.contains(word) ? word : null,
                 "must be some of " + ChannelExceptions.KINDS),
             given.has("clusters") ? clusters.value("shops", null, this::path, PATH) : null,

@@ -105,7 +105,7 @@ public final class NightReport {
 
     /** Prints the report for people. What needs attention comes last. */
     public void print(final PrintWriter out) {
-        messages.stream().filter(message -> message.outcome() == Outcome.DONE )
+        messages.stream().filter(message -> message.outcome() == Outcome.DONE)
             .forEach(message -> out.println(message.text()));
         out.printf(Locale.ROOT, "%n" + COLUMNS, "book date", "reconciled", "settled", "payouts", "paid out", "bank", "breaks",
             "carried");

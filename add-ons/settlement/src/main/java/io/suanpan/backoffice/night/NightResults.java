@@ -39,7 +39,7 @@ public record NightResults(NightPlan plan, LocalDate date, long ledger) {
             if (settlement.ledger() == ledger) {
                 lists.add(read("Still unpaid", plan.directory().resolve("unpaid-" + settlement.controlAccount() + ".csv"), mostRows,
                     "since", "account", "state", "reason", "amount"));
-                }
+            }
         }
         lists.addAll(bills);
         return lists;

@@ -41,7 +41,7 @@ public final class NightRun {
     private final List<PayoutSteps> payouts = new ArrayList<>();
     private Channels channels;
     private LocalDate last;
-    
+
     /**
      * Creates a run. The client stays open.
      *
@@ -100,7 +100,8 @@ public final class NightRun {
             report.attempt("breaks", Step.DIFFERENCES, report::newest, channels::list);
             channels.publish(new BankSteps(books, accounts, plan, directory, report, channels.all, payouts).run(last)::containsKey);
             payouts.forEach(this::settle);
-            plan.ledgers().forEach(ledger -> report.attempt("confirmations", Step.SETTLED, report::newest, () -> confirm(ledger, directory)));
+            plan.ledgers()
+                .forEach(ledger -> report.attempt("confirmations", Step.SETTLED, report::newest, () -> confirm(ledger, directory)));
             payouts.stream().filter(_ -> plan.searchesUnlisted()).map(each -> each.plan().ledger()).distinct()
                 .forEach(ledger -> report.attempt("merchants", Step.SETTLED, report::newest,
                     () -> new UnlistedAccounts(books, plan.plans(ledger)).search(accounts)));

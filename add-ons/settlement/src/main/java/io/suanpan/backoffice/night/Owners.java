@@ -107,8 +107,10 @@ record Owners(Books books, BillOrders orders, long channel) {
     /** Amounts that the steps of an order have left each account. Money in counts only before a date. */
     Map<Long, Long> holdings(final BillOrders.Found found, final LocalDate end) {
         final Map<Long, Long> held = new LinkedHashMap<>();
-        Stream.concat(found.sales(), returns(found)).forEach(step -> Weights.ofAll(books.legs(step.id()), found.order().payers().keySet(), Set.of())
-            .forEach((account, moved) -> held.merge(account, date(step.bookDate()).isBefore(end) ? moved : Math.min(0, moved), Long::sum)));
+        Stream.concat(found.sales(), returns(found))
+            .forEach(step -> Weights.ofAll(books.legs(step.id()), found.order().payers().keySet(), Set.of())
+                .forEach(
+                    (account, moved) -> held.merge(account, date(step.bookDate()).isBefore(end) ? moved : Math.min(0, moved), Long::sum)));
         return held;
     }
 
@@ -149,7 +151,8 @@ record Owners(Books books, BillOrders orders, long channel) {
             return legs;
         }
         final List<Transfer> all = Stream.concat(books.search(item.saleNo()).stream(), orders.keyed().find(item.key()).stream())
-            .filter(each -> each.result() == Reason.OK && each.debitAccountId() == channel && Objects.equals(each.bookDate(), own.bookDate()))
+            .filter(
+                each -> each.result() == Reason.OK && each.debitAccountId() == channel && Objects.equals(each.bookDate(), own.bookDate()))
             .toList();
         return moved(all) >= item.ourAmount() ? all : null;
     }
@@ -184,7 +187,8 @@ record Owners(Books books, BillOrders orders, long channel) {
         final List<OrderEvent> all = found.sales().toList();
         final List<Transfer> legs = found.isCart() ? legs(all) : List.of();
         final int rounding = found.order().timeline().size(); // a unit for each step
-        return legs.stream().noneMatch(leg -> leg.kind().equals("refund") && leg.amount() > rounding) ? Weights.divide(Weights.sum(parts), net)
+        return legs.stream().noneMatch(leg -> leg.kind().equals("refund") && leg.amount() > rounding)
+            ? Weights.divide(Weights.sum(parts), net)
             : lessFees(parts, gross(found, all), Weights.ofAll(legs, found.order().payers().keySet(), Set.of()));
     }
 
@@ -201,7 +205,8 @@ record Owners(Books books, BillOrders orders, long channel) {
 
     /** Amounts that the payees had left of some sales at the end of a date, before fees. */
     private Map<Long, Long> left(final BillOrders.Found found, final Map<Long, Long> sold, final LocalDate last) {
-        final Map<Long, Long> moved = sold.size() == 1 ? Map.of() : gross(found, returns(found).filter(step -> !date(step.bookDate()).isAfter(last)).toList());
+        final Map<Long, Long> moved = sold.size() == 1 ? Map.of()
+            : gross(found, returns(found).filter(step -> !date(step.bookDate()).isAfter(last)).toList());
         final Map<Long, Long> left = new LinkedHashMap<>(sold);
         left.replaceAll((account, share) -> Math.clamp(share + moved.getOrDefault(account, 0L), 0, Math.max(0, share)));
         return left;

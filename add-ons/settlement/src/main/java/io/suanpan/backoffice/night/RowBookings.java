@@ -209,7 +209,8 @@ final class RowBookings {
             || order.refunded() > made.stream().mapToLong(OrderEvent::amount).sum() || order.net() + order.fee() != order.captured()
             || hasShrunk(found);
         return isInDoubt || !ReferenceFrames.isValid(item.orderNo()) ? null
-            : fromItsSellers(OrderCommand.refund(found.number(), item.orderNo()).amount(-item.owed()).byChannel().includesFees(), item, found, unconfirmed);
+            : fromItsSellers(OrderCommand.refund(found.number(), item.orderNo()).amount(-item.owed()).byChannel().includesFees(), item,
+                found, unconfirmed);
     }
 
     /** Null = an operator must decide: the row is not the whole sale, or some of it has gone back. */

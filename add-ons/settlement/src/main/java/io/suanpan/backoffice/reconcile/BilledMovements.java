@@ -24,7 +24,7 @@ final class BilledMovements {
     BilledMovements(final CarryOver.Earlier books, final List<OpenItem> open) {
         this.books = books;
         this.open = List.copyOf(open);
-        }
+    }
 
     void onUndoing(final Row row) {
         undone.add(row);

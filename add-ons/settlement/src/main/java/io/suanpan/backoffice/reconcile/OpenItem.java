@@ -192,7 +192,8 @@ public final class OpenItem {
     }
 
     /** Writes a row for people. */
-    public void write(final Sheet sheet, final UUID breakId, final String state, final long ageDays, final int decimals) throws IOException {
+    public void write(final Sheet sheet, final UUID breakId, final String state, final long ageDays, final int decimals)
+        throws IOException {
         final Row ours = match.ours();
         final Row theirs = match.theirs();
         sheet.text(breakId.toString()).text(state).text(since.toString()).number(ageDays).text(match.outcome().text())

@@ -49,7 +49,7 @@ public final class OrderControls {
         }
         for (final Failure failure : failures) {
             final Row row = failure.row;
-            if (!explained.get(hash(row, KEY_BITS)) 
+            if (!explained.get(hash(row, KEY_BITS))
                 && (failure.isPaid || books.standing(row.kind(), row.parts(), row.number(), row.carried(), row.amount()) > 0)) {
                 return "the failed row of " + row.number() + " has not taken back its paid sale";
             }

@@ -36,8 +36,7 @@ class ChannelCapturesTest {
         """)
     void shouldBookOnlyACaptureThatIsCertain(final String order, final String first, final String second,
         final long owed, final long paid, final int open, @TempDir final Path home) throws IOException {
-        try (Shop shop = new Shop(home, Shop.SETTLES + "channels.pay { key = user_data_128, stop-above = 5000, carry-days = 1 }\n"
-            )) {
+        try (Shop shop = new Shop(home, Shop.SETTLES + "channels.pay { key = user_data_128, stop-above = 5000, carry-days = 1 }\n")) {
             shop.account(FEES);
             final Fee fee = Fee.to(FEES, 30).ratePpm(100_000);
             shop.send(Command.setRule("card", order.equals("on top") ? fee.onTop() : fee));
@@ -86,8 +85,7 @@ class ChannelCapturesTest {
         """)
     void shouldPayOnlyWhatTheChannelHasPaid(final String days, final long paid, final long gains,
         @TempDir final Path home) throws IOException {
-        try (Shop shop = new Shop(home, Shop.SETTLES + "channels.pay { key = user_data_128, stop-above = 50000, carry-days = 1 }\n"
-            )) {
+        try (Shop shop = new Shop(home, Shop.SETTLES + "channels.pay { key = user_data_128, stop-above = 50000, carry-days = 1 }\n")) {
             shop.send(OrderCommand.pay("7", Shop.CHANNEL, Shop.MERCHANT, 1_000).authorize(3_600));
             for (final String day : (days + "; ; ; ; ").split(";", -1)) {
                 live(shop, List.of(day.strip().split(" ")));

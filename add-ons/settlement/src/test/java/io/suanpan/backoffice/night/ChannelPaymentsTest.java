@@ -115,8 +115,7 @@ class ChannelPaymentsTest {
     }
 
     private Shop open() throws IOException {
-        final Shop shop = new Shop(home, Shop.SETTLES + "channels.pay { key = user_data_128, stop-above = 5000, carry-days = 1 }\n"
-            );
+        final Shop shop = new Shop(home, Shop.SETTLES + "channels.pay { key = user_data_128, stop-above = 5000, carry-days = 1 }\n");
         shop.account(FEES);
         shop.account(OTHER);
         return shop;

@@ -114,7 +114,7 @@ class ChannelTotalTest {
     }
 
     @Test
-    void shouldHoldBackOnlyTheMoneyOfThatChannel( @TempDir final Path home) throws Exception {
+    void shouldHoldBackOnlyTheMoneyOfThatChannel(@TempDir final Path home) throws Exception {
         new Mutant(home, "reconcile/Matcher", "ours.status() != theirs.status()", "false").call(getClass(), "twoChannels",
             home.resolve(FAULT));
     }

@@ -268,12 +268,15 @@ class DecisionsTest {
         }
         if (List.of("charged", "by hand").contains(decision)) {
             shop.move(Shop.WALLET, Shop.MERCHANT, 300, 1);
-            shop.send(Command.confirm().id(77_000).debitAccountId(Shop.COSTS).creditAccountId(Shop.MERCHANT).amount(300).ledger(156).code(1));
+            shop.send(
+                Command.confirm().id(77_000).debitAccountId(Shop.COSTS).creditAccountId(Shop.MERCHANT).amount(300).ledger(156).code(1));
             final UUID charge = shop.send(shop.posting(Command.transfer(), Shop.MERCHANT, Shop.SUSPENSE, 300, 70).userData64(tag)
                 .userData128(tag == 0 ? new UUID(0, 0) : id));
-            shop.send(Command.unconfirm().id(77_001).debitAccountId(Shop.COSTS).creditAccountId(Shop.MERCHANT).amount(300).ledger(156).code(1));
+            shop.send(
+                Command.unconfirm().id(77_001).debitAccountId(Shop.COSTS).creditAccountId(Shop.MERCHANT).amount(300).ledger(156).code(1));
             if (tag == 0) {
-                shop.send(shop.posting(Command.transfer(), 2909, Shop.COSTS, 0, 11).id(BillRules.id("suanpan bearing " + charge)).userData128(id));
+                shop.send(shop.posting(Command.transfer(), 2909, Shop.COSTS, 0, 11).id(BillRules.id("suanpan bearing " + charge))
+                    .userData128(id));
             }
         }
         final long other = decision.matches("charged|by hand") ? 300 : 0;

@@ -61,8 +61,7 @@ class FailedSalesTest {
         """)
     void shouldPayOnlyWhatTheChannelKeeps(final String days, final long most, final long paid, final long owed, final long open,
         @TempDir final Path home) throws IOException {
-        try (Shop shop = new Shop(home, Shop.SETTLES + "channels.pay { key = user_data_128, stop-above = 50000, carry-days = 2 }\n"
-            )) {
+        try (Shop shop = new Shop(home, Shop.SETTLES + "channels.pay { key = user_data_128, stop-above = 50000, carry-days = 2 }\n")) {
             shop.account(FEES);
             shop.account(WALLET);
             shop.send(Command.setRule("card", Fee.to(FEES, 30).ratePpm(100_000).kept()));

@@ -378,7 +378,8 @@ class MisbehavingChannelTest {
     /** The merchant first asks for more than the bills have, and then moves some of its money away, or to the marketplace. */
     private void withdraw(final long account) {
         final long tooMuch = Math.max(0, most(account) - paid.getOrDefault(account, 0L)) + 1;
-        assertEquals(Reason.EXCEEDS_CREDITS, shop.client.execute(shop.posting(Command.transfer(), account, Shop.WALLET, tooMuch, 11)).reason(),
+        assertEquals(Reason.EXCEEDS_CREDITS,
+            shop.client.execute(shop.posting(Command.transfer(), account, Shop.WALLET, tooMuch, 11)).reason(),
             story::toString);
         final long amount = shop.client.execute(Account.read(account)).available().orElseThrow() / 2;
         final long target = account != MARKET && random.nextBoolean() ? MARKET : Shop.WALLET;

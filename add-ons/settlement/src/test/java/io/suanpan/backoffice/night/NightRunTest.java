@@ -76,8 +76,10 @@ class NightRunTest {
         shop.end("2,25");
         shop.end();
         assertEquals("stopped:4 done done", states(night(Outcome.STOPPED, "--as CHOICE"), Step.DIFFERENCES));
-        assertEquals(List.of("difference 3 amount_differs 0.20/0.25", "difference 3 amount_differs 0.30/0.33", "difference 3 only_ours 0.10/",
-            "difference 3 only_ours 0.40/"), shop.items());
+        assertEquals(
+            List.of("difference 3 amount_differs 0.20/0.25", "difference 3 amount_differs 0.30/0.33", "difference 3 only_ours 0.10/",
+                "difference 3 only_ours 0.40/"),
+            shop.items());
         assertRefused("is not the id of an open break", () -> shop.breaks().decide("7", Breaks.Choice.US));
         shop.decideAll(Breaks.Choice.WAIT);
         shop.write("night.conf", '\uFEFF' + Files.readString(shop.home.resolve("night.conf")).replace("\n", " \r\n\r\n")); // as on Windows

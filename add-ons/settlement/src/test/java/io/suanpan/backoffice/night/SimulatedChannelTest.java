@@ -40,7 +40,7 @@ class SimulatedChannelTest {
     private static final long PRICE = 10_000;
     private static final long PART = 1_000;
     private static final int QUIET_DAYS = 5;
-    
+
     private final Random random = new Random(Seeds.next(getClass()));
     private final List<Sale> untouched = new ArrayList<>();
     private final List<Sale> refunded = new ArrayList<>();

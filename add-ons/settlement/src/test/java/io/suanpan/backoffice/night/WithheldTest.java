@@ -175,8 +175,9 @@ class WithheldTest {
     void shouldAskWhoBearsAnItemThatAPersonHasCorrected(final long row, final Choice choice, final long paid) throws IOException {
         sale("A", 600);
         night("P,A,," + row);
-        shop.send(shop.posting(Command.transfer(), row > 600 ? Shop.CHANNEL : Shop.SUSPENSE, row > 600 ? Shop.SUSPENSE : Shop.CHANNEL, 100, 70)
-            .id(shop.breaks().list().getFirst().id()));
+        shop.send(
+            shop.posting(Command.transfer(), row > 600 ? Shop.CHANNEL : Shop.SUSPENSE, row > 600 ? Shop.SUSPENSE : Shop.CHANNEL, 100, 70)
+                .id(shop.breaks().list().getFirst().id()));
         assertTrue(night("").json().contains("after its correction"));
         assertEquals(Math.min(row, 600), paid(Shop.MERCHANT));
         decide(choice);
