@@ -20,8 +20,9 @@ import week
 from acquirer import PROGRAM
 from week import BAKERY, BOOKS, KIOSK, MONDAY, SUNDAY, TAXI, TEA_HOUSE, THURSDAY, TRAVEL, TUESDAY, WEDNESDAY
 
-# For each night that pays a merchant, the last day whose takings it pays. Thursday is a holiday.
-NEXT_DAY = {MONDAY: MONDAY, TUESDAY: TUESDAY, THURSDAY: THURSDAY, SUNDAY: SUNDAY}
+# For each night that pays a merchant, the last day whose takings it pays. Thursday is a holiday,
+# so Wednesday pays only what has waited for the late bill.
+NEXT_DAY = {MONDAY: MONDAY, TUESDAY: TUESDAY, WEDNESDAY: TUESDAY, THURSDAY: THURSDAY, SUNDAY: SUNDAY}
 PAYDAYS = {TEA_HOUSE: NEXT_DAY, BAKERY: NEXT_DAY, KIOSK: NEXT_DAY, TAXI: {day: day for day in week.DAYS},
            BOOKS: {THURSDAY: THURSDAY}, TRAVEL: {TUESDAY: MONDAY, THURSDAY: TUESDAY, SUNDAY: THURSDAY}}
 MINIMUM = {TEA_HOUSE: 2_000, BAKERY: 2_000, KIOSK: 2_000}
@@ -36,9 +37,9 @@ def calculate(merchant):
     orders = [order for order in week.ORDERS if order.merchant == merchant]
     changes = [(order.day, order.amount - fee(order)) for order in orders]
     late = [order for order in orders if (order.channel, order.day) == week.LATE_BILL]
-    changes += [(back.day, fee(back.order) * back.amount // back.order.amount - back.amount)
-                for back in week.REFUNDS if back.order.merchant == merchant]
-    changes += [(back.day, -back.amount) for back in week.CHARGEBACKS if back.order.merchant == merchant]
+    repayments = [(back.day, fee(back.order) * back.amount // back.order.amount - back.amount)
+                  for back in week.REFUNDS if back.order.merchant == merchant]
+    repayments += [(back.day, -back.amount) for back in week.CHARGEBACKS if back.order.merchant == merchant]
     payouts, kept, paid, before = {}, {}, 0, MONDAY - week.DAY
     for night, last in PAYDAYS[merchant].items():
         unconfirmed = sum(order.amount - fee(order) for order in late if order.day == night == last)
@@ -46,11 +47,12 @@ def calculate(merchant):
             kept = {day: amount for day, amount in kept.items() if (night - day).days < 3}
             kept[night] = sum(order.amount for order in orders if before < order.day <= last) // 10
         owed = sum(amount for day, amount in changes if day <= last) - unconfirmed - paid - sum(kept.values())
+        owed += sum(amount for day, amount in repayments if day <= night)
         if owed >= MINIMUM.get(merchant, 1):
             payouts[night] = owed
             paid += 0 if (night, merchant) == week.FAILED_PAYOUT else owed
         before = last
-    return payouts, paid, sum(amount for _, amount in changes) - paid - sum(kept.values())
+    return payouts, paid, sum(amount for _, amount in changes + repayments) - paid - sum(kept.values())
 
 
 def run(home, day=None, later_lines=0, delay_s=0.0):

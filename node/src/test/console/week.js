@@ -23,7 +23,7 @@ async function askWhatWasPaidAndRefunded() {
   await see(/99.00 CNYPartly refunded.*Fees1.49Refunded33.33The merchant keeps64.68.*Cards.*Bakery/);
   await search('CAKE');
   await see(/Payment 99.00 CNY.*Refund 33.33 CNY.*CAKE-R/, panel('Timeline'));
-  await see('2025-05-02Paid out20250501-20010002', payday());
+  await see('2025-05-02Paid out20250430-20010002', payday());
   await photograph('order-refunded', BOTH);
   await click('Postings', 'link');
   await see('Payment 1.49 CNY', panel('What happened'));
@@ -33,7 +33,7 @@ async function askForPaydays() {
   for (const [number, way] of Object.entries({
     '0428-20010002-0': /Rejected, back on the account20250428.*Paid out20250429/,
     '0428-20010003-0': /Carried forward It is less than the minimum payout.*20250428.*Paid out20250429/,
-    'CAKE': /Withheld The channel’s bill has not confirmed it yet.20250429.*2025-05-02Paid out20250501/,
+    'CAKE': /Withheld The channel’s bill has not confirmed it yet.20250429.*2025-05-02Paid out20250430/,
     '0502-20010005-0': 'Each Friday2025-05-09Expected',
     '0430-20010006-0': '2025-05-05Paid out20250504',
     '0503-20010006-0': /T\+22025-05-06Expected.*keeps 10% of payments, for 3 days/,
@@ -58,7 +58,7 @@ async function findAMerchant(page) {
 async function followAPayout(page) {
   await search('CAKE');
   await click('20250429-20010002', 'link');
-  await see(/Paid out.*Bakery.*2025-05-02/);
+  await see(/Paid out.*Bakery.*2025-04-30/);
   await see(/GrossFeesNet.*CAKE.*0428-20010002-0/, panel('Postings')); // the payout of the day before had come back
   await see(/Sales.*Fees.*Payouts that have come back.*Whole payout/, panel('How it adds up'));
   const lines = (await panel('How it adds up').locator('dd').allTextContents()).map(text => Number(text.replace('−', '-').replace(/[^\d-]/g, '')));
@@ -193,7 +193,7 @@ async function askWhyMoneyIsWithheld(page) {
 
 async function readInChinese(page) {
   await Promise.all([page.waitForEvent('load'), click('中文')]);
-  for (const [place, text] of Object.entries({ 'order?number=FLIGHT&scope=shop-6': /610.00 CNY争议中.*商户何时.*全部退回.*2025-05-02/,
+  for (const [place, text] of Object.entries({ 'order?number=FLIGHT&scope=shop-6': /610.00 CNY争议中.*商户何时.*全部退回.*2025-04-30/,
     'merchant?id=20010002': '银行拒绝，已退回账户', 'orders?account=20010002': '部分退款', 'nights?': '出款失败' })) {
     await page.goto(`${node.url}/console#${place}`);
     await see(text, page.locator('main:not(:has(.loading))'));
