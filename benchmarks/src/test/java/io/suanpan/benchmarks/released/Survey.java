@@ -103,6 +103,8 @@ final class Survey implements AutoCloseable {
     /** Takes over the files that a release has written. */
     void unpack(final Path release) throws IOException, InterruptedException {
         execute("tar", "--extract", "--gzip", "--no-same-owner", "--file=" + release.resolve(FILES), "--directory=" + home);
+        final Path plan = home.resolve("night.conf"); // the changelog's upgrade step
+        Files.writeString(plan, Files.readString(plan).replaceFirst("carry-up-to = \\d+, ", ""));
     }
 
     /** Steps that ended otherwise than expected, with what the build said. It does not offer them. */

@@ -111,7 +111,7 @@ const ways = rows => !rows.length ? [note(t('Never: the order is cancelled.'))] 
     [t('Payout'), row => row.number ? payoutLink(row) : NONE],
     [t('Whole payout'), row => row.amount ? money(row.amount, row.ledger) : NONE, 'number']]),
   rows.some(row => !['unknown', 'hidden'].includes(row.state))
-    && note(t('A payout has all that is due. Refunds and disputes count in the payout of their own book date.')),
+    && note(t('A payout has all that is confirmed and due. Refunds and disputes lower the next payout.')),
   rows.some(row => row.state === 'expected') && note(t('A sale is paid only if the channel’s bill confirms it.')),
   rows.some(isPartlyExplained) && note(t('A payout has withheld more than it lists. That can include this order.')),
   [...new Map(rows.map(row => [row.account, row.terms]))].map(([account, terms]) => terms?.reservePercent > 0

@@ -415,8 +415,8 @@ export default {
   '{0} of {1}': '{0} / {1}',
   '{0} s': '{0} 秒',
   '{0}, each side': '{0} 借贷各',
-  'A payout has all that is due. Refunds and disputes count in the payout of their own book date.':
-    '一笔出款包含全部到期款项。退款和争议按各自的账务日计入出款。',
+  'A payout has all that is confirmed and due. Refunds and disputes lower the next payout.':
+    '一笔出款包含全部已确认的到期款项。退款和争议从下一笔出款中扣除。',
   'A search by name or owner needs the role audit.': '按名称或户主搜索需要 audit 角色。',
   'Accepted by the bank': '银行已受理',
   'An account is frozen, closed or at its limit.': '有账户已冻结、销户或达到限额。',
@@ -525,6 +525,7 @@ export default {
   'The channel’s bill has not confirmed it yet.': '渠道账单尚未确认。',
   'No bill covers its source. An operator must confirm it.': '其来源没有账单，须人工确认。',
   'Source': '来源',
+  'How it adds up': '金额构成',
   'Why money is withheld': '暂扣原因',
   'These are the largest amounts at that time. No more is withheld than was due.': '以上是当时最大的几笔金额。暂扣金额不超过应付金额。',
   'A payout has withheld more than it lists. That can include this order.': '有出款的暂扣金额多于其所列明细，可能包含此订单。',
