@@ -345,7 +345,7 @@ class SettlementTest extends OnLedger {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldPayAReturnOnceThatAPersonBooksToo(final boolean isPersonFirst) throws IOException {
-        final Acquirer books = acquirer(Acquirer.DAILY + ", missing-bill = wait, sources-without-bills = [1001]").merchants(1);
+        final Acquirer books = acquirer(Acquirer.DAILY).merchants(1);
         books.pay(1, 100);
         books.night();
         final LocalDate date = books.today.minusDays(1);

@@ -132,7 +132,7 @@ public final class Confirmations {
     public void confirm(final Accounts withUnconfirmed, final DayPostings days) throws IOException {
         final Set<Integer> unbilled = plans.isEmpty() ? Plan.USUAL_SOURCES_WITHOUT_BILLS
             : plans.stream().flatMap(plan -> plan.sourcesWithoutBills().stream()).collect(Collectors.toSet());
-        final Confirmer.Rules rules = Confirmer.Rules.of(ledger, change(old -> old), unbilled, today.minusDays(1));
+        final Confirmer.Rules rules = Confirmer.Rules.of(ledger, change(old -> old), unbilled, 0, today.minusDays(1));
         final LongHashSet others = new LongHashSet();
         withUnconfirmed.read(ids -> LongStream.of(ids).forEach(others::add));
         others.addAll(rules.claims().keySet());

@@ -42,16 +42,19 @@ public final class Confirmer {
      *
      * @param claims   those that withhold money, by account
      * @param unbilled codes of the sources without bills; null = no source has bills
+     * @param mirror   the bank account of the plan; 0 = there is no plan
      * @param closed   a book date that is closed, and is not before any cutoff
      */
-    public record Rules(int ledger, Sources sources, Map<Long, List<Claim>> claims, Set<Integer> unbilled, LocalDate closed) {
-        public static Rules of(final int ledger, final Sources sources, final Set<Integer> unbilled, final LocalDate closed) {
+    public record Rules(int ledger, Sources sources, Map<Long, List<Claim>> claims, Set<Integer> unbilled, long mirror,
+        LocalDate closed) {
+        public static Rules of(final int ledger, final Sources sources, final Set<Integer> unbilled, final long mirror,
+            final LocalDate closed) {
             return new Rules(ledger, sources, sources.claims().stream().filter(claim -> claim.amount() > 0 && !claim.cause().isOfSource())
-                .collect(Collectors.groupingBy(Claim::account)), unbilled, closed);
+                .collect(Collectors.groupingBy(Claim::account)), unbilled, mirror, closed);
         }
 
         public static Rules of(final Plan plan, final Sources sources, final LocalDate closed) {
-            return of(plan.ledger(), sources, plan.paysWithoutBills() ? null : plan.sourcesWithoutBills(), closed);
+            return of(plan.ledger(), sources, plan.paysWithoutBills() ? null : plan.sourcesWithoutBills(), plan.bankAccount(), closed);
         }
     }
 
@@ -71,7 +74,7 @@ public final class Confirmer {
         this.books = books;
         this.rules = rules;
         this.isDry = isDry;
-        kinds = new SourceKinds(books, rules.ledger, rules.sources, rules.unbilled);
+        kinds = new SourceKinds(books, rules);
     }
 
     /**
@@ -141,7 +144,7 @@ public final class Confirmer {
         // An older list could release what a newer one withholds.
         final Rules newest = own.stream()
             .anyMatch(gains -> gains.chainRow != null && Checkpoint.of(gains.chainRow).version() > rules.sources.version())
-                ? Rules.of(rules.ledger, Sources.read(books, rules.ledger), rules.unbilled, rules.closed) : rules;
+                ? Rules.of(rules.ledger, Sources.read(books, rules.ledger), rules.unbilled, rules.mirror, rules.closed) : rules;
         final Map<Integer, List<Command>> chains = new LinkedHashMap<>();
         for (final int i : indexes) {
             final Gains gains = all.get(i);

@@ -219,7 +219,7 @@ public final class Gains {
             return;
         }
         debited += row.amount();
-        if (row.step() == null && (row.kind().equals("reverse") || row.kind().equals("refund")) && kinds.hasBills()
+        if (row.step() == null && (row.kind().equals("reverse") || row.kind().equals("refund"))
             && !kinds.isChannel(row.creditAccountId())) {
             undone.merge(row.otherId(), row.amount(), Math::addExact);
         }
@@ -268,7 +268,7 @@ public final class Gains {
 
     private void add(final Map<Key, Long> sums, final Key key, final long amount) {
         if (amount != 0 && !key.date.isBefore(firstOpen)) {
-            sums.merge(kinds.hasBills() ? key : new Key(key.date, kinds.unbilled), amount, Math::addExact);
+            sums.merge(kinds.hasBills() ? key : new Key(key.date, kinds.of(key.source)), amount, Math::addExact);
         }
     }
 

@@ -26,14 +26,17 @@ final class SourceKinds {
     /** Null = no source has bills. */
     private final Set<Integer> codes;
     private final Set<Long> channels;
+    /** A transfer from the bank can repeat a returned payout, so it needs an operator whatever the plan says. */
+    private final long mirror;
     private final Map<Long, Long> known = new HashMap<>();
 
-    SourceKinds(final Books books, final int ledger, final Sources sources, final Set<Integer> codes) {
+    SourceKinds(final Books books, final Confirmer.Rules rules) {
         this.books = books;
-        this.codes = codes;
-        unbilled = NoteAccount.account(ledger);
-        forgotten = NoteAccount.author(ledger);
-        channels = sources.channels().map(Sources.Range::source).collect(Collectors.toSet());
+        codes = rules.unbilled();
+        mirror = rules.mirror();
+        unbilled = NoteAccount.account(rules.ledger());
+        forgotten = NoteAccount.author(rules.ledger());
+        channels = rules.sources().channels().map(Sources.Range::source).collect(Collectors.toSet());
     }
 
     boolean hasBills() {
@@ -60,12 +63,12 @@ final class SourceKinds {
     /** Source under which the money of an account is confirmed. */
     long of(final long account) {
         if (!hasBills()) {
-            return unbilled;
+            return account == mirror ? mirror : unbilled;
         }
         return isOwn(account) ? account : known.get(account);
     }
 
     private boolean isOwn(final long account) {
-        return account == unbilled || account == forgotten || channels.contains(account);
+        return account == unbilled || account == forgotten || account == mirror || channels.contains(account);
     }
 }
