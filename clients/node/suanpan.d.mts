@@ -550,12 +550,17 @@ export interface Account extends Balances {
     credit_limit: bigint;
     /** What the account can still spend. Missing = nothing limits it. */
     available?: bigint;
+    /** What it has gained, and cannot spend before a confirm. Only with the flag needs_confirmation. */
+    unconfirmed?: bigint;
 }
 
 /** Transaction in a statement, with the balances after it. */
 export interface Row extends Balances {
     id: string;
-    kind: "transfer" | "hold" | "capture" | "increment" | "release" | "refund" | "reverse";
+    kind: "transfer" | "hold" | "capture" | "increment" | "release" | "refund" | "reverse" | "confirm" | "unconfirm";
+    /** Only of an account with the flag needs_confirmation: that balance after this row, and its change. */
+    unconfirmed?: bigint;
+    unconfirmed_change?: bigint;
     reference?: string;
     debit_account_id: number | string;
     credit_account_id: number | string;

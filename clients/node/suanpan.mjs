@@ -41,7 +41,7 @@ const ORDER_INTEGERS = new Set(`amount captured charged_back disputed fee fee_re
 const INTEGERS = new Set(`
     amount available credit_limit credits_pending credits_posted debits_pending debits_posted first_amount fixed from limit
     max min refunded remaining sequence timestamp truncated_at user_data_64 version
-    step_amount`.trim().split(/\s+/).concat(...ORDER_INTEGERS));
+    step_amount unconfirmed unconfirmed_change`.trim().split(/\s+/).concat(...ORDER_INTEGERS));
 
 // Results of a call on an order after which another call with its number may have moved money.
 const TAKEN = /^(exists_with_different_.*|order_needs_ids|previous_attempt_not_declined|attempt_replaced)$/;

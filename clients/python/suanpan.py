@@ -668,6 +668,8 @@ class Account(_Account, total=False):
 
     available: int
     """What the account can still spend. Missing = nothing limits it."""
+    unconfirmed: int
+    """What it has gained, and cannot spend before a confirm. Only with the flag needs_confirmation."""
 
 
 class _Row(_Balances):
@@ -685,6 +687,8 @@ class _Row(_Balances):
 class Row(_Row, total=False):
     """Transaction in a statement, with the balances after it. timestamp is in nanoseconds since 1970."""
 
+    unconfirmed: int
+    unconfirmed_change: int
     reference: str
     hold_id: str
     original_id: str
@@ -725,7 +729,7 @@ _ORDER_INTEGERS = frozenset("""amount captured charged_back disputed fee fee_ref
 _INTEGERS = _ORDER_INTEGERS | frozenset("""
     amount available credit_account_id credit_limit credits_pending credits_posted debit_account_id debits_pending debits_posted
     first_amount fixed from limit max min refunded remaining sequence timestamp truncated_at user_data_64 version
-    account covered_by step_amount""".split())
+    account covered_by step_amount unconfirmed unconfirmed_change""".split())
 
 # Results of a call on an order after which another call with its number may have moved money.
 _TAKEN = re.compile("exists_with_different_.*|order_needs_ids|previous_attempt_not_declined|attempt_replaced")

@@ -74,7 +74,7 @@ abstract class ConfinedKeyChecks {
         "many transact account-codes=" + IntStream.range(1_000, 1_046).mapToObj(id -> id + ",").collect(Collectors.joining()) + "1,5",
         "scoped transact accounts=100-199 scopes=a", "gateway transact ledgers=156 needs-scope needs-rule channel-facts",
         "plain transact no-disputes", "no-scopes transact accounts=100-199", "no-accounts transact scopes=a",
-        "blind audit scopes=a");
+        "blind audit scopes=a", "confirmer transact " + SHOP + " confirmations");
     /** Routes that show no account, payment or count. */
     private static final Pattern NEUTRAL = Pattern.compile("/health/.*|/metrics|/openapi.json|/v1/(rules|stop-notice|nights)");
     private static final int BATCH = 5_000;

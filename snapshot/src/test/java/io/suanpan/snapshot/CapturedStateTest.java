@@ -34,7 +34,7 @@ class CapturedStateTest {
     void shouldLetTheLedgerWaitInsteadOfLosingTheState(final int ringImages, final int waitingImages) throws Exception {
         final long seed = Seeds.next(CapturedStateTest.class);
         for (int i = 0; i < STREAMS; i++) {
-            final CommandStream stream = new CommandStream(seed + i).growing();
+            final CommandStream stream = new CommandStream(seed + i).confirming().growing();
             final StreamLedger live = StreamLedger.after(stream, COMMANDS / 10);
             final long digest = live.ledger.digest();
             final Path file = directory.resolve("snapshot-" + i);

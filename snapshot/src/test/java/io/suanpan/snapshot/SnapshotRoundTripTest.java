@@ -48,7 +48,7 @@ class SnapshotRoundTripTest {
         final Set<String> tables = new HashSet<>();
         final Set<String> used = new HashSet<>();
         for (int i = 0; i < STREAMS; i++) {
-            final CommandStream stream = new CommandStream(seed + i).growing();
+            final CommandStream stream = new CommandStream(seed + i).confirming().growing();
             final StreamLedger written = StreamLedger.after(stream, COMMANDS);
             final Path file = directory.resolve("snapshot-" + i);
             final SnapshotHeader header = written.write(

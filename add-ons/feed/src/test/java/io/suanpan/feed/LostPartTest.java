@@ -89,7 +89,7 @@ final class LostPartTest {
     void shouldEndWithTheBooksOfRandomOrdersFromEachSource(final boolean areOld) throws IOException {
         final long seed = Seeds.next(LostPartTest.class);
         final Random random = new Random(seed);
-        final OrderStream orders = new OrderStream(seed);
+        final OrderStream orders = new OrderStream(seed).confirming();
         settings += areOld ? "ledger.transfers = 1000\n" : "";
         begin();
         for (int i = 0; i < 600; i++) {

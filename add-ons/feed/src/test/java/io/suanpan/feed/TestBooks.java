@@ -34,7 +34,7 @@ final class TestBooks implements AutoCloseable {
     final Path data;
 
     private final String settings;
-    private final OrderStream orders = new OrderStream(Seeds.next(TestBooks.class));
+    private final OrderStream orders = new OrderStream(Seeds.next(TestBooks.class)).confirming();
 
     private EmbeddedNode node;
 

@@ -86,7 +86,7 @@ class FrameCheckTest {
         names = {".*_ORDER", "CLOSE_DISPUTE", "FAIL_.*", "RECORD", "REFERENCE", "SET_NAME", "LOOKUP_NAME"})
     void shouldRefuseEveryFlagThatTheOperationDoesNotHave(final Operation operation) {
         final int allowed = switch (operation) {
-            case OPEN_ACCOUNT -> 0b111_1111;
+            case OPEN_ACCOUNT -> 0b1111_1111;
             case TRANSFER, HOLD -> 0b101_1111;
             case PAY -> 0b100_0111;
             case CAPTURE -> 0b1110_0001;

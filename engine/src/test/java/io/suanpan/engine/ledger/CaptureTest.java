@@ -49,7 +49,7 @@ class CaptureTest {
 
     private static void play(final long seed) {
         final RandomGenerator random = new SplittableRandom(seed);
-        final CommandStream stream = new CommandStream(seed);
+        final CommandStream stream = new CommandStream(seed).confirming();
         final LedgerContext context = stream.world().context();
         final FramedLedger live = new FramedLedger(context, RING);
         stream.batches(random.nextInt(1, random.nextBoolean() ? FEW : COMMANDS_BEFORE)).forEach(live::apply);
@@ -99,7 +99,7 @@ class CaptureTest {
     @Test
     void shouldReadOnAnotherThreadWhileCommandsFlow() throws InterruptedException {
         final long seed = Seeds.next(CaptureTest.class);
-        final CommandStream stream = new CommandStream(seed);
+        final CommandStream stream = new CommandStream(seed).confirming();
         final FramedLedger live = new FramedLedger(stream.world().context(), RING);
         stream.batches(COMMANDS_BEFORE).forEach(live::apply);
         for (int round = 0; round < ROUNDS; round++) {

@@ -38,7 +38,7 @@ class GrowthTest {
     void shouldContinueFromAStateWithTablesThatHaveGrown() {
         final long first = Seeds.next(GrowthTest.class);
         for (long seed = first; seed < first + WORLDS; seed++) {
-            final CommandStream stream = new CommandStream(seed).growing();
+            final CommandStream stream = new CommandStream(seed).confirming().growing();
             final LedgerContext context = stream.world().context();
             final FramedLedger live = new FramedLedger(context);
             stream.batches(COMMANDS).forEach(live::apply);
@@ -59,7 +59,7 @@ class GrowthTest {
     void shouldDecideLikeALedgerThatWasLargeFromTheStart() {
         final long first = Seeds.next(GrowthTest.class);
         for (long seed = first; seed < first + WORLDS; seed++) {
-            final CommandStream stream = new CommandStream(seed);
+            final CommandStream stream = new CommandStream(seed).confirming();
             final TableRows small = rows(3 * COMMANDS);
             final FramedLedger growing = new FramedLedger(context(stream, small));
             final FramedLedger large = new FramedLedger(context(stream, rows(6 * COMMANDS)));

@@ -45,6 +45,9 @@ class LedgerOracleTest {
         for (long seed = first; seed < first + worlds; seed++) {
             final CommandStream stream = seed % 2 == 0 ? new CommandStream(seed).growing() : new CommandStream(seed);
             final RulesVersion rules = seed % 5 == 0 ? RulesVersion.V2 : RulesVersion.NEWEST;
+            if (seed % 5 > 1) {
+                stream.confirming();
+            }
             new LedgerOracle(stream.world().context(), rules, coverage)
                 .requireAgreement(seed, stream.batches(COMMANDS_A_WORLD));
             final long done = seed - first + 1;

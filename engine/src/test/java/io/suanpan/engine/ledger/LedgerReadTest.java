@@ -63,7 +63,7 @@ class LedgerReadTest {
     }
 
     private void play(final long seed) {
-        final CommandStream stream = new CommandStream(seed);
+        final CommandStream stream = new CommandStream(seed).confirming();
         final FramedLedger ledger = new FramedLedger(stream.world().context(), RING);
         for (final List<Stamped> batch : stream.batches(COMMANDS)) {
             final List<Result> results = ledger.apply(batch);

@@ -119,6 +119,8 @@ class NewOrdersTest {
             pair.apply("", List.of(rule("shares", List.of(Fee.to(4, 2).withRatePpm(6_000), Fee.to(5, 3).withRatePpm(500_000).asShareOf(1))),
                 rule("on-top", List.of(Fee.to(4, 2).withFixed(100).paidOnTop())),
                 rule("many", Collections.nCopies(Fee.MAX_FEES, Fee.to(4, 2).withFixed(1))), transfer(1, 2, 5_000).id(1).build(),
+                posting(Operation.UNCONFIRM, 1, 3, 0).id(2).build(),
+                posting(Operation.UNCONFIRM, 1, 4, 0).id(3).build(),
                 Command.of(Operation.DAY_CUT).bookDate(1).build(), Command.of(Operation.SET_VELOCITY).id(2).maxDebitAmount(1_000).build(),
                 posting(Operation.HOLD, 1, 3, 1_000).merchantReference("held").build()));
 
@@ -137,7 +139,7 @@ class NewOrdersTest {
                 return;
             }
             final Pair pair = new Pair(OrderOracle::withHistory, seed);
-            final OrderStream stream = new OrderStream(seed).withCalls().wild();
+            final OrderStream stream = new OrderStream(seed).withCalls().wild().confirming();
             pair.quick.prepare(seed % 2 == 0);
             pair.apply("", OrderStream.opening());
             for (int done = 0; done < 300; done++) {
@@ -206,6 +208,7 @@ class NewOrdersTest {
                 batch.add(Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(id == ACCOUNTS ? 840 : 156).code(1 + id / 8)
                     .flags(id == 1 || chance(40) ? 0 : chance(85) ? GUARD : AccountFlags.CREDITS_MUST_NOT_EXCEED_DEBITS).build());
             }
+            batch.add(posting(Operation.UNCONFIRM, 1, 2 + random.nextInt(6), 0).id(++ids).build());
             Stream.of("a", "b", "c").forEach(name -> batch.add(rule(name, List.of(Fee.to(7, 2).withRatePpm(6_000)))));
             batch.add(Command.of(Operation.DAY_CUT).bookDate(++days).build());
             return batch;
@@ -222,7 +225,7 @@ class NewOrdersTest {
         private Command change() {
             final String next = "N" + (numbers + 1);
             final Id128 key = ReferenceIds.id(ReferenceIds.ENTRY, next, 1);
-            return switch (random.nextInt(12)) {
+            return switch (random.nextInt(15)) {
                 case 0 -> Command.of(Operation.FREEZE).id(account()).flags(AccountFlags.DEBIT_FROZEN << random.nextInt(2)).build();
                 case 1, 2, 3 ->
                     Command.of(Operation.UNFREEZE).id(account()).flags(AccountFlags.DEBIT_FROZEN | AccountFlags.CREDIT_FROZEN).build();
@@ -234,6 +237,8 @@ class NewOrdersTest {
                     .flags(chance(50) ? TransferFlags.CLOSING_CREDIT : 0).build();
                 case 8 -> transfer(1, 2, 1).id(LegIds.leg(key, List.of(2, 3, 7, -1, -6).get(random.nextInt(5)))).build();
                 case 9 -> posting(chance(50) ? Operation.HOLD : Operation.TRANSFER, 1, 2, 1).merchantReference(next).build();
+                case 10 -> posting(chance(20) ? Operation.UNCONFIRM : Operation.CONFIRM, 1, account(), amount()).id(++ids).build();
+                case 11, 12 -> posting(Operation.CONFIRM, 1, account(), amount()).id(++ids).build();
                 default -> transfer(1, account(), amount()).id(++ids).build();
             };
         }

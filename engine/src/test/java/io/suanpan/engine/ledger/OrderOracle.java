@@ -10,10 +10,14 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderCall;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.ledger.books.Posting;
 import io.suanpan.engine.model.ModelLedger;
 import io.suanpan.engine.model.Stamped;
 import io.suanpan.engine.stream.OrderAudit;
 import io.suanpan.engine.stream.OrderStream;
+import io.suanpan.engine.stream.UnconfirmedAudit;
+import io.suanpan.engine.wire.OrderFrames;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Ledger whose answers the model and the {@link OrderAudit} judge. */
@@ -22,13 +26,20 @@ final class OrderOracle {
 
     private final LedgerContext context;
     private final OrderAudit audit = new OrderAudit();
+    private final UnconfirmedAudit unconfirmed = new UnconfirmedAudit();
+    private final List<Posting> postings = new ArrayList<>();
     private final OrderRig rig;
     private final ModelLedger model;
 
     /** Creates a ledger with the accounts of an {@link OrderStream}. Only one that forgets nothing is audited. */
     OrderOracle(final LedgerContext context, final RulesVersion rules, final long seed) {
         this.context = context;
-        rig = new OrderRig(context, context.remembersAll() ? audit : posting -> {}, seed, MOST_FRAMES);
+        rig = new OrderRig(context, posting -> {
+            postings.add(posting);
+            if (context.remembersAll()) {
+                audit.onPosting(posting);
+            }
+        }, seed, MOST_FRAMES);
         model = new ModelLedger(context);
         rig.ledger().rules(rules);
         model.rules(rules);
@@ -58,6 +69,7 @@ final class OrderOracle {
         if (context.remembersAll()) {
             audit.follow(batch, results, rules);
         }
+        followUnconfirmed(batch, results);
         final FrameWindow frames = rig.frames();
         model.skipTo(new Stamped(batch.get(0), CommandFrame.timestamp(frames.buffer(), frames.offset(0)),
             CommandFrame.sequence(frames.buffer(), frames.offset(0))));
@@ -71,6 +83,17 @@ final class OrderOracle {
             }
         }
         return results;
+    }
+
+    private void followUnconfirmed(final List<Command> batch, final List<Result> results) {
+        for (int i = 0; i < batch.size(); i++) {
+            if (batch.get(i).operation() == Operation.PAY_ORDER && (batch.get(i).flags() & OrderFrames.BY_CHANNEL) != 0) {
+                unconfirmed.onFact(results.get(i).sequence());
+            }
+        }
+        postings.forEach(unconfirmed::onPosting);
+        postings.clear();
+        unconfirmed.endCommand();
     }
 
     /** Lets all records leave the memory, so that the ledger cannot read one that it has not recalled. Works once. */

@@ -68,7 +68,7 @@ class OrderOracleTest {
     void shouldRecallAllThatItReadsOfOldOrders() {
         forSeeds(Campaign.size(1, 2), seed -> {
             final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.of(3 + Math.floorMod(seed, 5)), seed);
-            final OrderStream stream = new OrderStream(seed).withCalls();
+            final OrderStream stream = new OrderStream(seed).withCalls().confirming();
             send(oracle, stream, BATCHES / 3);
             upgrade(oracle);
             send(oracle, stream, BATCHES / 3);
@@ -200,7 +200,7 @@ class OrderOracleTest {
     void shouldAgreeWithModelOnLongStoriesOfOneOrder() {
         forSeeds(Campaign.size(20, 200), seed -> {
             final OrderOracle oracle = new OrderOracle(OrderOracle.withHistory(), RulesVersion.of(6 + Math.floorMod(seed, 3)), seed);
-            final OrderStream stream = new OrderStream(seed).withCalls();
+            final OrderStream stream = new OrderStream(seed).withCalls().confirming();
             final List<Id128> captures = new ArrayList<>();
             oracle.apply(OrderCall.pay("FUNDS", 1, 2, 20_000));
             for (int i = 0; i < 10 * STORY; i++) {
@@ -296,7 +296,7 @@ class OrderOracleTest {
         forSeeds(WORLDS / 2, seed -> {
             final OrderRig rig = new OrderRig(OrderOracle.forgetting(1 + Math.floorMod(seed * 5, 16)).holds(12)
                 .retentionS(Math.floorMod(seed, 2)), posting -> {}, seed, 256);
-            final OrderStream stream = new OrderStream(seed).withCalls().wild();
+            final OrderStream stream = new OrderStream(seed).withCalls().wild().confirming();
             rig.apply(OrderStream.opening());
             for (int done = 1; done <= BATCHES; done++) {
                 stream.onResults(rig.apply(stream.batch(RulesVersion.NEWEST)));
@@ -310,7 +310,7 @@ class OrderOracleTest {
     private void run(final long seed) {
         final LedgerContext context = seed % 4 == 0 ? OrderOracle.forgetting(seed % 8 == 0 ? 48 : 150) : OrderOracle.withHistory();
         final OrderOracle oracle = new OrderOracle(context, FIRST_RULES.get(Math.floorMod(seed, 3)), seed);
-        final OrderStream stream = new OrderStream(seed).withCalls().wild();
+        final OrderStream stream = new OrderStream(seed).withCalls().wild().confirming();
         for (int part = 1; part <= 5; part++) {
             send(oracle, stream, BATCHES / 5);
             oracle.requireSameState();
@@ -357,7 +357,7 @@ class OrderOracleTest {
             unseen(Operation.REVERSE),
             unseen(Operation.PAY_ORDER, ResultCode.ORDER_CANCELLED, ResultCode.ORDER_NEEDS_IDS, ResultCode.EXISTS_WITH_DIFFERENT_FLAGS),
             unseen(Operation.REFUND_ORDER, ResultCode.EXCEEDS_ORIGINAL_AMOUNT, ResultCode.ORDER_NOT_PAID),
-            unseen(Operation.CANCEL_ORDER),
+            unseen(Operation.CANCEL_ORDER), unseen(Operation.CONFIRM, ResultCode.EXCEEDS_UNCONFIRMED), unseen(Operation.UNCONFIRM),
             unseen(Operation.FAIL_REFUND, ResultCode.REFUND_NOT_FOUND),
             unseen(Operation.FAIL_CAPTURE, ResultCode.CAPTURE_NOT_FOUND),
             unseen(Operation.REVERSE_ORDER, ResultCode.PAYER_MUST_BE_NAMED, ResultCode.EXCEEDS_ORIGINAL_AMOUNT),

@@ -17,6 +17,8 @@ import java.util.List;
 
 /** Expected statements, computed from plain lists of all postings that were ever answered. */
 public final class PlainStatements {
+    private static final BalanceRecord WITHOUT_FLAG = new BalanceRecord(Id128.ZERO, 0, 0, 0, 0, 0, 0, 0, 0);
+
     private static final int MAX_PAGE = 8_190;
 
     private final int transfers;
@@ -78,7 +80,7 @@ public final class PlainStatements {
             Collections.reverse(rows);
         }
         final long limit = Math.min(MAX_PAGE, read.rowLimit() & 0xFFFF_FFFFL);
-        return rows.stream().limit(limit).map(row -> BalanceAudit.row(row, account)).toList();
+        return rows.stream().limit(limit).map(row -> BalanceAudit.row(row, account, WITHOUT_FLAG)).toList();
     }
 
     private static boolean isOf(final long account, final Balances balances) {

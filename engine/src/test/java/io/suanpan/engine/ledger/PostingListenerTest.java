@@ -71,7 +71,7 @@ class PostingListenerTest {
         holds.clear();
         held.clear();
         commands.clear();
-        final CommandStream stream = new CommandStream(seed);
+        final CommandStream stream = new CommandStream(seed).confirming();
         final ModelLedger model = new ModelLedger(stream.world().context());
         final List<Posting> postings = new ArrayList<>();
         final FramedLedger ledger = new FramedLedger(stream.world().context(), postings::add);

@@ -56,7 +56,7 @@ class RecallTest {
     }
 
     private void compare(final long seed, final int commands) {
-        final CommandStream stream = seed % 2 == 0 ? new CommandStream(seed).growing() : new CommandStream(seed);
+        final CommandStream stream = seed % 2 == 0 ? new CommandStream(seed).confirming().growing() : new CommandStream(seed).confirming();
         final LedgerContext context = LedgerContext.of(stream.world().context().parameters());
         MapHistory.configure(context, NEAR);
         final ModelLedger model = new ModelLedger(context);

@@ -4,6 +4,7 @@ import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.AccountRecord;
 import io.suanpan.engine.command.Balances;
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.ResultFrame;
 import java.math.BigInteger;
 
 /**
@@ -32,7 +33,7 @@ record ModelAccount(
 
     ModelAccount {
         if (balances.debitsPending() < 0 || balances.debitsPosted() < 0
-            || balances.creditsPending() < 0 || balances.creditsPosted() < 0) {
+            || balances.creditsPending() < 0 || balances.creditsPosted() < 0 || balances.unconfirmed() < 0) {
             throw new AssertionError("negative balance on account " + opening.id());
         }
     }
@@ -44,16 +45,17 @@ record ModelAccount(
     }
 
     /** One posting or expiry touches the debit side. */
-    ModelAccount debited(final long pending, final long posted, final int bookDate) {
+    ModelAccount debited(final long pending, final long posted, final long gain, final int bookDate) {
         return touched(bookDate, new Balances(id(), balances.version() + 1,
             Math.addExact(debitsPending(), pending), Math.addExact(debitsPosted(), posted),
-            creditsPending(), creditsPosted()));
+            creditsPending(), creditsPosted(), Math.addExact(unconfirmed(), gain)));
     }
 
     /** One posting or expiry touches the credit side. */
-    ModelAccount credited(final long pending, final long posted, final int bookDate) {
+    ModelAccount credited(final long pending, final long posted, final long gain, final int bookDate) {
         return touched(bookDate, new Balances(id(), balances.version() + 1, debitsPending(), debitsPosted(),
-            Math.addExact(creditsPending(), pending), Math.addExact(creditsPosted(), posted)));
+            Math.addExact(creditsPending(), pending), Math.addExact(creditsPosted(), posted),
+            Math.addExact(unconfirmed(), gain)));
     }
 
     private ModelAccount touched(final int bookDate, final Balances after) {
@@ -108,8 +110,40 @@ record ModelAccount(
         return balances.creditsPosted();
     }
 
-    /** Amount that the guard still allows, at most 2^63-1; null without a guard. */
+    long unconfirmed() {
+        return balances.unconfirmed();
+    }
+
+    boolean needsConfirmation() {
+        return has(AccountFlags.NEEDS_CONFIRMATION);
+    }
+
+    /** Balances in the answer to a posting. */
+    Balances answered() {
+        return !needsConfirmation() || (creditLimit == 0 && available() > -Long.MAX_VALUE) ? balances
+            : new Balances(id(), balances.version(), debitsPending(), debitsPosted(), creditsPending(), creditsPosted(), ResultFrame.NONE);
+    }
+
+    /** Null = nothing limits the account. */
     Long available() {
+        if (!needsConfirmation()) {
+            return allowed();
+        }
+        return ModelChecks.sum(creditsPosted(), creditLimit, -debitsPosted(), -debitsPending(), -unconfirmed())
+            .min(BigInteger.valueOf(Long.MAX_VALUE)).max(BigInteger.valueOf(-Long.MAX_VALUE)).longValueExact();
+    }
+
+    /** Most that a debit can take which gives nothing back, if it may pass on an amount that its chain has brought. */
+    long spendable(final long brought) {
+        if (!needsConfirmation() || brought == 0) {
+            return available();
+        }
+        final long most = ModelChecks.sum(Math.max(0, available()), brought).min(BigInteger.valueOf(Long.MAX_VALUE)).longValueExact();
+        return allowed() == null ? most : Math.min(most, allowed());
+    }
+
+    /** Amount that the guard still allows, at most 2^63-1; null without a guard. */
+    Long allowed() {
         if (has(AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS)) {
             return available(creditsPosted(), debitsPosted(), debitsPending());
         }

@@ -42,7 +42,8 @@ final class ModelAttempts {
     }
 
     static boolean isPayment(final Command command) {
-        return command.operation() == Operation.PAY || Payment.isLeg(command.operation());
+        return command.operation() == Operation.PAY || Payment.isLeg(command.operation())
+            || command.operation() == Operation.CONFIRM || command.operation() == Operation.UNCONFIRM;
     }
 
     /** A burnt id, and the later leg that has its next attempt together with it. */

@@ -19,6 +19,9 @@ final class ModelBooks {
     private final Map<Long, ModelAccount> accounts = new HashMap<>();
     private final Map<List<Integer>, ModelGroup> groups = new HashMap<>();
     private final ModelRing<ModelClosing> closings;
+    private final ModelGains gains = new ModelGains();
+    /** Changes of the unconfirmed balances by the last posting: of its debit account, and of its credit account. */
+    private List<Long> lastGains = List.of();
     private int mostAccounts;
     private int mostGroups;
     /** By the book date that a cut began: all accounts as they were at the cut. */
@@ -78,10 +81,29 @@ final class ModelBooks {
      * closed first.
      */
     void move(final long debitId, final long creditId, final long pending, final long posted) {
+        move(debitId, creditId, pending, posted, List.of(gains.count(account(debitId), -posted), gains.count(account(creditId), posted)));
+    }
+
+    /** Applies a confirm, as a negative change, or an unconfirm. */
+    void changeUnconfirmed(final long sourceId, final long id, final long change) {
+        gains.count(account(id), Math.min(0, change));
+        move(sourceId, id, 0, 0, List.of(0L, change));
+    }
+
+    private void move(final long debitId, final long creditId, final long pending, final long posted, final List<Long> changes) {
+        lastGains = changes;
         close(account(debitId));
-        keep(account(debitId).debited(pending, posted, bookDate()));
+        keep(account(debitId).debited(pending, posted, changes.getFirst(), bookDate()));
         close(account(creditId));
-        keep(account(creditId).credited(pending, posted, bookDate()));
+        keep(account(creditId).credited(pending, posted, changes.getLast(), bookDate()));
+    }
+
+    ModelGains gains() {
+        return gains;
+    }
+
+    List<Long> lastGains() {
+        return lastGains;
     }
 
     private void close(final ModelAccount account) {

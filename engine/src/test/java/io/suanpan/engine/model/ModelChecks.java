@@ -59,6 +59,15 @@ final class ModelChecks {
         return passesMost(credit.creditsPending(), credit.creditsPosted(), amount) ? ResultCode.OVERFLOWS_CREDITS : null;
     }
 
+    /** Checks a debit that gives nothing back. The flag of an account that needs confirmation takes the place of its guard. */
+    static ResultCode spends(final ModelAccount debit, final ModelAccount credit, final long amount, final long brought) {
+        if (!debit.needsConfirmation()) {
+            return guards(debit, credit, amount);
+        }
+        return amount > 0 && amount > debit.spendable(brought) ? ResultCode.EXCEEDS_CREDITS
+            : guards(debit.with(AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS, false), credit, amount);
+    }
+
     static ResultCode guards(final ModelAccount debit, final ModelAccount credit, final long amount) {
         final BigInteger debits = sum(debit.debitsPending(), debit.debitsPosted(), amount);
         final BigInteger mayDebit = sum(debit.creditsPosted(), debit.creditLimit());

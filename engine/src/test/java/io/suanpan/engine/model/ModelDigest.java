@@ -97,7 +97,7 @@ final class ModelDigest {
         return hash(ACCOUNT,
             account.id(), account.debitsPending(), account.debitsPosted(), account.creditsPending(),
             account.creditsPosted(), account.balances().version(),
-            pack(account.ledger(), account.code(), account.flags()));
+            pack(account.ledger(), account.code(), account.flags()), account.unconfirmed());
     }
 
     /** Account data that postings do not change. */
@@ -114,13 +114,13 @@ final class ModelDigest {
         final int status = record.status() != null ? record.status().number()
             : record.reversed() != null ? record.reversed().number() : 0;
         final long how = record.bookDate()
-            | (long) content.operation().number() << 32
+            | (long) (content.operation().number() % 32) << 32
             | (long) status << 37
             | (long) record.marks() << 40
             | (long) content.overcaptureBps() << 48;
         final boolean isBurnt = record.has(ModelRecord.BURNT);
         final boolean namesAccounts = isBurnt
-            && (content.operation() == Operation.TRANSFER || content.operation() == Operation.HOLD);
+            && ModelAttempts.isPayment(content);
         final LongBuffer scope = ByteBuffer.wrap(Arrays.copyOf(ModelNumber.bytes(record.scope()), 32))
             .order(ByteOrder.LITTLE_ENDIAN).asLongBuffer();
         return hash(RECORD,

@@ -36,13 +36,14 @@ final class ModelFigures {
         final boolean isReturn = command.operation() == Operation.REFUND || command.operation() == Operation.REVERSE;
         final ModelAccount debit = state.account(isReturn ? named.creditAccountId() : named.debitAccountId());
         final ModelAccount credit = state.account(isReturn ? named.debitAccountId() : named.creditAccountId());
+        final long brought = state.brought(debit, command.operation() != Operation.TRANSFER);
         final Figures figures = switch (code) {
-            case EXCEEDS_CREDITS -> new Figures(debit.available(), debit.creditLimit());
+            case EXCEEDS_CREDITS -> new Figures(isReturn ? debit.allowed() : debit.spendable(brought), debit.creditLimit());
             case EXCEEDS_DEBITS -> new Figures(credit.available(), credit.creditLimit());
             default -> state.velocities().figures(debit.id(), code, state.bookDate());
         };
         return switch (command.operation()) {
-            case TRANSFER, HOLD -> stamped.decline(code, ModelPostings.balanced(command, debit, credit), figures);
+            case TRANSFER, HOLD -> stamped.decline(code, ModelPostings.balanced(command, debit, credit, brought), figures);
             case CAPTURE -> {
                 final long held = state.records().live(command.reference()).remaining();
                 yield stamped.decline(code, command.amount(), new Figures(held + Math.max(0, figures.available()), figures.limit()));

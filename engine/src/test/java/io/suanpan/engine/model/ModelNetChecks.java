@@ -109,13 +109,24 @@ final class ModelNetChecks {
     }
 
     private Result guards(final Stamped call, final ModelAccount account) {
+        final Operation operation = call.command().operation();
+        if (!account.needsConfirmation() || (operation != Operation.PAY_ORDER && operation != Operation.RAISE_ORDER)) {
+            return guard(call, account);
+        }
+        final long most = account.spendable(state.brought(account, isReserved()));
+        return isDebited(account) && exceeds(loss(account), Math.max(0, most))
+            ? call.decline(ResultCode.EXCEEDS_CREDITS, loss(account).longValueExact(), new Figures(most, account.creditLimit()))
+            : null;
+    }
+
+    private Result guard(final Stamped call, final ModelAccount account) {
         final boolean guardsDebits = account.has(AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS);
         final BigInteger change = (guardsDebits ? loss(account) : gain(account)).max(BigInteger.ZERO);
-        return account.available() == null || !(guardsDebits ? isDebited(account) : isCredited(account))
-            || !exceeds(change, account.available())
+        return account.allowed() == null || !(guardsDebits ? isDebited(account) : isCredited(account))
+            || !exceeds(change, account.allowed())
                 ? null
                 : call.decline(guardsDebits ? ResultCode.EXCEEDS_CREDITS : ResultCode.EXCEEDS_DEBITS, change.longValueExact(),
-                    new Figures(account.available(), account.creditLimit()));
+                    new Figures(account.allowed(), account.creditLimit()));
     }
 
     private Result velocity(final Stamped call, final ModelAccount account) {

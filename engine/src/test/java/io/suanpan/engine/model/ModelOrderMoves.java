@@ -536,7 +536,7 @@ final class ModelOrderMoves {
             final long returned = moves.stream().filter(move -> move.role() == role && move.kind() != Operation.TRANSFER)
                 .mapToLong(ModelMove::amount).sum();
             final long allowed = receiver.has(AccountFlags.DEBIT_FROZEN) ? 0
-                : receiver.has(AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS) ? Math.max(0, receiver.available()) : Long.MAX_VALUE;
+                : receiver.has(AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS) ? Math.max(0, receiver.allowed()) : Long.MAX_VALUE;
             final BigInteger lack = new ModelNetChecks(state, moves).loss(receiver).subtract(BigInteger.valueOf(allowed))
                 .min(BigInteger.valueOf(returned));
             if (fee.coveredBy() != 0 && lack.signum() > 0) {

@@ -2,6 +2,7 @@ package io.suanpan.engine.model;
 
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.Figures;
 import io.suanpan.engine.command.HoldStatus;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Result;
@@ -32,26 +33,52 @@ final class ModelPostings {
         if (wrong != null) {
             return stamped.decline(wrong);
         }
-        final ModelAccount checked = isPassedOn ? debit.with(AccountFlags.DEBIT_FROZEN | AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS, false)
+        final ModelAccount checked = isPassedOn
+            ? debit.with(AccountFlags.DEBIT_FROZEN | AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS | AccountFlags.NEEDS_CONFIRMATION, false)
             : debit;
         final ResultCode barred = ModelChecks.first(
             ledgers(command, debit, credit), ModelChecks.closed(debit, credit), ModelChecks.frozen(checked, credit));
         if (barred != null) {
             return stamped.decline(barred);
         }
-        final long amount = balanced(command, debit, credit);
         final boolean holds = command.operation() == Operation.HOLD;
+        final long amount = balanced(command, debit, credit, state.brought(debit, holds));
         final ResultCode tooMuch = ModelChecks.first(
             holds ? ModelChecks.overflowsPending(debit, credit, amount) : null,
             ModelChecks.overflows(debit, credit, amount),
             expiry(stamped).compareTo(MOST) > 0 ? ResultCode.OVERFLOWS_TIMEOUT : null,
-            ModelChecks.guards(checked, credit, amount),
+            ModelChecks.spends(checked, credit, amount, state.brought(debit, holds)),
             isPassedOn ? null : state.velocities().exceeded(debit.id(), amount, 1, state.bookDate()),
             holds && !state.records().hasRoomForHolds(1) ? ResultCode.HOLDS_EXHAUSTED : null);
         if (tooMuch == null && !isPassedOn) {
             state.velocities().use(debit.id(), amount, 1, state.bookDate());
         }
         return tooMuch != null ? stamped.decline(tooMuch) : post(stamped, amount);
+    }
+
+    /** Judges a {@code confirm} or an {@code unconfirm}. */
+    Result confirmation(final Stamped stamped) {
+        final Command command = stamped.command();
+        final ModelAccount source = state.account(command.debitAccountId());
+        final ModelAccount account = state.account(command.creditAccountId());
+        final ResultCode wrong = ModelChecks.first(shape(command), missing(source, account));
+        if (wrong != null || ledgers(command, source, account) != null) {
+            return stamped.decline(wrong != null ? wrong : ledgers(command, source, account));
+        }
+        final boolean confirms = command.operation() == Operation.CONFIRM;
+        if (confirms && command.amount() > account.unconfirmed()) {
+            return stamped.decline(ResultCode.EXCEEDS_UNCONFIRMED, command.amount(), new Figures(account.unconfirmed(), 0));
+        }
+        if (!confirms && account.has(AccountFlags.CREDITS_MUST_NOT_EXCEED_DEBITS)) {
+            return stamped.decline(ResultCode.FLAGS_ARE_MUTUALLY_EXCLUSIVE);
+        }
+        if (!confirms && ModelChecks.sum(account.unconfirmed(), command.amount()).compareTo(MOST) > 0) {
+            return stamped.decline(ResultCode.OVERFLOWS_UNCONFIRMED);
+        }
+        state.books().keep(account.with(AccountFlags.NEEDS_CONFIRMATION, account.needsConfirmation() || !confirms));
+        state.books().changeUnconfirmed(source.id(), account.id(), confirms ? -command.amount() : command.amount());
+        state.insert(stamped, command, null, 0);
+        return stamped.posted(command.amount(), state.account(source.id()), state.account(account.id()));
     }
 
     static ResultCode shape(final Command command) {
@@ -91,12 +118,13 @@ final class ModelPostings {
     }
 
     /** Balancing takes no more than is there, limit or no limit. */
-    static long balanced(final Command command, final ModelAccount debit, final ModelAccount credit) {
+    static long balanced(final Command command, final ModelAccount debit, final ModelAccount credit, final long brought) {
         BigInteger amount = BigInteger.valueOf(command.amount());
         if ((command.flags() & TransferFlags.BALANCING_DEBIT) != 0) {
             final BigInteger has = BigInteger.valueOf(debit.creditsPosted())
                 .subtract(ModelChecks.sum(debit.debitsPosted(), debit.debitsPending()));
-            amount = amount.min(has.max(BigInteger.ZERO));
+            final BigInteger confirmed = has.subtract(BigInteger.valueOf(debit.unconfirmed())).max(BigInteger.ZERO);
+            amount = amount.min(has.max(BigInteger.ZERO)).min(confirmed.add(BigInteger.valueOf(brought)));
         }
         if ((command.flags() & TransferFlags.BALANCING_CREDIT) != 0) {
             final BigInteger owes = BigInteger.valueOf(credit.debitsPosted())

@@ -92,7 +92,8 @@ final class ModelReads {
         return new Page(
             command.operation() == Operation.ACCOUNT_BALANCES ? List.of()
                 : rows.stream().map(record -> record.toRecord(remaining(record))).toList(),
-            rows.stream().map(record -> record.after(account)).toList(), List.of(), truncatedAt(command, account, oldest), 0,
+            rows.stream().map(record -> record.after(account, state.gain(record, account))).toList(), List.of(),
+            truncatedAt(command, account, oldest), 0,
             next(command, rows));
     }
 

@@ -174,10 +174,10 @@ record ModelRecord(
     }
 
     /** Balances of one of the two accounts after the posting. */
-    BalanceRecord after(final ModelAccount account) {
+    BalanceRecord after(final ModelAccount account, final long gain) {
         final Balances after = debited.accountId() == account.id() ? debited : credited;
         return new BalanceRecord(id(), after.debitsPending(), after.debitsPosted(), after.creditsPending(), after.creditsPosted(),
-            timestamp, sequence, after.unconfirmed(), 0);
+            timestamp, sequence, after.unconfirmed(), gain);
     }
 
     long refundable() {
@@ -185,7 +185,7 @@ record ModelRecord(
     }
 
     TransferRecord toRecord(final long remaining) {
-        final boolean namesAccounts = !has(BURNT) || kind() == Operation.TRANSFER || kind() == Operation.HOLD;
+        final boolean namesAccounts = !has(BURNT) || ModelAttempts.isPayment(content);
         return new TransferRecord(content.id(), content.operation(), status, reversed,
             namesAccounts ? content.debitAccountId() : 0, namesAccounts ? content.creditAccountId() : 0, amount(), remaining,
             content.reference(), content.userData128(),

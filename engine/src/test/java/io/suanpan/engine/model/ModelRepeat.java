@@ -16,6 +16,7 @@ import static io.suanpan.engine.command.ResultCode.EXISTS_WITH_DIFFERENT_USER_DA
 import static io.suanpan.engine.command.ResultCode.EXISTS_WITH_DIFFERENT_USER_DATA_32;
 import static io.suanpan.engine.command.ResultCode.EXISTS_WITH_DIFFERENT_USER_DATA_64;
 
+import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Id128;
@@ -47,7 +48,7 @@ final class ModelRepeat {
 
     static ResultCode compare(final Command repeat, final ModelAccount account) {
         final Command opening = account.opening();
-        if (repeat.flags() != account.flags()) {
+        if (repeat.flags() != account.flags() && repeat.flags() != account.with(AccountFlags.NEEDS_CONFIRMATION, false).flags()) {
             return EXISTS_WITH_DIFFERENT_FLAGS;
         }
         if (!repeat.userData128().equals(opening.userData128())) {

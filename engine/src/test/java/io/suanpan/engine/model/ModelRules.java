@@ -52,6 +52,7 @@ final class ModelRules {
     /** Judges the command at an index of its chain. */
     Result judge(final List<Stamped> chain, final int index) {
         final Stamped stamped = chain.get(index);
+        state.books().gains().begin(index);
         return switch (stamped.command().operation()) {
             case OPEN_ACCOUNT -> openAccount(stamped);
             case SET_LIMIT, FREEZE, UNFREEZE, SET_VELOCITY -> control(stamped);
@@ -71,7 +72,7 @@ final class ModelRules {
                 state.enlarge(stamped.command().sizes());
                 yield stamped.done();
             }
-            case TRANSFER, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND, REVERSE, PAY -> transferLike(stamped,
+            case TRANSFER, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND, REVERSE, PAY, CONFIRM, UNCONFIRM -> transferLike(stamped,
                 index == 0 ? null : chain.get(index - 1).command(), index + 1 == chain.size() ? null : chain.get(index + 1).command());
             case SET_RULE -> setRule(stamped);
             case PAY_ORDER, CAPTURE_ORDER, REFUND_ORDER, CANCEL_ORDER, DISPUTE_ORDER, CLOSE_DISPUTE, FAIL_ORDER, FAIL_REFUND,
@@ -129,7 +130,8 @@ final class ModelRules {
         if (seen != null) {
             return seen;
         }
-        if ((command.flags() & GUARDS) == GUARDS) {
+        if ((command.flags() & GUARDS) == GUARDS
+            || (stamped.has(AccountFlags.CREDITS_MUST_NOT_EXCEED_DEBITS) && stamped.has(AccountFlags.NEEDS_CONFIRMATION))) {
             return stamped.decline(ResultCode.FLAGS_ARE_MUTUALLY_EXCLUSIVE);
         }
         if (command.ledger() == 0) {
@@ -248,6 +250,9 @@ final class ModelRules {
         }
         if (state.records().isOutOfTime(command.id(), stamped.timestamp())) {
             return stamped.decline(ResultCode.ID_EXPIRED);
+        }
+        if (command.operation() == Operation.CONFIRM || command.operation() == Operation.UNCONFIRM) {
+            return postings.confirmation(stamped);
         }
         final Result ofAttempts = attempts.judge(stamped, before);
         if (ofAttempts != null) {

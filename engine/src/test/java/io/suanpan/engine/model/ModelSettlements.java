@@ -113,7 +113,7 @@ final class ModelSettlements {
             ModelChecks.frozen(debit, credit),
             ModelChecks.overflowsPending(debit, credit, amount),
             ModelChecks.overflows(debit, credit, amount),
-            ModelChecks.guards(debit, credit, amount),
+            ModelChecks.spends(debit, credit, amount, 0),
             state.velocities().exceeded(debit.id(), amount, 0, state.bookDate()));
     }
 

@@ -13,6 +13,7 @@ import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.LedgerContext;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** State of the model, the changes that affect several parts of it, and their undoing. */
@@ -30,6 +31,8 @@ final class ModelState {
     private final Map<Long, ModelNote> notes = new HashMap<>();
     /** Book dates on which holds with a reference have expired, by their serials. */
     private final Map<Long, Integer> expiryDates = new HashMap<>();
+    /** Changes of the unconfirmed balances of both accounts, by the serials of the records. */
+    private final Map<Long, List<Long>> gains = new HashMap<>();
     private long rules = RulesVersion.NEWEST.number();
     private boolean hasOlderRecords;
     private boolean isClosed;
@@ -134,6 +137,7 @@ final class ModelState {
         final ModelRecord record = new ModelRecord(records.remembered().nextSerial(), content, status, reversed, marks, 0,
             bookDate(), stamped.timestamp(), stamped.sequence(), null, moves ? account(content.debitAccountId()).balances() : null,
             moves ? account(content.creditAccountId()).balances() : null);
+        undo.put(gains, record.serial(), books.lastGains());
         records.insert(record);
         if (status == HoldStatus.HELD) {
             velocities.onHold(content.debitAccountId(), stamped.sequence());
@@ -166,6 +170,16 @@ final class ModelState {
         records.insert(new ModelRecord(records.remembered().nextSerial(), content, null, null,
             ModelRecord.TOMBSTONE | (rules() >= 7 ? ModelRecord.NOTES_REPEATS : 0) | (rules() >= 8 ? ModelRecord.OWN_ATTEMPTS : 0),
             note.event().result().number(), bookDate(), stamped.timestamp(), stamped.sequence(), null, null, null));
+    }
+
+    /** Amount by which a record has changed the unconfirmed balance of one of its accounts. */
+    long gain(final ModelRecord record, final ModelAccount account) {
+        return gains.get(record.serial()).get(record.content().debitAccountId() == account.id() ? 0 : 1);
+    }
+
+    /** Part of an account's unconfirmed money that a command may pass on. What is only held can take none. */
+    long brought(final ModelAccount account, final boolean isHeld) {
+        return isHeld ? 0 : books.gains().brought(account.id());
     }
 
     /** Event of a note; null = it has text. */

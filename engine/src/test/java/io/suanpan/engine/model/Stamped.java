@@ -88,8 +88,8 @@ public record Stamped(Command command, long timestamp, long sequence) {
     }
 
     private Result posted(final long amount, final ModelAccount debit, final ModelAccount credit, final Reversed reversed) {
-        return new Result(command.operation(), ResultCode.OK, sequence, timestamp, false, command.id(), amount, debit.balances(),
-            credit.balances(), null, null, reversed, null, null, null, debit.available(), credit.available(), null);
+        return new Result(command.operation(), ResultCode.OK, sequence, timestamp, false, command.id(), amount, debit.answered(),
+            credit.answered(), null, null, reversed, null, null, null, debit.available(), credit.available(), null);
     }
 
     Result exists(final ModelAccount first) {

@@ -6,6 +6,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Page;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.Reversed;
 import io.suanpan.engine.command.TrialBalanceRecord;
 import java.math.BigInteger;
@@ -19,7 +20,7 @@ import java.util.Map;
  * repeat earlier answers, and trial balances balance.
  */
 public final class BalanceAudit {
-    private final Map<Long, Map<Long, BalanceRecord>> answered = new HashMap<>();
+    private final Map<Long, Map<Long, Result>> answered = new HashMap<>();
     private final Map<Long, Balances> latest = new HashMap<>();
 
     /**
@@ -50,12 +51,14 @@ public final class BalanceAudit {
      *
      * @param posting   result of the posting
      * @param accountId one of its two accounts
+     * @param shown     gives the figures that an answer lacks
      * @return the account after the posting
      */
-    public static BalanceRecord row(final Result posting, final long accountId) {
+    public static BalanceRecord row(final Result posting, final long accountId, final BalanceRecord shown) {
         final Balances after = posting.debit().accountId() == accountId ? posting.debit() : posting.credit();
         return new BalanceRecord(posting.id(), after.debitsPending(), after.debitsPosted(), after.creditsPending(),
-            after.creditsPosted(), posting.timestamp(), posting.sequence(), after.unconfirmed(), 0);
+            after.creditsPosted(), posting.timestamp(), posting.sequence(),
+            after.unconfirmed() == ResultFrame.NONE ? shown.unconfirmed() : after.unconfirmed(), shown.unconfirmedChange());
     }
 
     private static boolean isPosting(final Result result) {
@@ -83,7 +86,7 @@ public final class BalanceAudit {
         final boolean mayFall = skipped > 0 || result.operation() == Operation.CAPTURE;
         requireMoved(result, debited ? held : 0, debited ? mayFall : skipped > 0, before, now, true);
         requireMoved(result, debited ? 0 : held, debited ? skipped > 0 : mayFall, before, now, false);
-        answered.computeIfAbsent(now.accountId(), id -> new HashMap<>()).put(result.sequence(), row(result, now.accountId()));
+        answered.computeIfAbsent(now.accountId(), id -> new HashMap<>()).put(result.sequence(), result);
         latest.put(now.accountId(), now);
     }
 
@@ -98,7 +101,7 @@ public final class BalanceAudit {
     private void requireUnmoved(final Result result, final Balances now) {
         final Balances before = before(now.accountId());
         require(result, now.version() >= before.version(), before, now);
-        require(result, now.version() != before.version() || now.equals(before), before, now);
+        require(result, now.version() != before.version() || now.equals(before) || before.unconfirmed() == ResultFrame.NONE, before, now);
         require(result, now.debitsPosted() == before.debitsPosted(), before, now);
         require(result, now.creditsPosted() == before.creditsPosted(), before, now);
     }
@@ -108,8 +111,8 @@ public final class BalanceAudit {
     }
 
     private void requireAnswered(final Result result, final BalanceRecord row) {
-        final BalanceRecord first = answered.getOrDefault(result.id().lo(), Map.of()).get(row.sequence());
-        require(result, row.equals(first), first, row);
+        final Result first = answered.getOrDefault(result.id().lo(), Map.of()).get(row.sequence());
+        require(result, first != null && row.equals(row(first, result.id().lo(), row)), first, row);
     }
 
     private static void requireBalanced(final Result result, final Page page) {

@@ -34,6 +34,7 @@ final class CommandBender {
             case TRANSFER, HOLD -> bendPosting(command);
             case CAPTURE, RELEASE, INCREMENT -> bendSettlement(command);
             case REFUND, REVERSE -> bendReturn(command);
+            case CONFIRM, UNCONFIRM -> bendPosting(command).toBuilder().flags(command.flags()).timeoutS(0).reference(Id128.ZERO).build();
             case SET_LIMIT, FREEZE, UNFREEZE, SET_VELOCITY -> command.toBuilder().id(anyAccount()).build();
             case DAY_CUT -> command.toBuilder().bookDate(random.nextInt(30) == 0 ? DayCuts.LAST_DATE : command.bookDate() - 1).build();
             default -> command;
@@ -138,6 +139,8 @@ final class CommandBender {
             case RELEASE -> random.nextBoolean() || all ? command.as(Operation.CAPTURE).build()
                 : command.as(Operation.INCREMENT).build();
             case INCREMENT -> command.as(random.nextBoolean() ? Operation.CAPTURE : Operation.RELEASE).build();
+            case CONFIRM -> command.as(random.nextBoolean() ? Operation.UNCONFIRM : Operation.TRANSFER).build();
+            case UNCONFIRM -> command.as(Operation.CONFIRM).build();
             case REFUND -> command.as(Operation.REVERSE).amount(0).build();
             case REVERSE -> command.as(Operation.REFUND).amount(CommandFrame.ALL).build();
             default -> command;

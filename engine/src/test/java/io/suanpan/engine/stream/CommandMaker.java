@@ -38,6 +38,8 @@ final class CommandMaker {
     private final ControlMaker controls;
     private final ReadMaker reads;
 
+    private boolean confirms;
+
     CommandMaker(
         final Dice dice, final StreamWorld world, final IdMaker ids, final SettlementMaker settlements,
         final ControlMaker controls, final ReadMaker reads) {
@@ -49,7 +51,14 @@ final class CommandMaker {
         this.reads = reads;
     }
 
+    void addConfirmations() {
+        confirms = true;
+    }
+
     Command next(final long now) {
+        if (confirms && dice.chance(8)) {
+            return confirmation(now);
+        }
         if (dice.chance(world.cutShare())) {
             return controls.dayCut();
         }
@@ -81,8 +90,16 @@ final class CommandMaker {
         return share < 88 ? controls.next() : reads.next();
     }
 
+    /** A flag is for ever, so the free accounts seldom get it. */
+    private Command confirmation(final long now) {
+        final long account = dice.account();
+        final boolean raises = dice.chance(account > FREE_ACCOUNTS ? 35 : 1);
+        return posting(TRANSFER, partner(account), account, now).as(raises ? Operation.UNCONFIRM : Operation.CONFIRM).flags(0).build();
+    }
+
     Command account(final long id) {
-        return Command.of(OPEN_ACCOUNT).id(id).flags(accountFlags(id))
+        return Command.of(OPEN_ACCOUNT).id(id)
+            .flags(accountFlags(id) | (confirms && id > 3 && dice.chance(35) ? AccountFlags.NEEDS_CONFIRMATION : 0))
             .ledger(world.ledgerOf(id)).code(FIRST_CODE + (int) (id % world.codes()))
             .userData128(Id128.of(dice.chance(5) ? 3 : 0)).userData64(dice.chance(5) ? 3 : 0)
             .userData32(dice.chance(5) ? -3 : 0)

@@ -55,6 +55,12 @@ public final class CommandStream {
         timestamp = world.startNs();
     }
 
+    /** Adds accounts that need confirmation, and the commands for them. The ledger must follow the newest rules. */
+    public CommandStream confirming() {
+        maker.addConfirmations();
+        return this;
+    }
+
     /** Lets the tables grow now and then. */
     public CommandStream growing() {
         sizes = world.context().sizes().rows();

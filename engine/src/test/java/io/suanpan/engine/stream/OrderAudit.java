@@ -5,6 +5,7 @@ import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.OrderTerms;
 import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.ReferenceIds;
@@ -106,6 +107,9 @@ public final class OrderAudit implements PostingListener {
 
     @Override
     public void onPosting(final Posting posting) {
+        if (Operations.isConfirmation(posting.kind().number())) {
+            return;
+        }
         final boolean isNew = !posting.expired() && Payment.isLeg(posting.kind());
         final Leg named = isNew ? null : legs.get(posting.reference());
         if (named != null && named.isHold()) {

@@ -55,6 +55,7 @@ public final class OrderStream {
     /** Null = the stream has only commands with ids. */
     private CallMaker calls;
     private boolean isWild;
+    private boolean confirms;
     private boolean hasCalls;
     private boolean hasOrders;
     private int orders = 1;
@@ -76,6 +77,12 @@ public final class OrderStream {
      */
     public OrderStream wild() {
         isWild = true;
+        return this;
+    }
+
+    /** Lets accounts need confirmation, and confirms their money, once the rules allow it. */
+    public OrderStream confirming() {
+        confirms = true;
         return this;
     }
 
@@ -127,6 +134,9 @@ public final class OrderStream {
             if (rules.has(RuleChange.CALL_ENDS_CHAIN) && run.size() > firstCall && chance(15)) {
                 run.add(firstCall,
                     Command.of(Operation.REVERSE).id(++ownIds).reference(Id128.of(++ownIds)).flags(TransferFlags.LINKED).build());
+            }
+            if (confirms && rules.has(RuleChange.CONFIRMATIONS) && chance(30)) {
+                run.addAll(chance(70) ? 0 : run.size(), confirmations());
             }
             isDry = hasOrders && chance(isDry ? 60 : 6);
             if (isDry && hasCalls && chance(50)) {
@@ -230,6 +240,25 @@ public final class OrderStream {
     /** Draws an amount, mostly below a bound. No order of a wild stream overflows by itself, but several do. */
     long amount(final int bound) {
         return isWild && chance(3) ? Long.MAX_VALUE / 5 - random.nextInt(bound) : random.nextInt(chance(10) ? 5 : bound);
+    }
+
+    /** Draws a confirmation, or a chain in which an account gains, is confirmed and pays. Its last command can be linked to the next. */
+    private List<Command> confirmations() {
+        final long account = 2L + random.nextInt(chance(80) ? 3 : ACCOUNTS - 1);
+        final List<Command> chain = new ArrayList<>();
+        for (int left = chance(50) ? 1 : 2 + random.nextInt(3); left > 0; left--) {
+            final int kind = random.nextInt(chain.isEmpty() ? 7 : 10);
+            final boolean pays = kind > 6;
+            chain.add(Command
+                .of(kind == 0 ? Operation.UNCONFIRM : kind < 5 ? Operation.CONFIRM : kind < 9 ? Operation.TRANSFER : Operation.HOLD)
+                .id(ownId()).debitAccountId(pays ? account : 1).creditAccountId(pays ? 1 : account).amount(amount(kind == 0 ? 500 : 8_000))
+                .ledger(LEDGER).code(1).timeoutS(kind / 9)
+                .flags((left > 1 || chance(15) ? TransferFlags.LINKED : 0) | (pays && chance(30) ? TransferFlags.BALANCING_DEBIT : 0))
+                .build());
+        }
+        others.add(chain.getFirst().id());
+        sent.add(List.copyOf(chain));
+        return chain;
     }
 
     private List<Command> payment() {

@@ -42,7 +42,8 @@ public final class TableRun {
     private static final String REASON = "reason";
     private static final Set<ResultCode> BY_AMOUNT = EnumSet.of(ResultCode.EXCEEDS_CREDITS, ResultCode.EXCEEDS_DEBITS,
         ResultCode.EXCEEDS_VELOCITY_AMOUNT, ResultCode.EXCEEDS_VELOCITY_COUNT, ResultCode.EXCEEDS_HOLD_AMOUNT,
-        ResultCode.HOLD_HAS_DIFFERENT_AMOUNT, ResultCode.EXCEEDS_ORIGINAL_AMOUNT, ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT);
+        ResultCode.HOLD_HAS_DIFFERENT_AMOUNT, ResultCode.EXCEEDS_ORIGINAL_AMOUNT, ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT,
+        ResultCode.EXCEEDS_UNCONFIRMED);
 
     private final LedgerUnderTest ledger;
     private final List<String> failures = new ArrayList<>();
@@ -298,17 +299,17 @@ public final class TableRun {
         expect(page.place(), page.text(), "truncated at", page.truncatedAt(), actual.truncatedAt());
         expect(page.place(), page.text(), "book date", page.read().bookDate(), actual.bookDate());
         for (int i = 0; i < actual.transfers().size(); i++) {
-            expectRow(page, i < page.rows().size() ? page.rows().get(i) : "", actual.transfers().get(i));
+            expectRow(page, i < page.rows().size() ? page.rows().get(i) : "", actual.transfers().get(i), actual.balances().get(i));
         }
         for (final BalanceRecord row : actual.balances()) {
             final Result posting = postings.get(row.sequence());
             expect(page.place(), page.text(), "posting of row " + row.transferId(),
-                posting == null ? null : BalanceAudit.row(posting, page.read().id().lo()), row);
+                posting == null ? null : BalanceAudit.row(posting, page.read().id().lo(), row), row);
         }
     }
 
     /** Compares a row with the answer of its posting, and with the expected values in brackets. */
-    private void expectRow(final LedgerTable.Page page, final String written, final TransferRecord row) {
+    private void expectRow(final LedgerTable.Page page, final String written, final TransferRecord row, final BalanceRecord after) {
         final String text = page.text() + " row " + row.id();
         final Result posting = postings.get(row.sequence());
         expect(page.place(), text, "posting",
@@ -319,7 +320,7 @@ public final class TableRun {
         if (bracket > 0) {
             for (final String named : written.substring(bracket + 1, written.length() - 1).split(",", -1)) {
                 final int equals = named.indexOf('=');
-                compare(page.place(), text, List.of(row), named.substring(0, equals), named.substring(equals + 1));
+                compare(page.place(), text, List.of(row, after), named.substring(0, equals), named.substring(equals + 1));
             }
         }
     }

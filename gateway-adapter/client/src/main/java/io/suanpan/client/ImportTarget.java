@@ -50,7 +50,8 @@ final class ImportTarget {
         if (account.has(Flag.CLOSED) || account.has(Flag.DEBIT_FROZEN)) {
             return subject + "is closed or frozen. Unfreeze it, or name another";
         }
-        final long available = account.has(Flag.DEBITS_MUST_NOT_EXCEED_CREDITS) ? account.available().orElse(0)
+        final long available = account.has(Flag.DEBITS_MUST_NOT_EXCEED_CREDITS) || account.has(Flag.NEEDS_CONFIRMATION)
+            ? account.available().orElse(0)
             : Long.MAX_VALUE - account.debitsPosted() - account.debitsPending();
         return amount <= available ? null
             : subject + "can give only " + available + " of " + amount + " minor units. Name one without an overdraft constraint";

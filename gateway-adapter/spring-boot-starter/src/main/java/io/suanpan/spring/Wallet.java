@@ -13,7 +13,7 @@ import java.util.UUID;
  * follow from a hash of owner, kind and currency.
  */
 public final class Wallet {
-    /** Kind of a merchant's wallet in {@code docs/integrate/chart-of-accounts.md}. */
+    /** Kind of a merchant's wallet. It needs no confirmation, unlike the account 2001 of {@code docs/integrate/chart-of-accounts.md}. */
     public static final int MERCHANT = 2002;
     /** Kind of a user's wallet. */
     public static final int USER = 2004;

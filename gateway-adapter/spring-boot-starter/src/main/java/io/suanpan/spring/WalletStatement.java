@@ -69,7 +69,7 @@ public final class WalletStatement {
 
     private static boolean isPosting(final StatementRow row) {
         return row.code() != Movement.RESERVATION_CODE && !Arrays.asList("hold", "increment", "release").contains(row.kind())
-            && !"hold".equals(row.reversed());
+            && !"hold".equals(row.reversed()) && !row.isConfirmation();
     }
 
     /** A fee that a step charges or returns against its own direction, such as that of a dispute, is no share. */

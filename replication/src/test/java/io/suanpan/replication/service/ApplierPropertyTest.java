@@ -56,7 +56,7 @@ class ApplierPropertyTest {
     @Test
     void shouldAnswerTheSameOnEveryNode() {
         for (long seed = firstSeed; seed < firstSeed + SEEDS; seed++) {
-            final CommandStream stream = new CommandStream(seed).growing();
+            final CommandStream stream = new CommandStream(seed).confirming().growing();
             final SplittableRandom random = new SplittableRandom(seed);
             final CommandApplier one = applier(stream);
             final CommandApplier other = applier(stream);
@@ -85,7 +85,7 @@ class ApplierPropertyTest {
     @Test
     void shouldAnswerAsTheStandaloneRingDoes() throws Exception {
         for (long seed = firstSeed; seed < firstSeed + SEEDS / 2; seed++) {
-            final CommandStream stream = new CommandStream(seed).growing();
+            final CommandStream stream = new CommandStream(seed).confirming().growing();
             stream.world().context().pageRows(ROWS);
             final CommandApplier applier = applier(stream);
             final Hearing hearing = new Hearing(Principal.NODE);

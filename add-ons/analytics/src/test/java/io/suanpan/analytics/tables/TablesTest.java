@@ -48,7 +48,7 @@ class TablesTest {
     @Tag(Campaign.SCALED)
     void shouldAddUpToTheModelsBalancesOfEveryBookDateHoweverTheFilesWereMade() throws Exception {
         final long seed = Seeds.next(TablesTest.class);
-        final OrderStream orders = new OrderStream(seed);
+        final OrderStream orders = new OrderStream(seed).confirming();
         final SplittableRandom random = new SplittableRandom(seed);
         final JournalFiles files = JournalFiles.of(home.resolve("data"));
         final ParquetFolder folder = new ParquetFolder(home.resolve("it's [a] b=c*"), true);

@@ -15,6 +15,7 @@ import { amount, balance, count, currency, money, t, time } from './text.js';
 const STATEMENT_ROWS = 25;
 const BLOCKS = ['closed', 'debit_frozen', 'credit_frozen'];
 const PENDING = ['hold', 'increment', 'release'];
+const CONFIRMATIONS = ['confirm', 'unconfirm'];
 
 export const isAccountId = text => /^[1-9]\d*$/.test(text) && BigInt(text) < 1n << 63n;
 
@@ -35,9 +36,10 @@ export const links = id => [h('a', { href: href({ page: 'orders', account: id })
 
 export const blocks = ({ flags }) => flags.filter(flag => BLOCKS.includes(flag)).map(flag => badge('warn', term(flag)));
 
-export const balances = ({ ledger, available, ...sums }) => tiles([
+export const balances = ({ ledger, available, unconfirmed, ...sums }) => tiles([
   [`${t('Balance')} · ${currency(ledger)}`, balance(sums, ledger)],
   [t('Available'), available == null ? t('no limit') : amount(available, ledger)],
+  ...unconfirmed == null ? [] : [[t('Unconfirmed'), amount(unconfirmed, ledger)]],
   [t('Held debits'), amount(sums.debits_pending, ledger)],
   [t('Held credits'), amount(sums.credits_pending, ledger)]]);
 
@@ -59,7 +61,8 @@ function limits(node, found) {
   const source = use(`/v1/limits?account_id=${found.id}`, LIVE_MS);
   const guard = found.flags.find(flag => flag.includes('must_not_exceed'));
   const usage = (used, most, format) => most ? t('{0} of {1}', format(used), format(most)) : t('no limit');
-  return panel(t('Limits'), [guard && setLimit(node, found), source.data && setDailyLimits(node, found, source.data)],
+  return panel(t('Limits'), [found.available != null && setLimit(node, found),
+    source.data && setDailyLimits(node, found, source.data)],
     when(source, daily => facts([
       [t('Guard'), guard ? term(guard) : t('not set')],
       [t('Credit limit'), money(found.credit_limit, found.ledger)],
@@ -72,7 +75,7 @@ function statement({ id, ledger }, until, next) {
   const first = { reversed: true, limit: STATEMENT_ROWS, to: untilMs > 0 && BigInt(untilMs + 60000) * 1000000n - 1n };
   const load = () => read(`/v1/accounts/${id}/transfers`, next ? { next } : first);
   const isDebit = row => String(row.debit_account_id) === String(id);
-  const moved = row => PENDING.includes(row.kind) || row.reversed === 'hold'
+  const moved = row => PENDING.includes(row.kind) || CONFIRMATIONS.includes(row.kind) || row.reversed === 'hold'
     ? h('small', `(${amount(row.amount, ledger)})`) : amount(row.amount, ledger);
   const view = page => [
     !page.transfers.length ? empty(t('No postings.')) : table(t('Statement'), page.transfers, [
@@ -84,8 +87,9 @@ function statement({ id, ledger }, until, next) {
       [t('Other account'), row => accountLink(isDebit(row) ? row.credit_account_id : row.debit_account_id)],
       [t('Debits'), row => isDebit(row) && moved(row), 'number'],
       [t('Credits'), row => !isDebit(row) && moved(row), 'number'],
-      [t('Balance'), row => h('b', balance(row, ledger)), 'number']]),
-    note(t('Newest first. Amounts in brackets change only what is held.')),
+      [t('Balance'), row => h('b', balance(row, ledger)), 'number'],
+      page.transfers.some(row => row.unconfirmed != null) && [t('Unconfirmed'), row => amount(row.unconfirmed, ledger), 'number']]),
+    note(t('Newest first. Amounts in brackets change only what is held or unconfirmed.')),
     page.truncated_at && note(marked('warn',
       t('Rows before {0} may be missing; suanpan statement has them.', time(page.truncated_at)))),
     pager('next', page.next)];

@@ -5,7 +5,7 @@ const TERMS = {
   standalone: t('Standalone node'), leader: t('Leader'), follower: t('Follower'), candidate: t('Candidate'),
   standby: t('Standby'),
   transfer: t('Transfer'), hold: t('Hold'), capture: t('Capture'), increment: t('Increment'), release: t('Release'),
-  pay: t('Transfer'), refund: t('Refund'), reverse: t('Reversal'),
+  pay: t('Transfer'), refund: t('Refund'), reverse: t('Reversal'), confirm: t('Confirmation'), unconfirm: t('Confirmation taken back'),
   payment: t('Payment'), authorization: t('Authorization'), dispute: t('Dispute'), dispute_won: t('Dispute won'),
   dispute_lost: t('Dispute lost'), cancellation: t('Cancellation'), expiry: t('Expired'),
   raise: t('Raise'), authorization_failed: t('Refused by the channel'), refund_failed: t('Refund failed'),

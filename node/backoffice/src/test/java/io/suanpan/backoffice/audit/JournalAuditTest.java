@@ -41,7 +41,7 @@ class JournalAuditTest {
 
     @Test
     void shouldFindNothingWhereNothingWasChanged() {
-        final CommandStream stream = BusyStreams.next(JournalAuditTest.class, seed -> new CommandStream(seed).growing());
+        final CommandStream stream = BusyStreams.next(JournalAuditTest.class, seed -> new CommandStream(seed).confirming().growing());
         write(stream.world().context(), stream.batches(COMMANDS));
         final StateSource live = state(written, state -> {});
         final AuditReport whole = audit(null, live);
