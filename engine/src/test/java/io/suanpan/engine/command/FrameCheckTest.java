@@ -15,6 +15,7 @@ import static io.suanpan.engine.command.Operation.ACCOUNT_BALANCES;
 import static io.suanpan.engine.command.Operation.ACCOUNT_TRANSFERS;
 import static io.suanpan.engine.command.Operation.BALANCES_AT;
 import static io.suanpan.engine.command.Operation.CAPTURE;
+import static io.suanpan.engine.command.Operation.CONFIRM;
 import static io.suanpan.engine.command.Operation.DAY_CUT;
 import static io.suanpan.engine.command.Operation.FREEZE;
 import static io.suanpan.engine.command.Operation.HOLD;
@@ -29,6 +30,7 @@ import static io.suanpan.engine.command.Operation.SET_LIMIT;
 import static io.suanpan.engine.command.Operation.SET_VELOCITY;
 import static io.suanpan.engine.command.Operation.TRANSFER;
 import static io.suanpan.engine.command.Operation.TRIAL_BALANCE;
+import static io.suanpan.engine.command.Operation.UNCONFIRM;
 import static io.suanpan.engine.command.Operation.UNFREEZE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -205,7 +207,8 @@ class FrameCheckTest {
 
     /** Field of a frame after the flags, with the operations that have it and the fault that it causes in others. */
     private enum Field {
-        CODE(CommandFrame.CODE, Short.BYTES, ACCOUNTS_NOT_OF_OPERATION, TRANSFER, PAY, HOLD, CAPTURE, RELEASE, INCREMENT),
+        CODE(CommandFrame.CODE, Short.BYTES, ACCOUNTS_NOT_OF_OPERATION, TRANSFER, PAY, HOLD, CAPTURE, RELEASE, INCREMENT, CONFIRM,
+            UNCONFIRM),
         ACCOUNT_CODE(CommandFrame.CODE, Short.BYTES, CONTENT_NOT_OF_OPERATION, OPEN_ACCOUNT),
         OVERCAPTURE_BPS(CommandFrame.OVERCAPTURE_BPS, Short.BYTES, OVERCAPTURE_NOT_OF_OPERATION, HOLD),
         KEY(CommandFrame.KEY, Short.BYTES, FrameFault.RESERVED_NOT_ZERO, SET_LIMIT, Operation.FREEZE, Operation.UNFREEZE, SET_VELOCITY,
@@ -213,23 +216,26 @@ class FrameCheckTest {
         DAYS_AHEAD(CommandFrame.CODE, Short.BYTES, FrameFault.RESERVED_NOT_ZERO, DAY_CUT),
         ID_LO(CommandFrame.ID_LO, Long.BYTES, ACCOUNT_ID_NOT_OF_OPERATION, allBut(DAY_CUT, TRIAL_BALANCE)),
         ID_HI(CommandFrame.ID_HI, Long.BYTES, ID_HI_NOT_OF_OPERATION,
-            TRANSFER, PAY, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND, REVERSE, LOOKUP_TRANSFER, Operation.CHECKPOINT, Operation.ACT),
+            TRANSFER, PAY, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND, REVERSE, LOOKUP_TRANSFER, Operation.CHECKPOINT, Operation.ACT,
+            CONFIRM, UNCONFIRM),
         ACCOUNT_IDS(CommandFrame.DEBIT_ACCOUNT_ID, 2 * Long.BYTES, ACCOUNTS_NOT_OF_OPERATION,
-            TRANSFER, PAY, HOLD, CAPTURE, RELEASE, INCREMENT),
+            TRANSFER, PAY, HOLD, CAPTURE, RELEASE, INCREMENT, CONFIRM, UNCONFIRM),
         MAX_DEBIT_AMOUNT(CommandFrame.MAX_DEBIT_AMOUNT, Long.BYTES, VELOCITY_NOT_OF_OPERATION, SET_VELOCITY),
         FROM_TIMESTAMP(CommandFrame.FROM_TIMESTAMP, Long.BYTES, PAGE_NOT_OF_OPERATION, ACCOUNT_TRANSFERS, ACCOUNT_BALANCES),
         TO_TIMESTAMP(CommandFrame.TO_TIMESTAMP, Long.BYTES, PAGE_NOT_OF_OPERATION, ACCOUNT_TRANSFERS, ACCOUNT_BALANCES),
-        AMOUNT(CommandFrame.AMOUNT, Long.BYTES, AMOUNT_NOT_OF_OPERATION, TRANSFER, PAY, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND),
+        AMOUNT(CommandFrame.AMOUNT, Long.BYTES, AMOUNT_NOT_OF_OPERATION, TRANSFER, PAY, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND, CONFIRM,
+            UNCONFIRM),
         CREDIT_LIMIT(CommandFrame.CREDIT_LIMIT, Long.BYTES, CREDIT_LIMIT_NOT_OF_OPERATION, OPEN_ACCOUNT, SET_LIMIT),
         REFERENCE(CommandFrame.REFERENCE_LO, 2 * Long.BYTES, FrameFault.RESERVED_NOT_ZERO,
             TRANSFER, PAY, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND, REVERSE),
         USER_DATA(CommandFrame.USER_DATA_128_LO, 3 * Long.BYTES + Integer.BYTES, CONTENT_NOT_OF_OPERATION,
-            OPEN_ACCOUNT, TRANSFER, PAY, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND, REVERSE),
+            OPEN_ACCOUNT, TRANSFER, PAY, HOLD, CAPTURE, RELEASE, INCREMENT, REFUND, REVERSE, CONFIRM, UNCONFIRM),
         TIMEOUT_S(CommandFrame.TIMEOUT_S, Integer.BYTES, TIMEOUT_NOT_OF_OPERATION, TRANSFER, HOLD, PAY, CAPTURE),
         RULE_KEY(CommandFrame.BOOK_DATE, Integer.BYTES, FrameFault.RESERVED_NOT_ZERO, PAY, CAPTURE),
         MAX_DEBIT_COUNT(CommandFrame.MAX_DEBIT_COUNT, Integer.BYTES, VELOCITY_NOT_OF_OPERATION, SET_VELOCITY),
         ROW_LIMIT(CommandFrame.ROW_LIMIT, Integer.BYTES, PAGE_NOT_OF_OPERATION, ACCOUNT_TRANSFERS, ACCOUNT_BALANCES),
-        LEDGER(CommandFrame.LEDGER, Integer.BYTES, ACCOUNTS_NOT_OF_OPERATION, TRANSFER, PAY, HOLD, CAPTURE, RELEASE, INCREMENT),
+        LEDGER(CommandFrame.LEDGER, Integer.BYTES, ACCOUNTS_NOT_OF_OPERATION, TRANSFER, PAY, HOLD, CAPTURE, RELEASE, INCREMENT, CONFIRM,
+            UNCONFIRM),
         ACCOUNT_LEDGER(CommandFrame.LEDGER, Integer.BYTES, CONTENT_NOT_OF_OPERATION, OPEN_ACCOUNT),
         BOOK_DATE(CommandFrame.BOOK_DATE, Integer.BYTES, BOOK_DATE_NOT_OF_OPERATION, DAY_CUT, BALANCES_AT, TRIAL_BALANCE),
         /** Fields that the ring writes. It overwrites whatever a caller left there. */

@@ -19,8 +19,8 @@ class LedgerMemoryTest {
     @Test
     void shouldTakeNoMoreForAnAccountAndATransferThanIsBudgeted() {
         final LedgerMemory memory = new Ledger(context()).memory();
-        assertTrue(memory.accountBytes() <= 200L * ACCOUNTS, memory::toString);
-        assertTrue(memory.transferBytes() <= 240L * TRANSFERS, memory::toString);
+        assertTrue(memory.accountBytes() <= 208L * ACCOUNTS, memory::toString);
+        assertTrue(memory.transferBytes() <= 248L * TRANSFERS, memory::toString);
     }
 
     @Test

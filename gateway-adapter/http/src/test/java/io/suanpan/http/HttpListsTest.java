@@ -98,6 +98,18 @@ class HttpListsTest {
         assertEquals("{'accounts':[]}", body(client.get("/v1/accounts?code=1099&side=debit")));
     }
 
+    @Test
+    void shouldListAccountsWithUnconfirmedMoney() {
+        final String terms = "'debit_account_id':1,'credit_account_id':5,'ledger':156,'code':1";
+        client.post("[{'op':'open_account','id':5,'ledger':156,'code':1099,'flags':['needs_confirmation']},"
+            + "{'op':'transfer','id':12,'amount':90," + terms + "},{'op':'confirm','id':13,'amount':20," + terms + "}]");
+        final String list = body(client.get("/v1/accounts?code=1099&side=unconfirmed"));
+        assertTrue(list.matches("\\{'accounts':\\[\\{'id':5,[^{]*'unconfirmed':70[,}][^{]*"), list);
+        assertTrue(body(client.get("/v1/accounts/5")).contains("'unconfirmed':70"));
+        client.post("[{'op':'confirm','id':14,'amount':70," + terms + "}]");
+        assertEquals("{'accounts':[]}", body(client.get("/v1/accounts?code=1099&side=unconfirmed")));
+    }
+
     @ParameterizedTest
     @CsvSource({"/v1/holds?limit=1, 2", "/v1/accounts?code=1099&limit=1, 2"})
     void shouldLeadFromPageToPage(final String path, final int rows) {

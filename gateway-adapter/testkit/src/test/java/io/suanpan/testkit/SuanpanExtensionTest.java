@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderRecord;
@@ -11,9 +12,14 @@ import io.suanpan.client.OrderState;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Outcome.Status;
 import io.suanpan.client.Reason;
+import io.suanpan.client.Statement;
 import io.suanpan.client.SuanpanClient;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -42,6 +48,23 @@ class SuanpanExtensionTest {
         ledger.assertBalance(MERCHANT, 9_940);
         assertThrows(AssertionError.class, () -> ledger.assertBalance(MERCHANT, 1));
         assertThrows(AssertionError.class, () -> ledger.assertAvailable(TestLedger.BANK, 0));
+    }
+
+    @Test
+    void shouldLetAMerchantSpendOnlyWhatIsConfirmed(final TestLedger ledger, final SuanpanClient client) {
+        ledger.wallet(CUSTOMER, 100);
+        client.execute(Command.openAccount(MERCHANT).debitsMustNotExceedCredits().needsConfirmation().ledger(TestLedger.CURRENCY).code(1));
+        assertEquals(OptionalLong.of(70), client.execute(order(Command.transfer(), 70)).creditUnconfirmed());
+        ledger.assertAvailable(MERCHANT, 0);
+        final Outcome confirmed = client.execute(Command.confirm().id(UUID.randomUUID()).debitAccountId(CUSTOMER).creditAccountId(MERCHANT)
+            .amount(50).ledger(TestLedger.CURRENCY).code(1));
+        assertEquals(OptionalLong.of(20), confirmed.creditUnconfirmed());
+        assertEquals(OptionalLong.of(0), confirmed.debitUnconfirmed());
+        ledger.assertAvailable(MERCHANT, 50);
+        ledger.assertBalance(MERCHANT, 70);
+        assertEquals(20, client.execute(Account.read(MERCHANT)).unconfirmed());
+        assertEquals(List.of("false 70 70", "true -50 20"), client.execute(Statement.of(MERCHANT)).rows().stream()
+            .map(row -> row.isConfirmation() + " " + row.unconfirmedChange() + " " + row.unconfirmed()).collect(Collectors.toList()));
     }
 
     @Test

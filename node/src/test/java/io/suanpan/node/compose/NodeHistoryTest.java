@@ -21,7 +21,10 @@ import io.suanpan.engine.command.Page;
 import io.suanpan.engine.command.PageFlags;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
+import io.suanpan.engine.keys.Bounds;
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.past.PostingRow;
+import io.suanpan.engine.past.PostingScan;
 import io.suanpan.engine.process.ChildJvm;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
@@ -44,6 +47,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
@@ -150,6 +154,42 @@ class NodeHistoryTest {
             assertEquals(Id128.of(7), page.transfers().get(6).id());
             assertEquals(5, page.transfers().get(6).remaining(), "refunded after the restart");
             assertEquals(35, page.balances().get(6).debitsPosted());
+        }
+    }
+
+    @Test
+    void shouldKeepWhatIsUnconfirmedInOldRows() throws Exception {
+        final Command confirm = Command.of(Operation.CONFIRM).id(MANY + 2).debitAccountId(1).creditAccountId(3).amount(2).ledger(156)
+            .code(1).build();
+        final long digest;
+        try (NodeEngine node = open(home, false)) {
+            openAccounts(node.engine());
+            node.engine()
+                .execute(Command.of(Operation.OPEN_ACCOUNT).id(3).flags(AccountFlags.NEEDS_CONFIRMATION).ledger(156).code(1).build());
+            node.engine().execute(List.of(transfer(MANY + 1).toBuilder().creditAccountId(3).build(), confirm));
+            for (long id = 1; id < MANY; id += BATCH) {
+                pay(node.engine(), id);
+            }
+            assertEquals(ResultCode.OK, node.engine().execute(refund(MANY + 3, MANY + 1, 1)).code());
+            assertEquals(Kind.TAKEN, node.snapshotter().request().get().kind());
+            digest = node.engine().status().digest();
+        }
+        try (NodeEngine node = open(home, false)) {
+            assertEquals(digest, node.engine().status().digest());
+            final Result repeated = node.engine().execute(confirm);
+            assertEquals(ResultCode.EXISTS, repeated.code());
+            final Page page = node.engine()
+                .execute(Command.of(Operation.ACCOUNT_TRANSFERS).id(3).flags(PageFlags.DEBITS | PageFlags.CREDITS).rowLimit(9).build())
+                .page();
+            assertEquals(List.of("5 5", "-2 3", "-1 2"),
+                page.balances().stream().map(row -> row.unconfirmedChange() + " " + row.unconfirmed()).toList());
+            final List<String> scanned = new ArrayList<>();
+            node.engine().lists(lists -> {
+                final byte[] rows = lists.postings(new PostingScan()).read(1, 2, Bounds.NONE);
+                PostingRow.read(rows, 0, rows.length,
+                    row -> scanned.add(row.posted() + " " + row.unconfirmedChange(3) + " " + row.unconfirmed(3)));
+            });
+            assertEquals(List.of("5 5 5", "0 -2 3"), scanned);
         }
     }
 

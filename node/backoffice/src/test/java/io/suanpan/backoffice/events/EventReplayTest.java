@@ -48,7 +48,7 @@ class EventReplayTest {
     @Tag(Campaign.SCALED)
     void shouldReportEachAnswerOnceAndAddUpToTheBooks() {
         for (int round = 0; round < Campaign.size(6, 40); round++) {
-            final CommandStream stream = BusyStreams.next(EventReplayTest.class, CommandStream::new);
+            final CommandStream stream = BusyStreams.next(EventReplayTest.class, seed -> new CommandStream(seed).confirming());
             final Path data = home.resolve("data-" + round);
             final List<Result> results = new ArrayList<>();
             final List<Stamped> sent = new ArrayList<>();
@@ -174,14 +174,15 @@ class EventReplayTest {
         }
 
         private void add(final Movement movement) {
-            add(movement.posting().debit(), movement.pending(), movement.posted(), 0, 0);
-            add(movement.posting().credit(), 0, 0, movement.pending(), movement.posted());
+            add(movement.posting().debit(), movement.pending(), movement.posted(), 0, 0, movement.posting().debitUnconfirmedChange());
+            add(movement.posting().credit(), 0, 0, movement.pending(), movement.posted(), movement.posting().creditUnconfirmedChange());
         }
 
         private void add(final Balances after, final long... changes) {
             final Balances before = balances.put(after.accountId(), after);
             assertEquals(after, new Balances(before.accountId(), before.version() + 1, before.debitsPending() + changes[0],
-                before.debitsPosted() + changes[1], before.creditsPending() + changes[2], before.creditsPosted() + changes[3]));
+                before.debitsPosted() + changes[1], before.creditsPending() + changes[2], before.creditsPosted() + changes[3],
+                before.unconfirmed() + changes[4]));
         }
 
         private List<TrialBalanceRecord> totals() {

@@ -55,7 +55,7 @@ class PostingExportTest {
 
     @BeforeEach
     void writeJournal() {
-        final CommandStream stream = BusyStreams.next(PostingExportTest.class, CommandStream::new);
+        final CommandStream stream = BusyStreams.next(PostingExportTest.class, seed -> new CommandStream(seed).confirming());
         final ModelLedger model = new ModelLedger(stream.world().context());
         try (WrittenJournal journal = new WrittenJournal(data, stream.world().context())) {
             for (final List<Stamped> batch : stream.batches(COMMANDS)) {
@@ -112,7 +112,7 @@ class PostingExportTest {
         assertEquals(side, line.text("side"));
         assertEquals(result.amount(), line.number("amount"));
         assertEquals(own, new Balances(line.number("account_id"), line.number("version"), line.number("debits_pending"),
-            line.number("debits_posted"), line.number("credits_pending"), line.number("credits_posted")));
+            line.number("debits_posted"), line.number("credits_pending"), line.number("credits_posted"), line.number("unconfirmed")));
         assertEquals(other.accountId(), line.number("counter_account_id"));
     }
 
