@@ -248,7 +248,7 @@ class OpenApiTest {
             final List<Map<String, Object>> parameters = array(api.part("paths", path, GET).get("parameters")).stream().map(api::resolved)
                 .toList();
             final Map<String, String> needed = new HashMap<>();
-            parameters.stream().filter(parameter -> Boolean.TRUE.equals(parameter.get("required")))
+            parameters.stream().filter(OpenApiTest::isNeeded)
                 .forEach(parameter -> needed.put(parameter.get("name").toString(), parameter.get("example").toString()));
             for (final Map<String, Object> parameter : parameters) {
                 final String name = parameter.get("name").toString();
@@ -267,6 +267,11 @@ class OpenApiTest {
             needed.put("unknown", "1");
             require(path, url(path, needed), true);
         }
+    }
+
+    /** OpenAPI has no keyword for a parameter that another one can replace. */
+    private static boolean isNeeded(final Map<String, Object> parameter) {
+        return Boolean.TRUE.equals(parameter.get("required")) || String.valueOf(parameter.get("description")).contains("Required, unless");
     }
 
     private static void require(final String path, final String url, final boolean isForbidden) throws IOException {

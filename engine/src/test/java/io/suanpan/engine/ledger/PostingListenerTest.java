@@ -8,6 +8,7 @@ import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Result;
+import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.ledger.books.Posting;
 import io.suanpan.engine.model.ModelLedger;
 import io.suanpan.engine.model.Stamped;
@@ -111,13 +112,21 @@ class PostingListenerTest {
         assertEquals(result.id(), posting.id());
         assertEquals(result.operation(), posting.kind());
         assertEquals(result.amount(), posting.amount());
-        assertEquals(result.debit(), posting.debit());
-        assertEquals(result.credit(), posting.credit());
+        checkSide(result.debit(), posting.debit());
+        checkSide(result.credit(), posting.credit());
         assertEquals(stamped.command().reference(), posting.reference());
         if (posting.kind() == Operation.HOLD) {
             holds.put(posting.id(), stamped);
         }
         follow(posting);
+    }
+
+    /** A posting always has the unconfirmed balance. An answer lacks it for an account with a credit limit. */
+    private static void checkSide(final Balances answered, final Balances told) {
+        assertTrue(told.unconfirmed() >= 0, told::toString);
+        assertEquals(answered, new Balances(told.accountId(), told.version(), told.debitsPending(), told.debitsPosted(),
+            told.creditsPending(), told.creditsPosted(),
+            answered.unconfirmed() == ResultFrame.NONE ? ResultFrame.NONE : told.unconfirmed()));
     }
 
     private void checkExpiry(final Posting posting) {

@@ -181,7 +181,7 @@ class NodeHistoryTest {
             final Page page = node.engine()
                 .execute(Command.of(Operation.ACCOUNT_TRANSFERS).id(3).flags(PageFlags.DEBITS | PageFlags.CREDITS).rowLimit(9).build())
                 .page();
-            assertEquals(List.of("5 5", "-2 3", "-1 2"),
+            assertEquals(List.of("5 5", "-2 3", "0 3"),
                 page.balances().stream().map(row -> row.unconfirmedChange() + " " + row.unconfirmed()).toList());
             final List<String> scanned = new ArrayList<>();
             node.engine().lists(lists -> {

@@ -11,6 +11,7 @@ import io.suanpan.engine.command.Balances;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Result;
+import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.model.ModelLedger;
 import io.suanpan.engine.model.Stamped;
@@ -112,7 +113,8 @@ class PostingExportTest {
         assertEquals(side, line.text("side"));
         assertEquals(result.amount(), line.number("amount"));
         assertEquals(own, new Balances(line.number("account_id"), line.number("version"), line.number("debits_pending"),
-            line.number("debits_posted"), line.number("credits_pending"), line.number("credits_posted"), line.number("unconfirmed")));
+            line.number("debits_posted"), line.number("credits_pending"), line.number("credits_posted"),
+            own.unconfirmed() == ResultFrame.NONE ? ResultFrame.NONE : line.number("unconfirmed")));
         assertEquals(other.accountId(), line.number("counter_account_id"));
     }
 
