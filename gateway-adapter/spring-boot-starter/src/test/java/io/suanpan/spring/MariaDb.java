@@ -61,7 +61,7 @@ public final class MariaDb {
     }
 
     private static String url(final int serverPort, final String database) {
-        return "jdbc:mariadb://127.0.0.1:" + serverPort + "/" + database + "?user=root";
+        return "jdbc:mariadb://127.0.0.1:" + serverPort + "/" + database + "?user=root&sslMode=disable"; // the server has no certificate
     }
 
     /** Without grant tables the server needs no installation, which would take longer than most tests. */
