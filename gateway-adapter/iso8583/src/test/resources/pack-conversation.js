@@ -31,7 +31,7 @@ function row(title, request, code, balance, available, more) {
   const response = { ...request, 0: pad(Number(type) + 10, 4), 39: code, ...more };
   NOT_ECHOED.forEach(field => delete response[field]);
   if (code === '00' && type < '0400') {
-    const reference = [type.replace('0120', '0100'), '2026' + request[7], request[11], request[32], request[41]].join('/');
+    const reference = [type, '2026' + request[7], request[11], request[32], request[41]].join('/');
     response[38] = createHash('sha256').update(`iso8583\n1\n${reference}`).digest('hex').slice(0, 6).toUpperCase();
   }
   console.log([title, balance, available, pack(request), code ? pack(response) : 'none'].join('\t'));

@@ -5,9 +5,11 @@ import io.suanpan.client.OrderEvent;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.client.OrderState;
 import io.suanpan.client.Reason;
+import io.suanpan.client.Transfer;
 import io.suanpan.iso8583.Note.Kind;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -15,8 +17,8 @@ import java.util.stream.Stream;
  *
  * @param notes   notes of its first key, which has all later events
  * @param note    note of the booking
- * @param order   null = an adapter up to 0.7.0 has booked it, as {@link Notes#old()}
- * @param ofOrder notes of the key that is the number of its order
+ * @param order   null = an adapter up to 0.7.0 has booked it, or the sale that it refunds, as {@link #old()}
+ * @param ofOrder notes of the key that is the number of its order, or that has that record
  */
 record Booking(Notes notes, Note note, OrderRecord order, Notes ofOrder) {
     MessageKey key() {
@@ -28,7 +30,7 @@ record Booking(Notes notes, Note note, OrderRecord order, Notes ofOrder) {
     }
 
     boolean isAuthorisation() {
-        return key().type() == CardMessage.AUTHORISATION;
+        return key().isAuthorisation();
     }
 
     boolean isRefund() {
@@ -39,20 +41,24 @@ record Booking(Notes notes, Note note, OrderRecord order, Notes ofOrder) {
         return order != null;
     }
 
+    Transfer old() {
+        return ofOrder.old();
+    }
+
     boolean isStep() {
-        return hasOrder() && note.order() != note.value();
+        return note.order() != 0 && note.order() != note.value();
     }
 
     long card() {
         if (!hasOrder()) {
-            return notes.old().debitAccountId();
+            return old().debitAccountId();
         }
         return isRefund() && !isStep() ? order.payee() : order.payer();
     }
 
     long merchant() {
         if (!hasOrder()) {
-            return notes.old().creditAccountId();
+            return old().creditAccountId();
         }
         return isRefund() && !isStep() ? order.payer() : order.payee();
     }
@@ -64,7 +70,7 @@ record Booking(Notes notes, Note note, OrderRecord order, Notes ofOrder) {
 
     /** The same for the currency. */
     boolean hasCurrencyOf(final CardMessage message) {
-        return !message.has(CardMessage.CURRENCY) || message.currency() == (hasOrder() ? order.ledger() : notes.old().ledger());
+        return !message.has(CardMessage.CURRENCY) || message.currency() == (hasOrder() ? order.ledger() : old().ledger());
     }
 
     /** Amount that the switch has not reversed. */
@@ -76,15 +82,22 @@ record Booking(Notes notes, Note note, OrderRecord order, Notes ofOrder) {
         return notes.ofKind(Kind.REVERSAL).anyMatch(reversal -> reversal.value() == kept);
     }
 
+    boolean isCompleted() {
+        return notes.has(Kind.COMPLETION);
+    }
+
     /** Whether an authorisation still has its hold. */
     boolean isOpen() {
-        return hasOrder() ? order.state() == OrderState.AUTHORIZED : notes.old().isOpen();
+        return hasOrder() ? order.state() == OrderState.AUTHORIZED : old().isOpen();
     }
 
     /** Amount that an authorisation still reserves, or that the ledger can still take back of another message. */
     long left() {
         if (isAuthorisation()) {
-            return hasOrder() ? order.reserved() : notes.old().remaining();
+            return hasOrder() ? order.reserved() : old().remaining();
+        }
+        if (!hasOrder()) {
+            return isRefund() ? kept() : Math.max(0, amount() - refundedElsewhere() - returned(Note::amount));
         }
         if (isRefund() && isStep()) {
             return refunded(key().reference()::equals);
@@ -92,8 +105,7 @@ record Booking(Notes notes, Note note, OrderRecord order, Notes ofOrder) {
         if (hasFailed()) {
             return 0;
         }
-        return hasOrder() ? Math.max(0, order.captured() - order.refunded() - order.disputed() - order.chargedBack())
-            : amount() - notes.old().refunded();
+        return Math.max(0, order.captured() - order.refunded() - order.disputed() - order.chargedBack());
     }
 
     /** Amount of its order that no refund has taken. A refund of the switch can take it, also from disputes. */
@@ -103,8 +115,11 @@ record Booking(Notes notes, Note note, OrderRecord order, Notes ofOrder) {
 
     /** Amount that reversals of a sale can return: not what has gone back through another port, unless a dispute may yet be won. */
     long reversible() {
-        if (!hasOrder() || hasFailed()) {
-            return left();
+        if (!hasOrder()) {
+            return Math.max(0, kept() - refundedElsewhere());
+        }
+        if (hasFailed()) {
+            return 0;
         }
         final long bySwitch = refunded(number -> number.startsWith("0") && number.endsWith("/" + key().sender()));
         return Math.max(0, unrefunded() - order.chargedBack())
@@ -118,13 +133,17 @@ record Booking(Notes notes, Note note, OrderRecord order, Notes ofOrder) {
 
     /** Commands that add a note to this message, and one of an excess to its order. */
     List<Command> addWithExcess(final Note own, final long amount, final long ofReversal) {
-        final Note excess = new Note(Kind.EXCESS, amount, ofReversal);
-        return List.of(notes.add(own), isStep() ? ofOrder.add(excess) : notes.addSecond(excess));
+        return add(own, new Note(Kind.EXCESS, amount, ofReversal));
+    }
+
+    /** Commands that add a note to this message, and another to its order. */
+    List<Command> add(final Note own, final Note forOrder) {
+        return List.of(notes.add(own), isStep() ? ofOrder.add(forOrder) : notes.addSecond(forOrder));
     }
 
     /** Whether this is a step whose last attempt has failed. */
     boolean hasFailed() {
-        return isStep() && events().reduce((earlier, later) -> later)
+        return hasOrder() && isStep() && events().reduce((earlier, later) -> later)
             .filter(last -> last.kind() == OrderEvent.Kind.CAPTURE_FAILED || last.kind() == OrderEvent.Kind.REFUND_FAILED).isPresent();
     }
 
@@ -133,9 +152,9 @@ record Booking(Notes notes, Note note, OrderRecord order, Notes ofOrder) {
         return events().mapToInt(OrderEvent::attempt).max().orElse(1);
     }
 
-    /** Whether messages of a type have lost their say, because an advice has taken the place of the request. */
-    boolean isReplaced(final int type) {
-        return type == CardMessage.FINANCIAL && notes.has(Kind.ADVICE);
+    /** Whether messages with a key have lost their say, because an advice has taken the place of the request. */
+    boolean isReplaced(final MessageKey named) {
+        return named.equals(named.asRequest()) && notes.has(Kind.ADVICE);
     }
 
     /** Whether the repeat of a request can be approved. After its end, an approval would give goods away. */
@@ -144,6 +163,15 @@ record Booking(Notes notes, Note note, OrderRecord order, Notes ofOrder) {
             return false;
         }
         return isAuthorisation() ? isOpen() && left() >= kept() : amount() == 0 || left() > 0;
+    }
+
+    /** Amount of a sale with an id that has gone back through another port. */
+    private long refundedElsewhere() {
+        return old().refunded() - returned(Note::value);
+    }
+
+    private long returned(final ToLongFunction<Note> part) {
+        return ofOrder.ofKind(Kind.RETURNED).mapToLong(part).sum();
     }
 
     private Stream<OrderEvent> events() {

@@ -97,10 +97,11 @@ final class CardBooks {
     }
 
     private CompletableFuture<Booking> withOrder(final Notes notes, final Note note, final Notes ofOrder) {
-        final CompletableFuture<OrderRecord> read = note.order() == 0 ? completedFuture(null)
-            : ledger.submit(OrderRecord.read(notes.key().unpack(note.order()).reference()));
-        return read.thenApply(order -> {
-            if (order == null && notes.old().result() != Reason.OK) {
+        if (ofOrder.old().result() == Reason.OK) {
+            return completedFuture(new Booking(notes, note, null, ofOrder));
+        }
+        return ledger.submit(OrderRecord.read(ofOrder.key().reference())).thenApply(order -> {
+            if (order == null) {
                 throw new NoResponseException(notes.key().reference() + " was booked, but the node has forgotten it");
             }
             return new Booking(notes, note, order, ofOrder);

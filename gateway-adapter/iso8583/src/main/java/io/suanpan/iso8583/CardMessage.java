@@ -15,6 +15,8 @@ final class CardMessage {
     static final int NETWORK_ADVICE = 0x0820;
     /** Bit of the message type that marks a repeat. */
     static final int REPEAT = 1;
+    /** Bit of the message type that marks an advice. */
+    static final int ADVICE = 0x20;
 
     static final int PROCESSING_CODE = 3;
     static final int AMOUNT = 4;

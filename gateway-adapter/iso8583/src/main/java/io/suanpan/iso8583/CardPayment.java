@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -27,8 +28,8 @@ final class CardPayment {
     private final long amount;
     private final OptionalLong card;
     private final OptionalLong merchant;
-    /** Notes that decline the request of an advice, in the chain that books the advice. */
-    private List<Command> declines = List.of();
+    /** Notes for the request of an advice, in the chain that books the advice. */
+    private List<Command> ofRequest = List.of();
 
     CardPayment(final IsoSettings settings, final CardBooks books, final Reversals reversals, final CardMessage message,
         final List<MessageKey> keys) {
@@ -44,7 +45,7 @@ final class CardPayment {
     }
 
     CompletableFuture<Response> decide() {
-        if (!message.isForGoods() && !(message.isRefund() && key.type() != CardMessage.AUTHORISATION)) {
+        if (!message.isForGoods() && !(message.isRefund() && !key.isAuthorisation())) {
             return completedFuture(Response.INVALID_TRANSACTION);
         }
         if (message.currency() == 0) {
@@ -69,7 +70,7 @@ final class CardPayment {
         if (!first.hasAccountsOf(message, settings)) { // the settings may have changed, so this message may be paid
             throw new NoResponseException(first.key().reference() + " was booked with other accounts");
         }
-        final OptionalLong kept = first.isReplaced(key.type()) ? OptionalLong.empty() : own.keptEarly(amount);
+        final OptionalLong kept = first.isReplaced(key) ? OptionalLong.empty() : own.keptEarly(amount);
         final boolean isApproved = message.isAdvice() || (first.stands() && kept.orElse(1) > 0);
         return books.change(own.add(first.note()), null)
             .thenCompose(noted -> kept.isPresent() ? reversals.lower(first, kept.getAsLong()) : completedFuture(noted))
@@ -93,26 +94,25 @@ final class CardPayment {
         if (message.reportsDecline()) {
             return completedFuture(Response.INVALID_TRANSACTION);
         }
-        if (key.type() != CardMessage.FINANCIAL_ADVICE) {
-            return bookAndApprove(own);
-        }
         // A switch that has missed our answer can approve in our place, and then report the same payment.
-        return books.find(keys.stream().map(one -> one.withType(CardMessage.FINANCIAL)).toList()).thenCompose(requests -> {
+        return books.find(keys.stream().map(MessageKey::asRequest).toList()).thenCompose(requests -> {
             if (requests.bookings().isEmpty()) {
-                declines = requests.add(requests.decline().orElse(Note.decline(amount, Response.DUPLICATE.code())));
+                ofRequest = requests.add(requests.decline().orElse(Note.decline(amount, Response.DUPLICATE.code())));
             }
-            return requests.booking(request -> request.kept() > 0 && request.isRefund() == message.isRefund() && hasPartiesOf(request))
-                .map(request -> replace(own, request)).orElseGet(() -> bookAndApprove(own));
+            final Predicate<Booking> fits = request -> request.isRefund() == message.isRefund() && hasPartiesOf(request);
+            final Optional<Booking> standing = requests.booking(fits.and(request -> request.kept() > 0 || request.isCompleted()));
+            if (standing.isPresent()) {
+                return replace(own, standing.get());
+            }
+            requests.booking(fits.and(Booking::isAuthorisation))
+                .ifPresent(reversed -> ofRequest = List.of(reversed.notes().add(new Note(Kind.FOLLOWED, amount, key.packed()))));
+            return book(own).thenCompose(response -> response.isDone() ? approve(own) : completedFuture(response));
         });
-    }
-
-    private CompletableFuture<Response> bookAndApprove(final Found own) {
-        return book(own).thenCompose(response -> response.isDone() ? approve(own) : completedFuture(response));
     }
 
     /** Makes the booking of a request that of its advice. */
     private CompletableFuture<Response> replace(final Found own, final Booking request) {
-        if (request.amount() != amount || request.kept() != amount || request.notes().has(Kind.REFUND_AGAIN)) {
+        if (request.amount() != amount || (request.kept() != amount && !request.isCompleted()) || request.notes().has(Kind.REFUND_AGAIN)) {
             return completedFuture(Response.DUPLICATE);
         }
         final Command note = request.notes().add(new Note(Kind.ADVICE, amount, 0));
@@ -129,14 +129,19 @@ final class CardPayment {
     }
 
     private CompletableFuture<Response> book(final Found own) {
-        if (key.type() == CardMessage.AUTHORISATION || !message.has(CardMessage.ORIGINAL_DATA)) {
+        if (key.isAuthorisation() || !message.has(CardMessage.ORIGINAL_DATA)) {
             return message.isRefund() && !message.isAdvice() ? completedFuture(Response.NO_ORIGINAL) : pay(own, List.of());
         }
         final List<MessageKey> originals = MessageKey.originals(message, keys);
-        if (!message.isRefund() && originals.get(0).type() != CardMessage.AUTHORISATION) {
+        if (message.isRefund()) {
+            return books.find(originals).thenCompose(found -> refund(own, found));
+        }
+        if (!originals.get(0).isAuthorisation()) {
             throw new FieldException(CardMessage.ORIGINAL_DATA, "type not 0100");
         }
-        return books.find(originals).thenCompose(found -> message.isRefund() ? refund(own, found) : complete(own, found));
+        // A terminal does not know whether the switch has approved in our place.
+        return books.find(originals.stream().flatMap(one -> Stream.of(one.asAdvice(), one.asRequest())).toList())
+            .thenCompose(found -> complete(own, found));
     }
 
     private CompletableFuture<Response> complete(final Found own, final Found originals) {
@@ -148,17 +153,21 @@ final class CardPayment {
         if (authorisation == null) {
             return message.isAdvice() ? pay(own, List.of()) : completedFuture(Response.INVALID_TRANSACTION);
         }
+        final Optional<Note> followed = authorisation.notes().ofKind(Kind.FOLLOWED).findFirst();
+        if (followed.isPresent()) {
+            return books.find(List.of(key.unpack(followed.get().value()))).thenCompose(advice -> complete(own, advice));
+        }
         if (!message.isAdvice() && (!authorisation.isOpen() || amount > authorisation.left())) {
             return completedFuture(authorisation.isOpen() ? Response.INVALID_AMOUNT : Response.INVALID_TRANSACTION);
         }
         final List<Command> commands = new ArrayList<>(List.of(authorisation.notes().add(new Note(Kind.COMPLETION, amount, 0))));
-        if (authorisation.hasOrder()) {
+        if (authorisation.hasOrder() && (amount > 0 || authorisation.isOpen())) { // a capture must pay or release something
             final OrderCommand capture = OrderCommand.capture(authorisation.order().number(), key.reference()).amount(amount);
             return change(own, commands, authorisation.note().order(), capture);
         }
         if (authorisation.isOpen()) {
             commands
-                .add(Command.release(authorisation.notes().old().id()).id(UUID.randomUUID()).reference(authorisation.key().reference()));
+                .add(Command.release(authorisation.old().id()).id(UUID.randomUUID()).reference(authorisation.key().reference()));
         }
         // The hold has passed all checks, so they must not stop its completion.
         return change(own, commands, key.packed(), order(authorisation.card(), authorisation.merchant()).byChannel());
@@ -172,14 +181,19 @@ final class CardPayment {
             if (!message.isAdvice() || !parts.isEmpty()) {
                 return completedFuture(Response.NO_ORIGINAL);
             }
-            final long taken = sale == null ? 0 : Math.min(amount, sale.left());
-            return taken > 0 ? Reversals.asRefundOf(sale, taken, more -> pay(own, more)) : pay(own, List.of());
+            return sale == null || amount == 0 ? pay(own, List.of()) : refundOld(own, sale);
         }
         if (message.isAdvice()) {
             return refundAsFact(own, sale, parts);
         }
         return amount > 0 && amount <= Math.min(sale.left(), sale.kept() - sale.order().refunded()) ? refundStep(own, sale, amount)
             : completedFuture(Response.INVALID_AMOUNT);
+    }
+
+    private CompletableFuture<Response> refundOld(final Found own, final Booking sale) {
+        final Note note = new Note(Kind.REFUND, amount, key.packed(), sale.key().packed());
+        return reversals.returnOfOld(sale, amount, "E1/" + key.reference(),
+            returned -> Stream.of(own.add(note), ofRequest, List.of(sale.notes().add(returned))).flatMap(List::stream).toList());
     }
 
     /** Pays first what the order cannot take. The step with the rest books the message, so a repeat completes an interrupted one. */
@@ -198,7 +212,7 @@ final class CardPayment {
             return change(own, List.of(note), sale.note().order(), call);
         }
         final Note part = new Note(Kind.PART, excess, parts.size(), sale.note().order());
-        return books.change(Stream.of(own.add(part), declines, List.of(note)).flatMap(List::stream).toList(), call)
+        return books.change(Stream.of(own.add(part), ofRequest, List.of(note)).flatMap(List::stream).toList(), call)
             .thenApply(paid -> {
                 if (paid.isDone()) {
                     throw new CardBooks.OutdatedException("its own excess"); // the next try reads it
@@ -230,13 +244,13 @@ final class CardPayment {
             return OrderCommand.pay(key.reference(), merchantId, cardId, amount).code(settings.purchaseCode);
         }
         final OrderCommand sale = OrderCommand.pay(key.reference(), cardId, merchantId, amount);
-        return key.type() == CardMessage.AUTHORISATION ? sale.code(settings.authorisationCode).authorize(settings.holdTimeoutS)
+        return key.isAuthorisation() ? sale.code(settings.authorisationCode).authorize(settings.holdTimeoutS)
             : sale.code(settings.purchaseCode);
     }
 
     private CompletableFuture<Response> change(final Found own, final List<Command> more, final long order, final OrderCommand call) {
         final Note note = new Note(message.isRefund() ? Kind.REFUND : Kind.PAYMENT, amount, key.packed(), order);
-        return books.change(Stream.of(own.add(note), declines, more).flatMap(List::stream).toList(),
+        return books.change(Stream.of(own.add(note), ofRequest, more).flatMap(List::stream).toList(),
             message.isAdvice() ? call.byChannel() : call);
     }
 

@@ -31,7 +31,8 @@ record MessageKey(int type, boolean isLocal, LocalDate date, String time, String
     private static final int SKEW_DAYS = 2;
     private static final int CENTURY = 2000;
     private static final Pattern TERMINAL = Pattern.compile("[ -~]{1,16}");
-    private static final List<Integer> PAYMENTS = List.of(CardMessage.AUTHORISATION, CardMessage.FINANCIAL, CardMessage.FINANCIAL_ADVICE);
+    private static final List<Integer> PAYMENTS = List.of(CardMessage.AUTHORISATION, CardMessage.FINANCIAL, CardMessage.FINANCIAL_ADVICE,
+        CardMessage.AUTHORISATION_ADVICE);
 
     /** Keys of a message, that of field 7 first. One of its two times can be missing or no date. */
     static List<MessageKey> of(final CardMessage message, final LocalDate today) {
@@ -47,7 +48,7 @@ record MessageKey(int type, boolean isLocal, LocalDate date, String time, String
             try {
                 final String time = isLocal ? message.digits(CardMessage.LOCAL_DATE, 4) + message.digits(CardMessage.LOCAL_TIME, 6)
                     : message.digits(CardMessage.TRANSMISSION_TIME, 10);
-                keys.add(new MessageKey(keyType(message.type()), isLocal,
+                keys.add(new MessageKey(message.type(), isLocal,
                     lastDate(time, today.plusDays(WINDOW_DAYS), CardMessage.TRANSMISSION_TIME), time, trace, sender));
             } catch (final FieldException e) {
                 faults.add(e);
@@ -68,7 +69,7 @@ record MessageKey(int type, boolean isLocal, LocalDate date, String time, String
      */
     static List<MessageKey> originals(final CardMessage message, final List<MessageKey> own) {
         final String data = message.firstDigits(CardMessage.ORIGINAL_DATA, 20);
-        final int type = keyType(Integer.parseInt(data.substring(0, 4), 16) & ~CardMessage.REPEAT);
+        final int type = Integer.parseInt(data.substring(0, 4), 16) & ~CardMessage.REPEAT;
         if (!PAYMENTS.contains(type)) {
             throw new FieldException(CardMessage.ORIGINAL_DATA, "not a payment");
         }
@@ -82,8 +83,16 @@ record MessageKey(int type, boolean isLocal, LocalDate date, String time, String
             .distinct().toList();
     }
 
-    MessageKey withType(final int other) {
-        return new MessageKey(other, isLocal, date, time, trace, sender);
+    boolean isAuthorisation() {
+        return asRequest().type == CardMessage.AUTHORISATION;
+    }
+
+    MessageKey asRequest() {
+        return new MessageKey(type & ~CardMessage.ADVICE, isLocal, date, time, trace, sender);
+    }
+
+    MessageKey asAdvice() {
+        return new MessageKey(type | CardMessage.ADVICE, isLocal, date, time, trace, sender);
     }
 
     /** The same values, read as a time of transmission. */
@@ -121,11 +130,6 @@ record MessageKey(int type, boolean isLocal, LocalDate date, String time, String
     List<UUID> oldIds() {
         return Stream.of("iso8583", "iso8583 reversal", "iso8583 partial reversal")
             .map(operation -> DerivedIds.of(operation, asTransmitted().reference(), 1)).toList();
-    }
-
-    /** An advice of an authorisation stands in for the request, which is what the completion specifies. */
-    private static int keyType(final int type) {
-        return type == CardMessage.AUTHORISATION_ADVICE ? CardMessage.AUTHORISATION : type;
     }
 
     private static LocalDate lastDate(final String time, final LocalDate latest, final int field) {

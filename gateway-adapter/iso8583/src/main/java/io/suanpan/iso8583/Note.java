@@ -12,7 +12,8 @@ import java.util.UUID;
  *
  * @param amount field 4 of the message
  * @param value  see {@link Kind}
- * @param order  of a booking or a part, the packed key that is the number of its order; 0 = it has none
+ * @param order  of a booking or a part, the packed key that is the number of its order, or of the sale with an id that it refunds;
+ *               0 = an adapter up to 0.7.0 has booked it
  */
 record Note(Kind kind, long amount, long value, long order) {
     /** Amount of an early reversal that concerns its original whatever that has. */
@@ -39,7 +40,11 @@ record Note(Kind kind, long amount, long value, long order) {
         /** The amount of this refund advice is paid as an excess. The value counts these parts. */
         PART,
         /** The refund was failed for a partial reversal, and the amount must be refunded again. The value is that of the reversal. */
-        REFUND_AGAIN
+        REFUND_AGAIN,
+        /** The amount of this sale with an id has gone to the card; below 0, it has come back. The value is its part refunded by id. */
+        RETURNED,
+        /** An advice has followed this reversed authorisation, and has an order of its own. The value is its packed first key. */
+        FOLLOWED
     }
 
     Note(final Kind kind, final long amount, final long value) {

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 record Notes(MessageKey key, int stored, List<Note> all, Transfer old) {
     /** Reads the records of {@link MessageKey#oldIds()}, followed by those of the notes. */
     static Notes of(final MessageKey key, final List<Transfer> records) {
-        final List<Note> all = ofOldRecords(key, records.get(0), records.get(1), records.get(2));
         final List<Note> stored = records.stream().skip(3).takeWhile(found -> found.result() == Reason.OK).map(Note::of).toList();
+        final List<Note> all = ofOldRecords(key, records.get(0), records.get(1), records.get(2), stored);
         all.addAll(stored);
         return new Notes(key, stored.size(), all, records.get(0));
     }
@@ -48,7 +48,8 @@ record Notes(MessageKey key, int stored, List<Note> all, Transfer old) {
         return all.stream().filter(Note::isBooking).findFirst();
     }
 
-    private static List<Note> ofOldRecords(final MessageKey key, final Transfer payment, final Transfer reversal, final Transfer partial) {
+    private static List<Note> ofOldRecords(final MessageKey key, final Transfer payment, final Transfer reversal, final Transfer partial,
+        final List<Note> stored) {
         final List<Note> notes = new ArrayList<>();
         final long amount = payment.amount();
         if (payment.result() == Reason.DECLINED) {
@@ -66,8 +67,11 @@ record Notes(MessageKey key, int stored, List<Note> all, Transfer old) {
         }
         if (partial.result() == Reason.OK) {
             notes.add(new Note(Kind.REVERSAL, amount, amount - partial.amount()));
+            notes.add(new Note(Kind.RETURNED, partial.amount(), partial.amount()));
         }
-        if (reversal.result() == Reason.OK) {
+        // Such an adapter has repeated a declined reversal with a random id.
+        final boolean isAllBack = payment.refunded() == amount && stored.stream().noneMatch(note -> note.kind() == Kind.RETURNED);
+        if (reversal.result() == Reason.OK || (reversal.result() == Reason.DECLINED && isAllBack)) {
             notes.add(new Note(Kind.REVERSAL, amount, 0));
         }
         return notes;

@@ -7,11 +7,12 @@ import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderEvent;
 import io.suanpan.iso8583.Note.Kind;
 import io.suanpan.iso8583.Response.Idle;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.function.LongFunction;
 
 /** Books reversals, as facts: compares each with its original, and returns all or a part of the money. Thread-safe; never blocks. */
 final class Reversals {
@@ -34,7 +35,7 @@ final class Reversals {
         return books.find(originals).thenCompose(found -> {
             if (found.booking(original -> original.amount() == amount).isPresent()) {
                 return found.booking(original -> matches(message, original))
-                    .map(original -> original.isReplaced(originals.get(0).type()) ? completedFuture(Response.idle(Idle.DECLINED))
+                    .map(original -> original.isReplaced(originals.get(0)) ? completedFuture(Response.idle(Idle.DECLINED))
                         : lower(original, kept))
                     .orElseGet(() -> completedFuture(Response.NO_ORIGINAL));
             }
@@ -55,7 +56,7 @@ final class Reversals {
         if (original.wasReversedTo(kept)) {
             return completedFuture(Response.DONE);
         }
-        if (original.notes().has(Kind.COMPLETION)) {
+        if (original.isCompleted()) {
             return completedFuture(Response.NO_ACTION);
         }
         final Command note = original.notes().add(reversal(original, kept));
@@ -70,22 +71,22 @@ final class Reversals {
     }
 
     /**
-     * Makes a change that pays the card beside a payment with an id, and counts the amount as refunded of that payment. A refund by id is
-     * a decision, so a transfer in its chain cancels its money. One of the two accounts must be able to lend it.
+     * Pays the card for a sale with an id. A refund by id takes what it can, so that nobody refunds that again. But it is a decision, so
+     * an order with the given number pays what it leaves, or all if it is declined.
+     *
+     * @param notes returns the notes of the change, among them the given one for the sale
      */
-    static CompletableFuture<Response> asRefundOf(final Booking sale, final long amount,
-        final Function<List<Command>, CompletableFuture<Response>> change) {
-        return change.apply(List.of(refundById(sale, amount), cover(sale, amount))).thenCompose(
-            first -> first.isDone() ? completedFuture(first) : change.apply(List.of(cover(sale, amount), refundById(sale, amount))));
-    }
-
-    private static Command refundById(final Booking sale, final long amount) {
-        return withId(Command.refund(sale.notes().old().id()).amount(amount), sale);
-    }
-
-    private static Command cover(final Booking sale, final long amount) {
-        return withId(Command.transfer().debitAccountId(sale.card()).creditAccountId(sale.merchant()).amount(amount)
-            .ledger(sale.notes().old().ledger()).code(sale.notes().old().code()), sale);
+    CompletableFuture<Response> returnOfOld(final Booking sale, final long amount, final String number,
+        final Function<Note, List<Command>> notes) {
+        final LongFunction<CompletableFuture<Response>> change = byId -> {
+            final List<Command> commands = new ArrayList<>(notes.apply(new Note(Kind.RETURNED, amount, byId)));
+            if (byId > 0) {
+                commands.add(withId(Command.refund(sale.old().id()).amount(byId), sale));
+            }
+            return books.change(commands, byId == amount ? null : pay(number, sale.merchant(), sale.card(), amount - byId));
+        };
+        return change.apply(Math.min(amount, sale.amount() - sale.old().refunded()))
+            .thenCompose(first -> first.isDone() ? completedFuture(first) : change.apply(0));
     }
 
     private boolean matches(final CardMessage message, final Booking original) {
@@ -105,7 +106,7 @@ final class Reversals {
                 kept == 0 ? OrderCommand.fail(order) : OrderCommand.reverseAuthorization(order, number(original)).amount(amount));
         }
         return kept > 0 ? completedFuture(Response.INVALID_TRANSACTION) // a hold with an id is released whole
-            : books.change(List.of(note, withId(Command.reverse(original.notes().old().id()), original)), null);
+            : books.change(List.of(note, withId(Command.reverse(original.old().id()), original)), null);
     }
 
     /** Takes what is left of the original, then what open disputes have, and only then pays an excess. Each is a partial reversal. */
@@ -116,9 +117,7 @@ final class Reversals {
             return idle(List.of(note), Idle.ENDED);
         }
         if (!original.hasOrder()) {
-            return books.change(List.of(note, refundById(original, due)), null)
-                .thenCompose(refund -> refund.isDone() ? completedFuture(refund) : asRefundOf(original, due,
-                    more -> books.change(Stream.concat(Stream.of(note), more.stream()).toList(), toCard(original, due))));
+            return returnOfOld(original, due, number(original), returned -> original.add(reversal(original, kept), returned));
         }
         final long amount = Math.min(due, original.left() > 0 ? original.left() : original.unrefunded() - original.order().chargedBack());
         if (amount <= 0) {
@@ -137,6 +136,9 @@ final class Reversals {
         if (due <= 0 || (refund.hasFailed() && refund.excess() == 0)) {
             return idle(List.of(refund.notes().add(reversal(refund, kept))), Idle.ENDED);
         }
+        if (!refund.hasOrder()) { // nothing undoes a refund by id
+            return books.change(refund.add(reversal(refund, kept), new Note(Kind.RETURNED, -due, 0)), fromCard(refund, due));
+        }
         if (hasFailedElsewhere || due > refund.excess() + refund.left()) { // no note guards these reads, so read again
             return read(refund).thenCompose(
                 again -> again.notes().stored() == refund.notes().stored() ? completedFuture(Response.INVALID_AMOUNT) : lower(again, kept));
@@ -144,7 +146,7 @@ final class Reversals {
         final long amount = Math.min(due, refund.excess());
         if (amount > 0) {
             return thenLower(books.change(refund.addWithExcess(reversal(refund, refund.kept() - amount), -amount, 0),
-                pay(number(refund), refund.card(), refund.merchant(), amount)), refund, kept);
+                fromCard(refund, amount)), refund, kept);
         }
         final Note note = due == refund.left() ? reversal(refund, kept) : new Note(Kind.REFUND_AGAIN, refund.left() - due, kept);
         return thenLower(books.change(refund.addWithExcess(note, 0, 0),
@@ -193,6 +195,10 @@ final class Reversals {
 
     private OrderCommand toCard(final Booking original, final long amount) {
         return pay(number(original), original.merchant(), original.card(), amount);
+    }
+
+    private OrderCommand fromCard(final Booking refund, final long amount) {
+        return pay(number(refund), refund.card(), refund.merchant(), amount);
     }
 
     /** Order of its own, for money that the order of an original cannot take. */

@@ -10,7 +10,6 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
-import io.suanpan.client.DerivedIds;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
@@ -44,6 +43,7 @@ class IssuerTableTest {
     /** Newest authorisation, purchase or completion, which a reversal names. */
     private String original;
     private long spent;
+    private long withdrawn;
 
     @BeforeAll
     static void open() {
@@ -78,7 +78,7 @@ class IssuerTableTest {
         final Response response = send(message);
         assertEquals(code, response == null ? "none" : response.code());
         final Account account = ledger.client().execute(Account.read(card));
-        assertEquals(paid, account.debitsPosted() - account.creditsPosted() + 10 * AMOUNT, "paid");
+        assertEquals(paid, account.debitsPosted() - account.creditsPosted() + 10 * AMOUNT - withdrawn, "paid");
         assertEquals(held, account.debitsPending(), "held");
         ledger.assertBalance(merchant, paid - spent);
         assertEquals(log == null ? 0 : 1, LINES.list.size(), LINES.list::toString);
@@ -117,6 +117,11 @@ class IssuerTableTest {
             case "freeze" -> execute(Command.freeze(card, Command.Side.DEBIT));
             case "spend" -> spend(AMOUNT);
             case "earn" -> spend(-AMOUNT);
+            case "empty" -> empty();
+            case "return" -> {
+                final Command refund = Command.refund(released("0200", TIME).id()).id(UUID.randomUUID());
+                execute(words.length > 1 ? refund.amount(Long.parseLong(words[1])) : refund);
+            }
             case "thaw" -> execute(Command.unfreeze(card, Command.Side.DEBIT));
             case "old" -> bookWithIds(words[1], words.length > 2 ? "1111" + words[2] + "0000" : TIME);
             default -> {
@@ -129,21 +134,20 @@ class IssuerTableTest {
     /** Sends the command that release 0.7.0 sends, whatever its result is. The time is that of its setting {@code message-time}. */
     private void bookWithIds(final String message, final String time) {
         original = message.startsWith("0") ? message : original;
-        final String reference = reference(original, time);
-        final UUID id = DerivedIds.of("iso8583", reference, 1);
-        final Command command = switch (message) {
-            case "0100" -> withParties(Command.hold().code(5).timeoutS(604_800).id(id));
-            case "0200" -> withParties(Command.transfer().code(1).id(id));
-            case "0220" -> withParties(Command.capture(DerivedIds.of("iso8583", reference("0100", time), 1)).id(id));
-            case "reversal" -> Command.reverse(id).id(DerivedIds.of("iso8583 reversal", reference, 1));
-            case "partial" -> Command.refund(id).id(DerivedIds.of("iso8583 partial reversal", reference, 1)).amount(400);
+        final ReleasedCommands old = released(original, time);
+        ledger.client().execute(switch (message) {
+            case "0100" -> old.authorisation(AMOUNT);
+            case "0200" -> old.purchase(AMOUNT);
+            case "0220" -> old.completion(released("0100", time), AMOUNT);
+            case "reversal" -> old.reversal();
+            case "again" -> old.secondReversal();
+            case "partial" -> old.partialReversal(400);
             default -> throw new IllegalArgumentException(message);
-        };
-        ledger.client().execute(command.reference(reference));
+        });
     }
 
-    private Command withParties(final Command command) {
-        return command.amount(AMOUNT).ledger(TestLedger.CURRENCY).debitAccountId(card).creditAccountId(merchant);
+    private ReleasedCommands released(final String type, final String time) {
+        return new ReleasedCommands(reference(type, time), card, merchant);
     }
 
     private String reference(final String type, final String time) {
@@ -155,6 +159,11 @@ class IssuerTableTest {
         final String number = UUID.randomUUID().toString();
         execute(amount > 0 ? OrderCommand.pay(number, merchant, TestLedger.BANK, amount)
             : OrderCommand.pay(number, TestLedger.BANK, merchant, -amount));
+    }
+
+    private void empty() {
+        withdrawn = ledger.balance(card);
+        execute(OrderCommand.pay(UUID.randomUUID().toString(), card, TestLedger.BANK, withdrawn));
     }
 
     private static void execute(final Request<Outcome> command) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.client.Account;
+import io.suanpan.client.Command;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.client.Reason;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.Test;
  * Random payments with their repeats and reversals, in any order and at the same time. The model is the switch's own account: an advice
  * has happened, a request has happened if it was ever approved, and the lowest reversal says what stays. A request that an advice
  * has replaced does not count. Neither do disputes that are won, nor what an operator returns of a payment that is reversed anyway.
+ * Some rounds begin with the adapter of release 0.7.0.
  */
 @Tag(Campaign.SCALED)
 class RandomMessagesTest {
@@ -45,6 +48,8 @@ class RandomMessagesTest {
     private String terminal;
     /** Whether a trace number comes again after exactly an hour. Field 90 then fits two payments, and only reversals have the amount. */
     private boolean isAmbiguous;
+    /** Whether release 0.7.0 gets the first messages. It knows a message only by field 7, and releases a hold only whole. */
+    private boolean isUpgrade;
 
     private static final class Payment {
         String type;
@@ -74,7 +79,7 @@ class RandomMessagesTest {
     @Test
     void shouldMoveWhatTheSwitchHasMoved() throws IOException {
         final IsoSettings settings = IsoSettingsTest.example("");
-        for (int books = 0; books < Campaign.size(3, 20); books++) {
+        for (int books = 0; books < Campaign.size(5, 40); books++) {
             try (TestLedger ledger = TestLedger.open()) {
                 ledger.wallet(CARD, 0);
                 ledger.wallet(MERCHANT, 0);
@@ -87,9 +92,14 @@ class RandomMessagesTest {
     }
 
     private void playRound(final TestLedger ledger, final Issuer issuer) {
-        final long card = setBalance(ledger, CARD, random.nextInt(4) == 0 ? 700 : 100_000);
-        final long merchant = setBalance(ledger, MERCHANT, random.nextBoolean() ? 0 : -5_000);
+        long card = setBalance(ledger, CARD, pick(0, 700, 100_000, 100_000, 100_000));
+        long merchant = setBalance(ledger, MERCHANT, pick(0, -5_000, 100_000));
         inventPayments();
+        if (isUpgrade) {
+            playRelease(ledger);
+            card -= random.nextBoolean() ? empty(ledger, CARD) : 0;
+            merchant -= random.nextBoolean() ? empty(ledger, MERCHANT) : 0;
+        }
         final boolean isConcurrent = random.nextBoolean();
         boolean isHoldKnown = true;
         while (!copies.isEmpty()) {
@@ -126,12 +136,66 @@ class RandomMessagesTest {
         assertTrue(isAmbiguous || (isHoldKnown ? pending == held : pending <= held),
             () -> pending + " are reserved, not " + held + "\n" + story);
         ledger.advance(Duration.ofDays(8));
-        assertOrdersHaveWhatIsPaid(ledger, card, story);
+        if (!isUpgrade) {
+            assertOrdersHaveWhatIsPaid(ledger, card, story);
+        }
+    }
+
+    /** The switch sends again what the release has not booked. An operator refunds some payments by id. */
+    private void playRelease(final TestLedger ledger) {
+        for (final Copy copy : List.copyOf(copies.subList(0, random.nextInt(copies.size() + 1)))) {
+            final Command command = releasedCommand(copy);
+            if (command != null && ledger.client().execute(command).reason() == Reason.OK) {
+                trace.add("release 0.7.0:");
+                onResponse(copy, "00");
+                copies.remove(copy);
+            }
+        }
+        for (final Payment payment : payments) {
+            if (isGone(payment) && random.nextBoolean()) {
+                final Command refund = Command.refund(released(payment).id()).id(UUID.randomUUID()).amount(1 + random.nextInt(200));
+                trace.add("refund by id of " + released(payment).reference() + " -> " + ledger.client().execute(refund).text());
+            }
+        }
+    }
+
+    /** Returns null if the release does not support the message. */
+    private Command releasedCommand(final Copy copy) {
+        final Payment payment = copy.payment;
+        final ReleasedCommands old = released(payment);
+        final long amount = Long.parseLong(copy.fields.get(4));
+        if (payment.isRefund || payment.type.equals("0120")) {
+            return null;
+        }
+        if (copy.isReversal) {
+            final long kept = copy.fields.get(95).isEmpty() ? 0 : Long.parseLong(copy.fields.get(95));
+            return kept == 0 ? old.reversal() : old.partialReversal(amount - kept);
+        }
+        if (copy.fields.containsKey(90)) {
+            final String data = copy.fields.get(90);
+            return old.completion(released("0100", Integer.parseInt(data.substring(10)), data.substring(4, 10)), amount);
+        }
+        if (payment.isAdvice()) {
+            return null;
+        }
+        return payment.isAuthorisation() ? old.authorisation(amount) : old.purchase(amount);
+    }
+
+    private ReleasedCommands released(final Payment payment) {
+        return released(payment.type, payment.sent, payment.fields.get(11));
+    }
+
+    private ReleasedCommands released(final String type, final int sent, final String number) {
+        return new ReleasedCommands(type + "/2026" + sent + "/" + number + "/4801/" + terminal, CARD, MERCHANT);
+    }
+
+    private boolean isGone(final Payment payment) {
+        return payment.kept == 0 && !payment.isReplaced && !payment.isAuthorisation() && !payment.isRefund
+            && payments.stream().noneMatch(other -> other.original == payment);
     }
 
     private void operate(final TestLedger ledger, final Payment payment) {
-        final boolean isGone = payment.kept == 0 && !payment.isReplaced && !payment.isAuthorisation() && !payment.isRefund
-            && payments.stream().noneMatch(other -> other.original == payment);
+        final boolean isGone = isGone(payment);
         for (final String number : numbers(payment).toList()) {
             if (isGone && payment.original != null) {
                 numbers(payment.original).forEach(order -> call(ledger, OrderCommand.failCapture(order, number)));
@@ -162,8 +226,7 @@ class RandomMessagesTest {
 
     /** Numbers that the order or step of a payment can have, by the copy that has come first. */
     private Stream<String> numbers(final Payment payment) {
-        return Stream.of(payment.sent, payment.sent + 1).map(sent -> (payment.isAuthorisation() ? "0100" : payment.type) + "/2026" + sent
-            + "/" + payment.fields.get(11) + "/4801/" + terminal);
+        return Stream.of(payment.sent, payment.sent + 1).map(sent -> released(payment.type, sent, payment.fields.get(11)).reference());
     }
 
     private void onResponse(final Copy copy, final String code) {
@@ -184,7 +247,8 @@ class RandomMessagesTest {
     }
 
     private void inventPayments() {
-        isAmbiguous = random.nextInt(3) == 0;
+        isAmbiguous = random.nextInt(4) == 0;
+        isUpgrade = !isAmbiguous && random.nextBoolean();
         payments.clear();
         trace.clear();
         for (int hour = 1; hour <= 2; hour++) {
@@ -194,7 +258,7 @@ class RandomMessagesTest {
                 sale = invent(pick("0200", "0220", "0220"), number, hour, first, false);
             }
             if (sale != null && random.nextBoolean()) {
-                invent(pick("0200", "0220"), 4, hour, sale, true);
+                invent(isUpgrade ? "0220" : pick("0200", "0220"), 4, hour, sale, true);
             }
         }
         if (random.nextBoolean()) {
@@ -210,25 +274,27 @@ class RandomMessagesTest {
         payment.type = type;
         payment.isRefund = isRefund;
         payment.original = original;
-        payment.amount = 10L * (1 + random.nextInt(isRefund ? 30 : 60)) + hour;
+        payment.amount = !isAmbiguous && random.nextInt(8) == 0 ? 0 : 10L * (1 + random.nextInt(isRefund ? 30 : 60)) + hour;
         payment.kept = payment.amount;
         payment.sent = 1_111_000_000 + hour * (isAmbiguous ? HOUR : 2 * HOUR) + 100 * number;
         payment.fields = new HashMap<>(Map.of(2, "6200000" + CARD + "3", 3, isRefund ? "200000" : "000000", 4, "" + payment.amount,
             11, "00000" + number, 32, "4801", 41, terminal, 42, "TEAHOUSE", 49, "156"));
         payment.fields.putAll(times(payment.sent));
         if (original != null) {
-            payment.fields.put(90, originalData(original, original.sent));
+            final String named = original.isAuthorisation() ? pick("0100", original.type) : original.type;
+            payment.fields.put(90, named + originalData(original, original.sent).substring(4));
         }
         payments.add(payment);
         copies.add(new Copy(payment, false, type, payment.fields));
-        final int resent = payment.sent + random.nextInt(2);
+        final int resent = payment.sent + (isUpgrade ? 0 : random.nextInt(2));
         final Map<Integer, String> repeat = new HashMap<>(payment.fields);
         repeat.put(7, "" + resent);
         copies.addAll(Collections.nCopies(1 + random.nextInt(2), new Copy(payment, false, type.substring(0, 3) + "1", repeat)));
         for (int i = 0; i < 3 && random.nextInt(5) < 2; i++) {
-            reverse(payment, random.nextBoolean() ? 0 : random.nextInt((int) payment.amount), resent);
+            final boolean isWhole = payment.amount == 0 || (isUpgrade && payment.isAuthorisation()) || random.nextBoolean();
+            reverse(payment, isWhole ? 0 : random.nextInt((int) payment.amount), resent);
         }
-        if (type.equals("0220") && !isAmbiguous && random.nextInt(3) == 0) {
+        if (payment.isAdvice() && !isAmbiguous && random.nextBoolean()) {
             inventRequestOf(payment);
         }
         return payment;
@@ -237,7 +303,7 @@ class RandomMessagesTest {
     /** The request whose answer the switch has missed, and perhaps its reversal after the timeout. */
     private void inventRequestOf(final Payment advice) {
         final Payment request = new Payment();
-        request.type = "0200";
+        request.type = advice.isAuthorisation() ? "0100" : "0200";
         request.isReplaced = true;
         request.isRefund = advice.isRefund;
         request.sent = advice.sent;
@@ -257,7 +323,7 @@ class RandomMessagesTest {
             fields.put(12, payment.fields.get(12));
         }
         fields.put(11, "000009");
-        fields.put(90, originalData(payment, pick(payment.sent, resent, payment.sent + HOUR)));
+        fields.put(90, originalData(payment, isUpgrade ? payment.sent : pick(payment.sent, resent, payment.sent + HOUR)));
         fields.put(95, kept == 0 ? "" : String.format(Locale.ROOT, "%012d", kept));
         for (int i = random.nextInt(2); i < 2; i++) {
             copies.add(new Copy(payment, true, pick("0400", "0420", "0421"), fields));
@@ -272,10 +338,18 @@ class RandomMessagesTest {
         return Map.of(7, "" + sent, 13, "1111", 12, ("" + (sent + HOUR)).substring(4));
     }
 
-    private long setBalance(final TestLedger ledger, final long account, final long balance) {
+    /** Returns what the account had. */
+    private static long empty(final TestLedger ledger, final long account) {
+        final long balance = ledger.balance(account);
+        setBalance(ledger, account, 0);
+        return balance;
+    }
+
+    private static long setBalance(final TestLedger ledger, final long account, final long balance) {
+        final String number = UUID.randomUUID().toString();
         final long more = balance - ledger.balance(account);
-        final OrderCommand move = more > 0 ? OrderCommand.pay(terminal + account, TestLedger.BANK, account, more)
-            : OrderCommand.pay(terminal + account, account, TestLedger.BANK, -more);
+        final OrderCommand move = more > 0 ? OrderCommand.pay(number, TestLedger.BANK, account, more)
+            : OrderCommand.pay(number, account, TestLedger.BANK, -more);
         assertEquals(Reason.OK, ledger.client().execute(move.byChannel()).reason());
         return balance;
     }
