@@ -58,6 +58,10 @@ class CompletenessTest {
         return order(command).debitAccountId(5).creditAccountId(6).amount(7).ledger(8).code(9);
     }
 
+    private static Command confirmation(final Command command) {
+        return command.id(ID).userData128(ID).userData64(3).userData32(4).debitAccountId(5).creditAccountId(6).amount(7).ledger(8).code(9);
+    }
+
     private static io.suanpan.client.Flag[] flags(final int template) {
         return Stream.of(io.suanpan.client.Flag.values()).filter(flag -> flag.template == template).toArray(io.suanpan.client.Flag[]::new);
     }
@@ -77,6 +81,7 @@ class CompletenessTest {
             posting(Command.hold()).flags(flags(Layout.OF_TRANSFER)).timeoutS(1).overcaptureBps(2),
             posting(Command.capture(ID)).notFinal(), posting(Command.release(ID)), posting(Command.increment(ID)),
             order(Command.refund(ID)).amount(1), order(Command.reverse(ID)),
+            confirmation(Command.confirm()), confirmation(Command.unconfirm()),
             Command.setLimit(1, 2), Command.freeze(1, Side.DEBIT), Command.unfreeze(1, Side.BOTH), Command.setVelocity(1, 2, 3),
             Command.dayCut(DATE), Account.read(1), Transfer.read(ID), Statement.of(1).fromNs(2).toNs(3).limit(4).newestFirst(),
             Balances.at(1, DATE), TrialBalance.at(DATE)));

@@ -143,6 +143,10 @@ final class RandomCommands {
 
     private void posting(final CommandBuilder builder, final Operation operation) {
         final boolean fresh = operation == Operation.TRANSFER || operation == Operation.HOLD;
+        if (operation == Operation.CONFIRM || operation == Operation.UNCONFIRM) {
+            terms(userData(builder)).amount(amount()).debitAccountId(number()).creditAccountId(number());
+            return;
+        }
         final boolean mayTakeAll = !fresh && operation != Operation.INCREMENT && operation != Operation.PAY;
         if (operation == Operation.PAY || (operation == Operation.CAPTURE && random.nextBoolean())) {
             builder.rule("#" + Long.toHexString(number() | 1));
@@ -179,7 +183,7 @@ final class RandomCommands {
     private int flags(final Operation operation) {
         final int bits = random.nextInt();
         return switch (operation) {
-            case OPEN_ACCOUNT -> bits & AccountFlags.CREDIT_FROZEN * 2 - 1;
+            case OPEN_ACCOUNT -> bits & AccountFlags.NEEDS_CONFIRMATION * 2 - 1;
             case TRANSFER, HOLD -> bits & TransferFlags.CLOSING_CREDIT * 2 - 1;
             case CAPTURE -> bits & (TransferFlags.LINKED | TransferFlags.NOT_FINAL);
             case REFUND -> bits & (TransferFlags.LINKED | TransferFlags.PROPORTIONAL);

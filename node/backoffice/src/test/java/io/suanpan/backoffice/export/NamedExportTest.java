@@ -46,7 +46,7 @@ class NamedExportTest {
     @Test
     void shouldKeepNamesTextInCsv() throws IOException {
         assertEquals(List.of(",,,,,,", ",人民币,Fees,'=1+1,\"\"\"Li\"\", <b>\",' @x,''t Hooft", ",人民币,'-2,'=1+1,,' @x,''t Hooft"),
-            export(LineFormat.CSV).stream().skip(1).limit(3).map(line -> line.split(",", 22)[21].replaceFirst(",\\d,,0,,,,,,$", ""))
+            export(LineFormat.CSV).stream().skip(1).limit(3).map(line -> line.split(",", 22)[21].replaceFirst(",\\d,,0,,,,,,,0,0$", ""))
                 .toList());
     }
 
@@ -56,7 +56,8 @@ class NamedExportTest {
         assertEquals("\"reference\":null,\"ledger_name\":\"\\u4eba\\u6c11\\u5e01\",\"code_name\":\"Fees\",\"account_name\":\"=1+1\","
             + "\"account_owner\":\"\\\"Li\\\", <b>\",\"counter_account_name\":\" @x\",\"counter_account_owner\":\"'t Hooft\","
             + "\"payment_id\":\"2\",\"rule\":null,\"rule_version\":0,"
-            + "\"scope\":null,\"order_number\":null,\"step_number\":null,\"order_call\":null,\"order_step\":null,\"order_role\":null}",
+            + "\"scope\":null,\"order_number\":null,\"step_number\":null,\"order_call\":null,\"order_step\":null,\"order_role\":null,"
+            + "\"unconfirmed\":0,\"unconfirmed_change\":0}",
             line.substring(line.indexOf("\"reference\":")));
     }
 
