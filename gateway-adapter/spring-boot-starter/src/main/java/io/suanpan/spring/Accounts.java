@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,6 +81,13 @@ final class Accounts {
         final Account account = read(Account.readAll(accountId)).get(0);
         final String owner = account == null ? null : owner(accountId);
         return Optional.ofNullable(owner).map(text -> new Wallet(text, account.code(), currency, account.userData128()));
+    }
+
+    /** Whether a starter has opened all of some accounts. */
+    boolean areWallets(final long... accountIds) {
+        final List<Account> found = read(Account.readAll(accountIds));
+        return IntStream.range(0, accountIds.length)
+            .allMatch(i -> found.get(i) != null && Wallet.accountId(found.get(i).userData128()) == (accountIds[i] & ~1L));
     }
 
     /** Returns the wallet that has an account, with the name of a wallet that should have it. */

@@ -4,6 +4,7 @@ import io.suanpan.client.Chain;
 import io.suanpan.client.Command;
 import io.suanpan.client.DerivedIds;
 import io.suanpan.client.OrderCommand;
+import io.suanpan.client.OrderEvent;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Calls on orders that wait in the {@link Outbox} for their commit. A dry run judges a call, and holds keep the money that it needs.
@@ -52,12 +54,18 @@ final class DeferredCalls {
      * @param mark see {@link Movement#mark()}
      */
     Outcome reserve(final OrderCommand call, final UUID mark, final UUID reservation) {
-        final Map<Long, Long> losses = call.needsMoney() ? parties(call) : new LinkedHashMap<>();
+        final OrderRecord before = accounts.order(call.orderScope(), call.orderNumber());
+        final Map<Long, Long> losses = call.needsMoney() ? parties(call, before) : new LinkedHashMap<>();
         if (!losses.isEmpty()) {
             reservations.releaseDead(call.orderNumber(), losses.keySet().stream(), hold -> hold.userData128().equals(mark));
         }
         final Outcome dry = WalletCalls.succeeded(call, accounts.read(call.trial(losses)));
         final OrderRecord order = dry.order();
+        if (!dry.isReplayed() && needsAuthorization(call, before, order)
+            && lifeS(before, dry.timestampNs()) < reservations.timeoutS) {
+            throw new IllegalStateException(call + ": its authorization ends within suanpan.reservation-timeout, and could expire before "
+                + "the commit; no money moves. Call it outside the transaction, or first extend the authorization there with raise");
+        }
         final List<Command> holds = new ArrayList<>();
         losses.forEach((account, loss) -> {
             if (loss > 0) {
@@ -99,11 +107,34 @@ final class DeferredCalls {
         postings.send(Collections.singletonList(WalletPostings.end(accounts.read(Transfer.read(reservation)))));
     }
 
-    /** Accounts from which a call can take money. */
-    private Map<Long, Long> parties(final OrderCommand call) {
+    /** Whether an expiry would decline a call that has passed. A cancellation and a capture of the channel pass also then. */
+    private static boolean needsAuthorization(final OrderCommand call, final OrderRecord before, final OrderRecord after) {
+        if (before == null || call.isCancellation() || call.toString().startsWith("pay_order")) {
+            return false;
+        }
+        if (call.toString().startsWith("capture_order")) {
+            return !call.withDefaults(null, null).byChannel().encode().equals(call.encode());
+        }
+        return call.isCharge() || before.reserved() != after.reserved();
+    }
+
+    /** Seconds until the authorization of an order expires; 0 if its timeline is too long to tell. */
+    private long lifeS(final OrderRecord order, final long nowNs) {
+        final OrderEvent start = order.timeline().stream().filter(step -> step.result() == Reason.OK)
+            .filter(step -> step.kind() == OrderEvent.Kind.AUTHORIZATION || (step.kind() == OrderEvent.Kind.RAISE && step.timeoutS() != 0))
+            .reduce((earlier, later) -> later).orElse(null);
+        if (start == null) {
+            return 0;
+        }
+        final int timeoutS = start.kind() == OrderEvent.Kind.RAISE ? start.timeoutS() : accounts.read(Transfer.read(start.id())).timeoutS();
+        return timeoutS == 0 ? Long.MAX_VALUE
+            : Integer.toUnsignedLong(timeoutS) - TimeUnit.NANOSECONDS.toSeconds(nowNs - start.timestampNs());
+    }
+
+    /** Accounts from which a call can take money. The order can be null. */
+    private Map<Long, Long> parties(final OrderCommand call, final OrderRecord order) {
         final Map<Long, Long> parties = new LinkedHashMap<>();
         call.payerIds().forEach(payer -> parties.put(payer, 0L));
-        final OrderRecord order = accounts.order(call.orderScope(), call.orderNumber());
         if (order != null) {
             order.payers().keySet().forEach(payer -> parties.put(payer, 0L));
             order.payees().keySet().forEach(payee -> parties.put(payee, 0L));

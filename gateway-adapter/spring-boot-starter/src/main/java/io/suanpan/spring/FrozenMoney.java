@@ -42,6 +42,12 @@ final class FrozenMoney {
         return amount(Kind.UNFREEZE).orElse(0) > 0 && made(Kind.UNFREEZE).sequence() > made(Kind.FREEZE).sequence();
     }
 
+    /** Whether money that this number has taken is frozen again, by whichever step. The withdrawal has then ended. */
+    boolean hasComeBack() {
+        final Transfer taken = made(Kind.TAKE_FROZEN);
+        return taken.result() == Reason.OK && taken.debitAccountId() == movement.wallet.frozenAccountId() && taken.refunded() > 0;
+    }
+
     /** Amount that an operation has moved with this number in this wallet. A withdrawal that has come back is frozen again. */
     private OptionalLong amount(final Kind kind) {
         for (final Movement other : pending) {

@@ -270,6 +270,9 @@ class LedgerWallets implements WalletOperations {
             || postings.orders.scopeOf(scope, call.orderNumber(), Kind.PAY, Kind.CREDIT) != null;
         final OrderCommand whole = hasScope ? scope.apply(call) : call;
         requireOrder(whole.orderScope(), whole.orderNumber());
+        if (!hasScope && !call.isDryRun()) {
+            postings.orders.remember(call.orderNumber());
+        }
         return whole;
     }
 

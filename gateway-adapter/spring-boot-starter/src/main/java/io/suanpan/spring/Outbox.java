@@ -4,6 +4,7 @@ import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.SuanpanClient;
+import io.suanpan.spring.Movement.Kind;
 import io.suanpan.spring.tables.BooksTable;
 import io.suanpan.spring.tables.OutboxTable;
 import io.suanpan.spring.tables.OutboxTable.Row;
@@ -14,6 +15,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.UUID;
@@ -25,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +52,8 @@ final class Outbox implements AutoCloseable {
     private static final long CLOSE_S = 5;
     private static final int MAX_QUEUED = 100_000;
     private static final int MAX_CLAIMS = 100;
+    /** Start of the text of a row that keeps the number of a refund. The key of the refund's row follows. */
+    private static final String POINTER = ">";
     private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
 
     final RowWriter rows;
@@ -112,14 +117,21 @@ final class Outbox implements AutoCloseable {
         table.requireTransaction();
         final Row row = new Row(movement.lock().toString(), UUID.randomUUID(), movement.encode());
         final List<Movement> pending = new ArrayList<>();
-        if (movement.isThaw()) { // the calls of one withdrawal take turns, and always lock in this order
-            for (final Movement.Kind kind : Arrays.asList(Movement.Kind.FREEZE, Movement.Kind.UNFREEZE, Movement.Kind.TAKE_FROZEN)) {
-                claim(new Row(kind.id(movement.number, 1).toString(), UUID.randomUUID(), null), movement)
-                    .ifPresent(own -> pending.add(own.movement));
+        for (final Enlisted own : takeTurns(row, turns(movement), movement.paymentNumber)) {
+            if (own.row.id.equals(row.id)) {
+                return own.repeat(movement);
+            }
+            if (own.excludes(movement)) {
+                throw own.conflict(movement);
+            }
+            if (own.movement != null) {
+                pending.add(own.movement);
             }
         }
-        final Optional<Enlisted> own = claim(row, movement);
-        return own.isPresent() ? own.get().repeat(movement) : reserve(movement, row, pending);
+        if (movement.kind == Kind.REFUND && claim(lock(Kind.REFUND, movement.number), movement).isPresent()) {
+            throw new NumberReusedException(movement);
+        }
+        return reserve(movement, row, pending);
     }
 
     /**
@@ -130,16 +142,18 @@ final class Outbox implements AutoCloseable {
     OrderRecord enlist(final String number, final Scope scope, final Supplier<OrderCommand> completed) {
         requireTable();
         table.requireTransaction();
-        final Row claimed = new Row(Movement.Kind.PAY.id(number, 1).toString(), UUID.randomUUID(), null);
-        final Optional<Enlisted> own = claim(claimed, "pay " + number);
+        final Row claimed = lock(Kind.PAY, number);
+        final List<Enlisted> own = takeTurns(claimed, Attempts.TRANSFERS, number);
         final OrderCommand call = completed.get();
-        if (own.isPresent()) {
-            return own.get().repeat(call);
+        for (final Enlisted earlier : own) {
+            if (earlier.row.id.equals(claimed.id) || earlier.mayMakeOrder(call.orderScope())) {
+                return earlier.repeat(call);
+            }
         }
         final Row row = new Row(claimed.id, UUID.randomUUID(), DeferredCalls.encode(call));
         final Outcome dry;
         try {
-            dry = calls.reserve(call, Movement.Kind.PAY.id(scope.name, number, 1), row.reservation);
+            dry = calls.reserve(call, Kind.PAY.id(scope.name, number, 1), row.reservation);
         } catch (final OutcomeUnknownException e) {
             abandoned.offer(row);
             throw e;
@@ -155,29 +169,29 @@ final class Outbox implements AutoCloseable {
     /** Runs a task after all open and committed calls on a payment, and before the next. The thread must have no transaction. */
     void inTurnOf(final String paymentNumber, final Runnable task) {
         requireTable();
-        final Row row = new Row(Movement.Kind.PAY.id(paymentNumber, 1).toString(), UUID.randomUUID(), null);
+        final Row row = lock(Kind.PAY, paymentNumber);
         table.background.executeWithoutResult(status -> {
-            claim(row, "pay " + paymentNumber);
+            takeTurns(row, Attempts.TRANSFERS, paymentNumber);
             task.run();
             table.delete(row);
         });
     }
 
     /** Whether a row promises a payment, or one of its refunds. */
-    boolean promises(final Movement.Kind kind, final String number, final String paymentNumber) {
-        return table.read(Movement.Kind.PAY.id(paymentNumber, 1).toString()).map(row -> row.movement).map(text -> {
+    boolean promises(final Kind kind, final String number, final String paymentNumber) {
+        return table.read(Kind.PAY.id(paymentNumber, 1).toString()).map(row -> row.movement).map(text -> {
             if (DeferredCalls.isCall(text)) {
-                return kind == Movement.Kind.PAY
+                return kind == Kind.PAY
                     || DeferredCalls.decode(text).toString().equals(OrderCommand.refund(paymentNumber, number).toString());
             }
             final Movement movement = Movement.decode(text);
-            return movement.kind == kind && (kind == Movement.Kind.PAY || movement.number.equals(number));
+            return movement.kind == kind && (kind == Kind.PAY || movement.number.equals(number));
         }).orElse(false);
     }
 
     /** Whether a committed row, or one of this transaction, unfreezes a number. A read without a lock could see an old snapshot. */
     boolean unfreezes(final String number) {
-        return table.lock(Movement.Kind.UNFREEZE.id(number, 1).toString()).filter(row -> row.movement != null).isPresent();
+        return table.lock(Kind.UNFREEZE.id(number, 1).toString()).filter(row -> row.movement != null).isPresent();
     }
 
     /** The table, if the transaction of this thread can write it; otherwise null. */
@@ -190,7 +204,9 @@ final class Outbox implements AutoCloseable {
         final Map<Movement, String> declined = new LinkedHashMap<>();
         for (final Row row : table.all()) {
             try {
-                deliver(row);
+                if (!isPointer(row)) {
+                    deliver(row);
+                }
             } catch (final WalletDeclinedException | NumberReusedException e) {
                 if (!DeferredCalls.isCall(row.movement)) { // wallet tables know no such calls
                     declined.put(Movement.decode(row.movement), e.getMessage());
@@ -259,6 +275,48 @@ final class Outbox implements AutoCloseable {
         return null;
     }
 
+    /** Operations with the number of a movement that can change its result. Without a scope, ids pay a number that a top-up has taken. */
+    private static List<Kind> turns(final Movement movement) {
+        switch (movement.kind) {
+            case PAY :
+                return movement.scope.name == null ? Collections.singletonList(Kind.PAY) : Arrays.asList(Kind.PAY, Kind.CREDIT);
+            case REFUND :
+                return Collections.singletonList(Kind.PAY);
+            case CREDIT :
+            case FREEZE :
+                return Arrays.asList(Kind.PAY, movement.kind);
+            default :
+                return Arrays.asList(Kind.PAY, Kind.FREEZE, Kind.UNFREEZE, Kind.TAKE_FROZEN);
+        }
+    }
+
+    /**
+     * Takes the keys of some operations with one number. All calls lock in the same order, and begin with the key of the order. Only one
+     * row stays; a deleted key is still locked until the transaction ends. Returns the calls of this transaction that have such a key.
+     */
+    private List<Enlisted> takeTurns(final Row kept, final List<Kind> kinds, final String number) {
+        final List<Enlisted> own = new ArrayList<>();
+        for (final Kind kind : kinds) {
+            final Row lock = lock(kind, number);
+            final boolean isKept = lock.id.equals(kept.id);
+            final Optional<Enlisted> earlier = claim(isKept ? kept : lock, kind.text + " " + number);
+            if (earlier.isPresent()) {
+                own.add(earlier.get());
+            } else if (!isKept) {
+                table.delete(lock);
+            }
+        }
+        return own;
+    }
+
+    private static Row lock(final Kind kind, final String number) {
+        return new Row(kind.id(number, 1).toString(), UUID.randomUUID(), null);
+    }
+
+    private static boolean isPointer(final Row row) {
+        return row.movement != null && row.movement.startsWith(POINTER);
+    }
+
     /** Takes the key of a row for this transaction. Returns the call of this transaction that has it already. */
     private Optional<Enlisted> claim(final Row row, final Object call) {
         for (int i = 0; i < MAX_CLAIMS; i++) {
@@ -295,6 +353,7 @@ final class Outbox implements AutoCloseable {
 
     private void promise(final Enlisted enlisted) {
         TransactionSynchronizationManager.registerSynchronization(enlisted);
+        enlisted.pointer().ifPresent(pointer -> table.promise(pointer, clockMs.getAsLong() + GRACE_MS)); // alone, it moves nothing
         table.promise(enlisted.row, clockMs.getAsLong() + GRACE_MS);
     }
 
@@ -336,7 +395,10 @@ final class Outbox implements AutoCloseable {
     }
 
     private void deliver(final Row row) {
-        if (row.movement != null && DeferredCalls.isCall(row.movement)) {
+        if (isPointer(row)) {
+            table.lock(row.movement.substring(POINTER.length())).filter(refund -> refund.reservation.equals(row.reservation))
+                .ifPresent(this::deliver);
+        } else if (row.movement != null && DeferredCalls.isCall(row.movement)) {
             final OrderCommand call = DeferredCalls.decode(row.movement);
             calls.deliver(call, row.reservation);
             rows.mark(call);
@@ -356,6 +418,10 @@ final class Outbox implements AutoCloseable {
             table.postpone(row, clockMs.getAsLong() + GRACE_MS, null); // so that one row cannot block the others
             throw e;
         } catch (final RuntimeException e) {
+            if (isPointer(row)) { // the row of its refund has the problem
+                table.postpone(row, clockMs.getAsLong() + RETRY_MS, null);
+                return;
+            }
             LOG.error("Row {} of suanpan_outbox is committed, but its money has not moved; next try in a minute: {}", row.id, e.toString());
             // A column in latin1 would refuse other characters.
             table.postpone(row, clockMs.getAsLong() + RETRY_MS, e.toString().replaceAll("[^ -~]", "?"));
@@ -368,7 +434,8 @@ final class Outbox implements AutoCloseable {
         delivered.drainTo(done);
         books.store();
         rows.flush();
-        table.deleteAll(done);
+        // A call locks its order before its other keys. One transaction for both could deadlock with it.
+        done.stream().collect(Collectors.partitioningBy(Outbox::isPointer)).values().forEach(table::deleteAll);
     }
 
     private void sweepAndLog() {
@@ -401,6 +468,26 @@ final class Outbox implements AutoCloseable {
             this.movement = movement;
             this.row = row;
             this.reserved = reserved;
+        }
+
+        /** The row of a refund has the key of its payment, so a second row keeps its own number from other payments. */
+        Optional<Row> pointer() {
+            return movement == null || movement.kind != Kind.REFUND ? Optional.empty()
+                : Optional.of(new Row(Kind.REFUND.id(movement.number, 1).toString(), row.reservation, POINTER + row.id));
+        }
+
+        /** Whether this can be, or change, the order of its number in a scope. */
+        boolean mayMakeOrder(final String scope) {
+            if (movement == null) {
+                return Objects.equals(DeferredCalls.decode(row.movement).orderScope(), scope);
+            }
+            return Attempts.TRANSFERS.contains(movement.kind) && Objects.equals(movement.scope.name, scope);
+        }
+
+        /** Whether this and another operation with its number both need the order, so that the ledger could decline the second. */
+        boolean excludes(final Movement next) {
+            final boolean needsOrder = movement == null || next.scope.name != null;
+            return needsOrder && Attempts.TRANSFERS.contains(next.kind) && mayMakeOrder(next.scope.name);
         }
 
         Receipt repeat(final Movement again) {
@@ -461,6 +548,7 @@ final class Outbox implements AutoCloseable {
                         deliver(row);
                     }
                     delivered.offer(row);
+                    pointer().ifPresent(delivered::offer);
                 }
             } catch (final RuntimeException e) {
                 doubtful.offer(row);

@@ -25,11 +25,11 @@ final class Turn {
         this.next = next;
     }
 
-    /** Reads the locks of a movement. A refund also needs that of its payment, and the operations on frozen money share one. */
+    /** Reads the locks of a movement. A refund or a top-up with a scope also needs that of its order; frozen money has one lock. */
     static List<Turn> read(final Accounts accounts, final Movement movement) {
         final List<Turn> turns = new ArrayList<>();
         turns.add(read(accounts, movement.isThaw() ? Kind.FREEZE : movement.kind, movement.number));
-        if (movement.kind == Kind.REFUND) {
+        if (movement.kind == Kind.REFUND || (movement.kind == Kind.CREDIT && movement.scope.name != null)) {
             turns.add(read(accounts, Kind.PAY, movement.paymentNumber));
         }
         return turns;

@@ -58,7 +58,7 @@ public final class Wallet {
 
     /** Account of the balance. */
     public long accountId() {
-        return 1L << 62 | (hash.getLeastSignificantBits() & ((1L << 62) - 2));
+        return accountId(hash);
     }
 
     /** Account of the frozen amount. */
@@ -69,6 +69,10 @@ public final class Wallet {
     /** Converts minor units to the main unit of the currency: 9940 to 99.40. */
     public BigDecimal decimal(final long minorUnits) {
         return BigDecimal.valueOf(minorUnits, currency.getDefaultFractionDigits());
+    }
+
+    static long accountId(final UUID hash) {
+        return 1L << 62 | (hash.getLeastSignificantBits() & ((1L << 62) - 2));
     }
 
     /** Owner as the ledger shows it: cut if it has more than 64 bytes. */

@@ -75,8 +75,8 @@ public interface WalletOperations {
     Receipt refund(String number, String paymentNumber, Wallet payer, Amount amount);
 
     /**
-     * Moves money from the balance to the frozen amount, for example while a withdrawal runs. After an {@link #unfreeze} with its number,
-     * it is declined as {@code already_reversed}: a second try of the withdrawal needs a new number.
+     * Moves money from the balance to the frozen amount, for example while a withdrawal runs. Once any of that money has come back,
+     * by {@link #unfreeze} or from the bank, it is declined as {@code already_reversed}: a second try of the withdrawal needs a new number.
      */
     Receipt freeze(String number, Wallet wallet, Amount amount);
 
@@ -128,6 +128,7 @@ public interface WalletOperations {
      * @throws WalletDeclinedException without a wallet; see {@link WalletDeclinedException#nextAttempt()}
      * @throws NumberReusedException if the call has other content than the first, or is neither the attempt that stands nor the next
      * @throws IllegalArgumentException if a fact must name its payer, or say whether its amount includes the fees
+     * @throws IllegalStateException in a transaction, if it needs an authorization that expires within {@code suanpan.reservation-timeout}
      */
     default OrderRecord execute(final OrderCommand call) {
         throw new UnsupportedOperationException("execute");

@@ -55,8 +55,32 @@ final class WalletOrders {
             return null;
         }
         final Attempts without = new Attempts(accounts, number);
-        return Stream.of(kinds).anyMatch(kind -> without.locked(kind).isMade) && accounts.order(scope.name, number) == null ? null
+        return Stream.of(kinds).anyMatch(kind -> isOurs(without, kind, number)) && accounts.order(scope.name, number) == null ? null
             : scope.name;
+    }
+
+    /** Notes that a starter works on an order without a scope. A call of the application takes no lock that would tell. */
+    void remember(final String number) {
+        final UUID note = note(number);
+        final Outcome outcome = WalletPostings.answered(accounts.read(Attempts.marker(note, note)));
+        if (outcome.status() != Outcome.Status.SUCCEEDED) {
+            throw new OutcomeUnknownException(outcome.text(), null);
+        }
+    }
+
+    /** An order between wallets counts whoever has sent it. Any other can be that of a program whose numbers a scope keeps apart. */
+    private boolean isOurs(final Attempts without, final Kind kind, final String number) {
+        final Attempt found = without.find(kind);
+        if (!found.isMade && !found.isCancelled) {
+            return false;
+        }
+        final Transfer first = without.record(found.id);
+        return without.locked(kind).isMade || without.record(note(number)).result() == Reason.OK
+            || (found.isMade && accounts.areWallets(first.debitAccountId(), first.creditAccountId()));
+    }
+
+    private static UUID note(final String number) {
+        return DerivedIds.of("wallet without scope", number, 1);
     }
 
     String scopeOf(final Movement movement) {
@@ -138,6 +162,9 @@ final class WalletOrders {
         final Attempts attempts = new Attempts(accounts, scope, number);
         final Attempt attempt = attempts.find(scope == null ? Kind.PAY : Kind.CREDIT);
         final boolean isOfOther = scope == null ? attempt.id.equals(attempt.lock) : attempt.isMade;
+        if (scope == null && !isOfOther) {
+            remember(number);
+        }
         Outcome outcome = isOfOther ? null : accounts.read(OrderCommand.cancel(number).scope(scope));
         if (outcome != null && outcome.reason() == Reason.ORDER_NEEDS_IDS && attempt.isMade && !isHold(attempts.record(attempt.id))
             && !attempts.hasHold()) { // ids have paid it, and the ledger shows it as cancelled after their reversal
@@ -186,12 +213,22 @@ final class WalletOrders {
             case UNFREEZE :
                 return null;
             case FREEZE :
-                return new FrozenMoney(attempts(movement), movement, Collections.emptyList()).isUnfrozen() ? Reason.ALREADY_REVERSED : null;
+            case TAKE_FROZEN :
+                return lapseOfWithdrawal(movement, made);
             case REFUND :
                 return hasFailed(movement) ? Reason.REFUND_FAILED : null;
             default :
                 return lapseOfPayment(movement, made);
         }
+    }
+
+    private Reason lapseOfWithdrawal(final Movement movement, final UUID made) {
+        final FrozenMoney money = new FrozenMoney(attempts(movement), movement, Collections.emptyList());
+        final Reason ofOrder = movement.isThaw() ? lapseOfPayment(movement, made) : null;
+        if (ofOrder != null) {
+            return ofOrder;
+        }
+        return money.hasComeBack() || (movement.kind == Kind.FREEZE && money.isUnfrozen()) ? Reason.ALREADY_REVERSED : null;
     }
 
     private Reason lapseOfPayment(final Movement movement, final UUID made) {

@@ -462,6 +462,7 @@ class OutboxTest extends WalletFixture {
     void shouldDeliverARowWhoseTextIsNotEncoded() {
         pay("订单", 60);
         commitAndCrash(() -> wallets.refund("退款", "订单", user, share(shop, 10)));
+        jdbc.update("DELETE FROM suanpan_outbox WHERE movement LIKE '>%'"); // that release has one row for a refund
         jdbc.update("UPDATE suanpan_outbox SET movement = ?", "REFUND\t退款\t订单\t7\t2004\tCNY\n商店\t2002\t10");
         sweep();
         assertTrue(wallets.refund("退款", "订单", user, share(shop, 10)).isRepeat());

@@ -225,6 +225,20 @@ class WalletBranchesTest extends WalletFixture implements Coordinator {
     }
 
     @Test
+    void shouldLetATopUpAndAPaymentOfOneScopedOrderTakeTurns() {
+        wallets = new LedgerWallets(network.client, null, counters, (WalletBranches) participant, new Scope("a", null));
+        tryOnly("A", () -> {
+            wallets.credit("1", user, Amount.minor(5));
+            assertTrue(wallets.credit("1", user, Amount.minor(5)).isRepeat());
+            assertThrows(IllegalStateException.class, () -> pay("1", 10));
+        });
+        assertThrows(OutcomeUnknownException.class, () -> tryOnly("B", () -> pay("1", 10)));
+        commit("A");
+        assertThrows(NumberReusedException.class, () -> tryOnly("B", () -> pay("1", 10)));
+        assertMoney(105, 0);
+    }
+
+    @Test
     void shouldGiveNoReceiptForAFreezeThatABranchUnfreezes() {
         final Runnable freeze = () -> wallets.freeze("W", user, Amount.minor(10));
         run("A", freeze);
