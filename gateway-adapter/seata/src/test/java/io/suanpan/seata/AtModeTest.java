@@ -29,6 +29,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.jackson.JacksonAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -214,7 +215,8 @@ class AtModeTest {
         assertEquals(rows, orders(number));
     }
 
-    @EnableAutoConfiguration
+    // Jackson's part scans this package, and Spring Boot 2.7 cannot read the class files of the tests.
+    @EnableAutoConfiguration(exclude = JacksonAutoConfiguration.class)
     @Import(Transactions.class)
     static class Shop {
         @Bean
