@@ -13,7 +13,7 @@ import java.util.UUID;
  * follow from a hash of owner, kind and currency.
  */
 public final class Wallet {
-    /** Kind of a merchant's wallet in {@code docs/integrate/chart-of-accounts.md}. */
+    /** Kind of a merchant's wallet. It needs no confirmation, unlike the account 2001 of {@code docs/integrate/chart-of-accounts.md}. */
     public static final int MERCHANT = 2002;
     /** Kind of a user's wallet. */
     public static final int USER = 2004;
@@ -58,7 +58,7 @@ public final class Wallet {
 
     /** Account of the balance. */
     public long accountId() {
-        return 1L << 62 | (hash.getLeastSignificantBits() & ((1L << 62) - 2));
+        return accountId(hash);
     }
 
     /** Account of the frozen amount. */
@@ -69,6 +69,10 @@ public final class Wallet {
     /** Converts minor units to the main unit of the currency: 9940 to 99.40. */
     public BigDecimal decimal(final long minorUnits) {
         return BigDecimal.valueOf(minorUnits, currency.getDefaultFractionDigits());
+    }
+
+    static long accountId(final UUID hash) {
+        return 1L << 62 | (hash.getLeastSignificantBits() & ((1L << 62) - 2));
     }
 
     /** Owner as the ledger shows it: cut if it has more than 64 bytes. */
