@@ -48,7 +48,8 @@ final class BankReceivables {
         this.books = books;
         this.accounts = accounts;
         this.directory = directory;
-        this.channels = channels.stream().collect(Collectors.groupingBy(each -> each.channel().account(), TreeMap::new, Collectors.toList()));
+        this.channels = channels.stream()
+            .collect(Collectors.groupingBy(each -> each.channel().account(), TreeMap::new, Collectors.toList()));
     }
 
     /**
@@ -172,7 +173,8 @@ final class BankReceivables {
         final Set<Id128> stillOpen = new HashSet<>();
         channel.itemsOf(later, item -> stillOpen.add(item.id()));
         final Map<OpenItem, Long> items = uncorrected(channel, date);
-        items.keySet().removeIf(item -> item.isOnlyOurs() && item.since().plusDays(carryDays).isAfter(date) && !stillOpen.contains(item.id()));
+        items.keySet()
+            .removeIf(item -> item.isOnlyOurs() && item.since().plusDays(carryDays).isAfter(date) && !stillOpen.contains(item.id()));
         return items.values().stream().mapToLong(owed -> Math.max(0, -owed)).summaryStatistics();
     }
 

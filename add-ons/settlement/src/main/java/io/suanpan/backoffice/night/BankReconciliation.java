@@ -205,7 +205,8 @@ final class BankReconciliation {
             final String text = "NOT reconciled: the bank has " + bank.money().text(unexplained.abs())
                 + (unexplained.signum() < 0 ? " less" : " more") + " than the books say, " + (transit.gap() != null ? "and " + transit.gap()
                     : "so compare the lines in " + transit.openLines() + " with the mirror's statement");
-            return new Finding(date, unexplained.signum() < 0 && transit.gap() == null ? Outcome.STOPPED : Outcome.DONE, text + lines, false);
+            return new Finding(date, unexplained.signum() < 0 && transit.gap() == null ? Outcome.STOPPED : Outcome.DONE, text + lines,
+                false);
         }
         if (suspect != null) {
             return new Finding(date, Outcome.STOPPED, "NOT reconciled: " + suspect + lines, false);

@@ -220,7 +220,8 @@ class BankReconciliationTest {
         }
         shop.send(OrderCommand.pay("C", OTHER_CHANNEL, Shop.MERCHANT, 30));
         final NightReport report = night(sale("B", 200));
-        assertEquals(List.of(Outcome.STOPPED, "stopped done done done done", 1_030L), List.of(report.outcome(), proved(report), shop.held()),
+        assertEquals(List.of(Outcome.STOPPED, "stopped done done done done", 1_030L),
+            List.of(report.outcome(), proved(report), shop.held()),
             report::json);
 
         assertEquals(List.of(Outcome.DONE, 1_230L), List.of(night("", "1000").outcome(), shop.held()));

@@ -185,7 +185,8 @@ public final class PayoutBook {
         } else {
             send(payout, Step.RETURN, returns, id -> Stream.concat(Stream.of(Command.refund(posting.id()).id(id)),
                 OwnCredits.confirm(books, id, payout.hold.creditAccountId(), payout.number.account(), posting.amount() - posting.refunded(),
-                    payout.hold.code()).stream()).toList());
+                    payout.hold.code()).stream())
+                .toList());
         }
     }
 
@@ -214,7 +215,8 @@ public final class PayoutBook {
             if (account.has(Flag.CLOSED) || (step != Step.CAPTURE && account.has(isDebited ? Flag.DEBIT_FROZEN : Flag.CREDIT_FROZEN))) {
                 return "account " + account.id() + " is closed or frozen";
             }
-            if ((step == Step.LATE || step == Step.RETURN_FEE) && account.available().orElse(Long.MAX_VALUE) < amount - account.unconfirmed()) {
+            if ((step == Step.LATE || step == Step.RETURN_FEE)
+                && account.available().orElse(Long.MAX_VALUE) < amount - account.unconfirmed()) {
                 return "account " + account.id() + " has less than " + plan.money(amount) + ". Wait for money, or raise its credit limit";
             }
         }
