@@ -4,7 +4,6 @@ import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.FeeBand;
 import io.suanpan.engine.command.HoldStatus;
-import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RuleNames;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
