@@ -106,9 +106,9 @@ class ReleasedMonthTest {
             terms.kept { cycle = "T+0", reserve { percent = 10, days = 6 } }""");
         Files.writeString(home.resolve("night.conf"), "first-date = " + FIRST
             + """
-                , settlement.plans = [plan.conf]
-                channels.pay { account = 1, ledger = 156, format = csv, map = map.conf, bill = "{date}.csv", suspense = 5 }
-            channels.pay { stop-above = 1000000, ignore = [no-totals] }""");
+                    , settlement.plans = [plan.conf]
+                    channels.pay { account = 1, ledger = 156, format = csv, map = map.conf, bill = "{date}.csv", suspense = 5 }
+                channels.pay { stop-above = 1000000, ignore = [no-totals] }""");
     }
 
     private void open() throws IOException {

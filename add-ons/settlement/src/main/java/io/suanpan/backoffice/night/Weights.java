@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Arithmetic of amounts by account, in which an {@link ItemSale} divides an item. */
+/** Arithmetic of amounts by account, by which an item is divided. */
 final class Weights {
     private Weights() {}
 

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.reconcile.bill;
 
+import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.InputFile;
 import java.io.IOException;
 import java.nio.file.Path;
