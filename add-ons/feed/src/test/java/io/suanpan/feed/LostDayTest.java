@@ -132,7 +132,7 @@ final class LostDayTest {
         IntStream.rangeClosed(1, 7).forEach(id -> send("{'op':'open_account','id':" + id + ",'ledger':156,'code':1"
             + (id == 2 ? ",'flags':['debits_must_not_exceed_credits']}" : "}")));
         send(rule(6_000));
-        send("{'op':'day_cut','book_date':'2024-03-04'}");
+        send("{'op':'day_cut','book_date':'2024-03-04','flags':['far_ahead']}");
     }
 
     /** The first site also settles the next day, to show what the restored one must pay. No file has that. */
