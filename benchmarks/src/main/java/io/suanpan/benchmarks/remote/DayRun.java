@@ -96,7 +96,7 @@ public final class DayRun extends PartRun {
     private boolean knowsConfirmations() {
         try {
             return client.execute(merchant(SaleDay.FIRST_MERCHANT + day.merchants(), true)).status() == Outcome.Status.SUCCEEDED;
-        } catch (final IllegalArgumentException _) {
+        } catch (IllegalArgumentException _) {
             return false;
         }
     }

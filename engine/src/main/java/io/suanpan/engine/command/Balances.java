@@ -10,7 +10,7 @@ package io.suanpan.engine.command;
  * @param creditsPending held on the credit side
  * @param creditsPosted  posted on the credit side
  * @param unconfirmed    gained and not yet confirmed; 0 without {@link AccountFlags#NEEDS_CONFIRMATION}. The answer to a posting does
- *                       not show it for such an account with a credit limit, and has {@link ResultFrame#NONE}
+ *                       not show it if {@code available} is 1 - 2^63, and has {@link ResultFrame#NONE}
  */
 public record Balances(
     long accountId, long version, long debitsPending, long debitsPosted, long creditsPending, long creditsPosted, long unconfirmed) {

@@ -8,7 +8,7 @@ import java.nio.ByteOrder;
 
 /**
  * Unconfirmed balances in the rows of statements, and in the answers to postings. Such an answer has no room for them. It says whether
- * they follow from its other balances, as they do for every account without a credit limit.
+ * they follow from its other balances, as they do unless {@code available} has reached its lowest value.
  */
 public final class UnconfirmedFrames {
     /** The account needs no confirmation. */

@@ -121,7 +121,7 @@ class PostingListenerTest {
         follow(posting);
     }
 
-    /** A posting always has the unconfirmed balance. An answer lacks it for an account with a credit limit. */
+    /** A posting always has the unconfirmed balance. An answer lacks it if the available balance is the lowest. */
     private static void checkSide(final Balances answered, final Balances told) {
         assertTrue(told.unconfirmed() >= 0, told::toString);
         assertEquals(answered, new Balances(told.accountId(), told.version(), told.debitsPending(), told.debitsPosted(),

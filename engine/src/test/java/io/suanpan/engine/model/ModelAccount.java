@@ -120,7 +120,7 @@ record ModelAccount(
 
     /** Balances in the answer to a posting. */
     Balances answered() {
-        return !needsConfirmation() || (creditLimit == 0 && available() > -Long.MAX_VALUE) ? balances
+        return !needsConfirmation() || available() > -Long.MAX_VALUE ? balances
             : new Balances(id(), balances.version(), debitsPending(), debitsPosted(), creditsPending(), creditsPosted(), ResultFrame.NONE);
     }
 
@@ -129,8 +129,8 @@ record ModelAccount(
         if (!needsConfirmation()) {
             return allowed();
         }
-        return ModelChecks.sum(creditsPosted(), creditLimit, -debitsPosted(), -debitsPending(), -unconfirmed())
-            .min(BigInteger.valueOf(Long.MAX_VALUE)).max(BigInteger.valueOf(-Long.MAX_VALUE)).longValueExact();
+        return ModelChecks.sum(creditsPosted(), -debitsPosted(), -debitsPending(), -unconfirmed())
+            .max(BigInteger.valueOf(-Long.MAX_VALUE)).longValueExact();
     }
 
     /** Most that a debit can take which gives nothing back, if it may pass on an amount that its chain has brought. */

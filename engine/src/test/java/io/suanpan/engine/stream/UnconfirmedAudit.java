@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Laws of unconfirmed money, for accounts without credit limits that get their flag by an {@code unconfirm}. It knows neither the ledger
- * nor the model, and reads only postings.
+ * Laws of unconfirmed money, for accounts that get their flag by an {@code unconfirm}. It knows neither the ledger nor the model, and
+ * reads only postings.
  *
  * <ul>
  *   <li>The changes of an account's postings add up to its unconfirmed balance.</li>

@@ -295,8 +295,8 @@ public final class Outcome {
     }
 
     /**
-     * Unconfirmed balance of the debit account after the command. Empty = the answer has no balances, or the account needs confirmation
-     * and has a credit limit; read the {@link Account} then.
+     * Unconfirmed balance of the debit account after the command. Empty = the answer has no balances, or its
+     * {@code available} has reached the lowest value.
      */
     public OptionalLong debitUnconfirmed() {
         return unconfirmed(debitAccount(), 154, 160);

@@ -94,8 +94,7 @@ public final class ResultWriter {
         if (!books.accounts.needsConfirmation(row)) {
             return UnconfirmedFrames.NO_FLAG;
         }
-        final boolean follows = books.accounts.creditLimit(row) == 0 && books.accounts.available(row) != -Long.MAX_VALUE;
-        return follows ? UnconfirmedFrames.FOLLOWS : UnconfirmedFrames.NOT_SHOWN;
+        return books.accounts.available(row) == -Long.MAX_VALUE ? UnconfirmedFrames.NOT_SHOWN : UnconfirmedFrames.FOLLOWS;
     }
 
     /** Adds to the decline that was written last why its id is burnt, its leg, and the figures of a declined amount. */

@@ -286,17 +286,16 @@ public final class AccountTable {
         return unconfirmed[place(row)];
     }
 
-    /** As {@link #allowed}, but an account that needs confirmation always has it, less its unconfirmed money: at least 1 - 2^63. */
+    /**
+     * As {@link #allowed}. Of an account that needs confirmation: its balance less holds and unconfirmed money, at least 1 - 2^63. Its
+     * credit limit serves only payments that go back.
+     */
     public long available(final int row) {
         if (!needsConfirmation(row)) {
             return allowed(row);
         }
-        final long given = rows[row + CREDITS_POSTED] + creditLimit(row); // both sums are unsigned
-        final long taken = rows[row + DEBITS_PENDING] + rows[row + DEBITS_POSTED] + unconfirmed[place(row)];
-        if (Long.compareUnsigned(given, taken) >= 0) {
-            return given - taken < 0 ? Long.MAX_VALUE : given - taken;
-        }
-        return taken - given < 0 ? -Long.MAX_VALUE : given - taken;
+        final long balance = rows[row + CREDITS_POSTED] - rows[row + DEBITS_PENDING] - rows[row + DEBITS_POSTED];
+        return Math.max(balance, unconfirmed[place(row)] - Long.MAX_VALUE) - unconfirmed[place(row)];
     }
 
     /**
