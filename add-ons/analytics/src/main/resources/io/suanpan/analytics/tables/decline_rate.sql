@@ -14,7 +14,7 @@ with attempts as (
     from attempts
     group by book_date, ledger, code, reason
 )
-select book_date, ledger, code, reason, declines, attempts, round(100 * declines / attempts, 2) as percent
+select book_date, ledger, code, reason, declines, attempts, round(10000 * declines / attempts) / 100 as percent
 from counts
 where reason is not null
 order by book_date, ledger, code, declines desc, reason

@@ -14,7 +14,7 @@ with back as (
     group by all
 )
 select s.book_date, s.ledger, s.account_id, a.name, a.owner, s.code, coalesce(payments, 0) as payments, coalesce(volume, 0) as volume,
-    refunds, refunded, round(100 * refunded / nullif(v.volume, 0), 2) as percent
+    refunds, refunded, round(10000 * refunded / nullif(v.volume, 0)) / 100 as percent
 from sums s
 join accounts a on a.account_id = s.account_id
 left join volume_by_merchant v on v.book_date is not distinct from s.book_date and v.account_id = s.account_id and v.code = s.code
