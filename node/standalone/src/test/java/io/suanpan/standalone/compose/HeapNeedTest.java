@@ -30,7 +30,7 @@ class HeapNeedTest {
         final LedgerContext ledger = new LedgerContext().accounts(60_000_000).transfers(1_000).holds(1_000);
         HeapNeed.require(ledger, 16L << 30);
         final OpeningException refused = assertThrows(OpeningException.class, () -> HeapNeed.require(ledger, 1L << 30));
-        assertEquals("memory: the ledger's tables need 11,403 MiB, but the heap has 1,024 MiB. Increase SUANPAN_HEAP, or reduce"
+        assertEquals("memory: the ledger's tables need 11,860 MiB, but the heap has 1,024 MiB. Increase SUANPAN_HEAP, or reduce"
             + " ledger.accounts, closings, transfers or holds (60,000,000, 60,000,000, 1,000, 1,000)",
             refused.getMessage());
     }
