@@ -37,8 +37,8 @@ class PayoutsServeTest {
             final Map<String, Object> payout = read("/20261127-21");
             assertEquals(ApiDescription.json("""
                 {"brought_forward":0,"payments":16000,"refunds":-1000,"fees":-150,"chargebacks":0,"other":0,"payouts_returned":0,"holds":0,
-                 "reserve_released":0,"reserve_kept":-1600,"withheld":-5940,"carried_forward":0}"""), payout.get("lines"));
-            assertEquals("7310 written 2026-11-30", payout.get("amount") + " " + payout.get("state") + ' ' + payout.get("payday"));
+                 "reserve_released":0,"reserve_kept":-1000,"withheld":-5940,"carried_forward":0}"""), payout.get("lines"));
+            assertEquals("7910 written 2026-11-30", payout.get("amount") + " " + payout.get("state") + ' ' + payout.get("payday"));
             assertEquals(ApiDescription.json(
                 """
                     [{"cause":"sale_not_yet_confirmed","amount":5940,"since":"2026-11-27","source_account_id":1,
@@ -54,7 +54,7 @@ class PayoutsServeTest {
             assertEquals(List.of(List.of(), List.of()), List.of(ids("?to_date=2026-11-26"), ids("?account_id=21&from_date=2026-11-28")));
             assertEquals("2026-12-02", object(read("?account_id=23&payday_of=2026-11-27").get("terms")).get("payday"));
             assertEquals(ApiDescription.json("""
-                [{"control_account_id":3,"settlements":[{"book_date":"2026-11-27","ledger":156,"total":7810,"payments":16500,
+                [{"control_account_id":3,"settlements":[{"book_date":"2026-11-27","ledger":156,"total":8410,"payments":16500,
                   "refunds":-1000,"fees":-150,"answered":false,"in_doubt":false}]}]"""), plans());
             assertTrue(PayoutNumber.parse("20261127-21").holdId().toString().startsWith(payout.get("own_id_prefix") + "00-"));
 

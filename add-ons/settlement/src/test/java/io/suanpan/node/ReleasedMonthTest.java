@@ -32,11 +32,18 @@ class ReleasedMonthTest {
     private static final LocalDate FIRST = LocalDate.of(2026, 11, 2);
     private static final int DAYS = 31;
     /** Days that the release closes. It waits for the bill of the last one. */
-    private static final int OLD_DAYS = 5;
+    private static final int OLD_DAYS = 4;
     private static final int TRADING_DAYS = 16;
     private static final List<Integer> MERCHANTS = List.of(21, 22, 23, 24);
     private static final int UNBILLED = 60_000;
     private static final int DECIDED = 7_000;
+    private static final int REFUND = 2_000;
+
+    /**
+     * The release keeps the reserve of a sale that is withheld, and lets a refund wait until its date is due. That moves money between the
+     * first payouts of these merchants.
+     */
+    private static final Pattern MOVED = Pattern.compile("202611(0.|1[01])-2[24]");
 
     @TempDir
     private Path directory;
@@ -53,13 +60,19 @@ class ReleasedMonthTest {
         final SortedMap<String, Long> own = month("own", Build.THIS);
         final SortedMap<String, Long> carried = month("carried", released);
 
-        assertEquals(own, carried);
+        assertEquals(unmoved(own), unmoved(carried));
         for (final int merchant : MERCHANTS) {
             final long sales = IntStream.range(0, TRADING_DAYS).mapToLong(day -> amount(day, merchant)).sum()
-                + (merchant == 22 ? DECIDED : 0);
-            assertEquals(sales - sales / 100, carried.entrySet().stream().filter(payout -> payout.getKey().endsWith("-" + merchant))
-                .mapToLong(Map.Entry::getValue).sum(), "merchant " + merchant);
+                + (merchant == 22 ? DECIDED : 0) - (long) REFUND * TRADING_DAYS / 2;
+            for (final SortedMap<String, Long> month : List.of(own, carried)) {
+                assertEquals(sales - sales / 100, month.entrySet().stream().filter(payout -> payout.getKey().endsWith("-" + merchant))
+                    .mapToLong(Map.Entry::getValue).sum(), "merchant " + merchant);
+            }
         }
+    }
+
+    private static List<Map.Entry<String, Long>> unmoved(final SortedMap<String, Long> payouts) {
+        return payouts.entrySet().stream().filter(payout -> !MOVED.matcher(payout.getKey()).matches()).toList();
     }
 
     /** Returns the amounts in the bank files, by the ids of the payouts. No payout is answered, so all stay open. */
@@ -97,7 +110,7 @@ class ReleasedMonthTest {
     }
 
     private void writePlans() throws IOException {
-        Files.writeString(home.resolve("map.conf"), "columns { merchant-no = no, amount = sum }");
+        Files.writeString(home.resolve("map.conf"), "columns { merchant-no = no, refund-no = refund, amount = sum }, refunds = negative");
         Files.writeString(home.resolve("merchants.csv"),
             "account,name,bank_account,terms,reserve_account\n21,A,71,,\n22,B,72,kept,31\n23,C,73,weekly,\n24,D,74,slow,");
         Files.writeString(home.resolve("plan.conf"), """
@@ -126,6 +139,9 @@ class ReleasedMonthTest {
     private void trade(final int day) throws IOException {
         for (final int merchant : day < TRADING_DAYS ? MERCHANTS : List.<Integer>of()) {
             pay(day + "-" + merchant, merchant, amount(day, merchant));
+            if (hasRefunds(day)) {
+                post("{'op':'refund_order','order_number':'" + (day - 1) + '-' + merchant + "','number':'R','amount':" + REFUND + '}');
+            }
         }
         post("{'op':'day_cut','book_date':'" + FIRST.plusDays(day + 1) + "','flags':['far_ahead']}");
         if (day != OLD_DAYS - 1) {
@@ -135,14 +151,22 @@ class ReleasedMonthTest {
 
     /** Each sale of merchant 21 is in the bill of the next date, so one is open when the release ends. */
     private void bill(final int day) throws IOException {
-        final StringBuilder rows = new StringBuilder("no,sum\n");
+        final StringBuilder rows = new StringBuilder("no,refund,sum\n");
         for (final int merchant : MERCHANTS) {
             final int sold = merchant == 21 ? day - 1 : day;
             if (sold >= 0 && sold < TRADING_DAYS) {
-                rows.append(sold).append('-').append(merchant).append(',').append(amount(sold, merchant) / 100).append('\n');
+                rows.append(sold).append('-').append(merchant).append(",,").append(amount(sold, merchant) / 100).append('\n');
+            }
+            if (hasRefunds(day)) {
+                rows.append(day - 1).append('-').append(merchant).append(",R,").append(-REFUND / 100).append('\n');
             }
         }
         Files.writeString(home.resolve(FIRST.plusDays(day) + ".csv"), rows);
+    }
+
+    /** On every second day, each merchant refunds a part of its sale of the day before. */
+    private static boolean hasRefunds(final int day) {
+        return day % 2 == 1 && day < TRADING_DAYS;
     }
 
     private void decide() throws IOException {

@@ -28,7 +28,8 @@ public final class BreaksVerb extends Verb {
     private String id;
 
     @Option(names = "--as", paramLabel = "merchant|us|wait",
-        description = "With --decide: merchant (charge or credit the merchant), us (write it off, or accept an exception), or wait (keep it open).")
+        description = "With --decide: merchant (charge or credit the merchant), us (write it off, or accept an exception), or "
+            + "wait (keep it open).")
     private Breaks.Choice choice;
 
     @Mixin

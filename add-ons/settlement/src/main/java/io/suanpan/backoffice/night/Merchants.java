@@ -4,12 +4,10 @@ import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.settle.plan.MerchantList;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.client.Account;
 import io.suanpan.client.Flag;
 import io.suanpan.client.Statement;
 import io.suanpan.client.Transfer;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +16,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import org.agrona.collections.LongHashSet;
 
@@ -53,18 +50,11 @@ final class Merchants {
     /** Those of some accounts that are {@linkplain #isPayee payees}. */
     SortedSet<Long> payees(final Set<Long> some) {
         final SortedSet<Long> found = new TreeSet<>();
-        final List<IntPredicate> codes = new ArrayList<>();
-        for (final Plan plan : plans) {
-            final List<Account> own = books.accounts(plan.bankAccount(), plan.controlAccount());
-            if (own.stream().allMatch(Objects::nonNull)) {
-                codes.add(plan.kinds().inBooks(own.getFirst().code(), own.getLast().code())::isMerchant);
-            }
-        }
         final long[] ids = some.stream().mapToLong(Long::longValue).toArray();
         for (int first = 0; first < ids.length; first += Books.BATCH) {
             books.accounts(Arrays.copyOfRange(ids, first, Math.min(ids.length, first + Books.BATCH))).stream().filter(Objects::nonNull)
                 .filter(account -> account.has(Flag.NEEDS_CONFIRMATION) || accounts().contains(account.id())
-                    || codes.stream().anyMatch(code -> code.test(account.code())))
+                    || plans.stream().anyMatch(plan -> plan.kinds().isMerchant(account.code())))
                 .forEach(account -> found.add(account.id()));
         }
         return found;

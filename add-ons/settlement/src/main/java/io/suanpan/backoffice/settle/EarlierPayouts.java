@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.settle;
 
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.backoffice.settle.stored.Payout;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.PayoutReader;
@@ -23,7 +24,10 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks whether an unclear payout of a merchant's former plan suspends the merchant. One thread. */
+/**
+ * Finds a merchant's last settlement, in whichever plan. It has the last bank account, and an unclear payout of a former plan suspends the
+ * merchant. One thread.
+ */
 final class EarlierPayouts {
     /** Days whose records one request reads. */
     private static final int DAYS = 45;
@@ -37,23 +41,18 @@ final class EarlierPayouts {
         this.schedule = schedule;
     }
 
-    /** Returns the settlement, which has failed if such a payout exists. */
-    MerchantSettlement check(final MerchantSettlement settlement) {
-        final Proceeds proceeds = settlement.proceeds();
-        final long merchant = settlement.merchant().account();
-        final Transfer last = proceeds.endsAtStart && proceeds.balance() > 0 ? beforeStart(merchant) : proceeds.ofFormerPlan();
+    void check(final MerchantSettlement settlement) {
+        final Proceeds proceeds = settlement.proceeds;
+        final Transfer last = proceeds.endsAtStart || (proceeds.previous == null && proceeds.forgottenNs != 0) ? search(settlement)
+            : proceeds.previous;
         final List<LocalDate> dates = new ArrayList<>(proceeds.cameBack);
-        if (last != null) {
+        if (last != null && PayoutRecord.of(last).controlAccount() != schedule.plan.controlAccount()) {
             final Runs runs = formerRuns.computeIfAbsent(PayoutRecord.of(last).controlAccount(), id -> new Runs(books, id));
             runs.all().stream().filter(run -> runs.isWatched(run, RunAttribute.HARMLESS)).map(Run::bookDate).forEach(dates::add);
         }
-        if (dates.isEmpty()) {
-            return settlement;
-        }
-        return settlement.failed(UnpaidReason.UNCLEAR_PAYOUT, read(dates, merchant).stream().filter(Payout::holdsBackMerchant).findFirst()
-            .map(payout -> "payout " + payout.number + " of the plan with control-account " + payout.controlAccount() + ": "
-                + payout.problem())
-            .orElse(null));
+        read(dates, settlement.id()).stream().filter(Payout::holdsBackMerchant).findFirst()
+            .ifPresent(payout -> settlement.fail(UnpaidReason.UNCLEAR_PAYOUT,
+                "payout " + payout.number + " of the plan with control-account " + payout.controlAccount() + ": " + payout.problem()));
     }
 
     /** Payouts that other plans have made on some dates. */
@@ -63,14 +62,27 @@ final class EarlierPayouts {
             .map(hold -> new Payout(PayoutNumber.ofStep(hold.id(), merchant), hold)).collect(Collectors.toCollection(ArrayList::new)));
     }
 
-    /** The last record of a merchant whose rows the plan's start has left unread; null = no plan has settled it. */
-    private Transfer beforeStart(final long merchant) {
-        final LocalDate oldest = books.pages(List.of(Statement.of(merchant).limit(Proceeds.FIRST_ROWS))).get(0).rows().stream()
-            .map(StatementRow::bookDate).filter(Objects::nonNull).findFirst().orElse(schedule.plan.start().minusDays(Books.BATCH));
-        for (LocalDate end = schedule.plan.start(); end.isAfter(oldest); end = end.minusDays(DAYS)) {
-            final Transfer last = records(end.minusDays(DAYS).datesUntil(end), merchant).reduce((older, newer) -> newer).orElse(null);
+    /**
+     * Finds the last record before the rows that were read, and its bank account; null = there is none. Any debit that the node has
+     * forgotten can have been a payout, to any bank account.
+     */
+    private Transfer search(final MerchantSettlement settlement) {
+        final Statement.Page first = books.pages(List.of(Statement.of(settlement.id()).limit(Proceeds.FIRST_ROWS))).getFirst();
+        final LocalDate start = schedule.plan.start();
+        final LocalDate oldest = first.rows().stream().map(StatementRow::bookDate).filter(Objects::nonNull).findFirst()
+            .orElse(start.minusDays(Books.BATCH));
+        for (LocalDate end = start; settlement.proceeds.endsAtStart && end.isAfter(oldest); end = end.minusDays(DAYS)) {
+            final Transfer last = records(end.minusDays(DAYS).datesUntil(end), settlement.id()).reduce((_, newer) -> newer).orElse(null);
             if (last != null) {
+                settlement.proceeds.lastPayee = PayoutRecord.of(last).payee();
                 return last;
+            }
+        }
+        final long forgottenNs = Math.max(first.truncatedAtNs(), settlement.proceeds.forgottenNs);
+        if (forgottenNs != 0) {
+            final PastBalances then = PastBalances.before(books, settlement.id(), forgottenNs);
+            if (then == null || then.debitsPosted() > 0 || then.debitsPending() > 0) {
+                settlement.proceeds.lastPayee = PayoutRecord.FORGOTTEN_PAYEE;
             }
         }
         return null;

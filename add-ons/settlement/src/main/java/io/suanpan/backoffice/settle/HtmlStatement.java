@@ -10,6 +10,7 @@ import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.OrderSteps;
 import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
+import io.suanpan.backoffice.settle.stored.PayoutRecord;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.client.OrderEvent;
 import io.suanpan.client.Statement;
@@ -79,19 +80,19 @@ final class HtmlStatement implements MerchantRows.Reader {
         this.plan = plan;
         this.run = run;
         this.settlement = settlement;
-        html = new Html(say("en", "zh-CN"), title() + ' ' + run.bookDate() + " · " + settlement.merchant().party().name(), STYLE);
+        html = new Html(say("en", "zh-CN"), title() + ' ' + run.bookDate() + " · " + settlement.merchant.party().name(), STYLE);
     }
 
     /** Writes all that stands before the postings from a time on. */
     HtmlStatement begin(final long recentNs) throws IOException {
         head();
         lines();
-        if (settlement.merchant().reserveAccount() != 0) {
+        if (settlement.merchant.reserveAccount() != 0) {
             reserve();
         }
-        if (settlement.proceeds().firstDue() != null) {
-            olderOrders(settlement.proceeds().firstDue().timestampNs(),
-                Math.min(recentNs - 1, settlement.proceeds().lastDue().timestampNs()));
+        if (settlement.proceeds.firstDue != null) {
+            olderOrders(settlement.proceeds.firstDue.timestampNs(),
+                Math.min(recentNs - 1, settlement.proceeds.lastDue.timestampNs()));
         }
         head = html.take();
         return this;
@@ -99,7 +100,7 @@ final class HtmlStatement implements MerchantRows.Reader {
 
     @Override
     public void onRow(final StatementRow row, final OrderName of, final long origin) throws IOException {
-        if (settlement.proceeds().counts(row)) {
+        if (settlement.proceeds.counts(row)) {
             onPosting(row, of);
         }
         if (rows >= ROWS_A_WRITE) {
@@ -108,7 +109,7 @@ final class HtmlStatement implements MerchantRows.Reader {
     }
 
     void finish() throws IOException {
-        if (settlement.proceeds().firstDue() != null) {
+        if (settlement.proceeds.firstDue != null) {
             endOrder();
             total(say("Total", "合计"), "", "", money(amounts), money(fees), money(amounts + fees));
         }
@@ -129,21 +130,22 @@ final class HtmlStatement implements MerchantRows.Reader {
     }
 
     private void head() {
-        final Party party = settlement.merchant().party();
+        final Party party = settlement.merchant.party();
         html.raw("<header>").add("h1", title()).add("address", plan.issuer()).raw("</header><dl>");
-        fact(say("Merchant", "商户"), party.name() + " (" + settlement.merchant().account() + ')');
-        fact(say("Number", "结算单号"), new PayoutNumber(run.bookDate(), settlement.merchant().account(), false).toString());
-        fact(say("Period", "交易期间"), settlement.proceeds().firstDue() == null ? say("no new transactions", "本期无新交易")
-            : Stream.of(settlement.proceeds().firstDue(), settlement.proceeds().lastDue()).map(this::date).distinct()
+        fact(say("Merchant", "商户"), party.name() + " (" + settlement.id() + ')');
+        fact(say("Number", "结算单号"), new PayoutNumber(run.bookDate(), settlement.id(), false).toString());
+        fact(say("Period", "交易期间"), settlement.proceeds.firstDue == null ? say("no new transactions", "本期无新交易")
+            : Stream.of(settlement.proceeds.firstDue, settlement.proceeds.lastDue).map(this::date).distinct()
                 .collect(Collectors.joining(say(" to ", " 至 "))));
         fact(say("Payout", "付款金额"), settlement.payout() > 0 ? plan.money(settlement.payout()) : say("none this time", "本期不付款"));
         if (settlement.payout() > 0) {
+            final boolean isChanged = settlement.hasNewBankAccount() && settlement.proceeds.lastPayee != PayoutRecord.FORGOTTEN_PAYEE;
             fact(say("Planned payday", "预计付款日"), plan.workingDay(run.begin().bookDate()).toString());
             fact(say("Bank account", "收款账户"),
-                settlement.amounts().booking().isPaidElsewhere() ? say("the one registered at that time", "当时登记的账户")
+                settlement.isPaidElsewhere ? say("the one registered at that time", "当时登记的账户")
                     : "•••• " + party.account().substring(Math.max(0, party.account().length() - SHOWN_DIGITS))
                         + (party.bank().isEmpty() ? "" : say(", bank ", "，开户行 ") + party.bank())
-                        + (settlement.hasNewBankAccount() ? say(" (changed since the last payout)", "（自上次付款后已变更）") : ""));
+                        + (isChanged ? say(" (changed since the last payout)", "（自上次付款后已变更）") : ""));
         }
         html.raw("</dl>");
     }
@@ -151,23 +153,23 @@ final class HtmlStatement implements MerchantRows.Reader {
     private void lines() {
         section(say("Summary", "结算汇总"), "", "", plan.currency());
         for (final Line line : Line.ALL) {
-            final long amount = settlement.statement().line(line) - (line == Line.FEES ? settlement.proceeds().returnFees() : 0)
-                + (line == Line.CARRIED_FORWARD ? settlement.statement().withheld : 0);
-            if (line == Line.CARRIED_FORWARD && settlement.statement().withheld > 0) {
+            final long amount = settlement.line(line) - (line == Line.FEES ? settlement.proceeds.returnFees : 0)
+                + (line == Line.CARRIED_FORWARD ? settlement.withheld : 0);
+            if (line == Line.CARRIED_FORWARD && settlement.withheld > 0) {
                 row(say("Withheld: not confirmed by the payment channel, or taken back since", "暂扣：支付渠道未确认或已扣回"),
-                    money(-settlement.statement().withheld));
+                    money(-settlement.withheld));
             }
             if (amount != 0) {
                 row(label(line, amount > 0), money(amount));
             }
-            if (line == Line.PAYOUTS_RETURNED && settlement.proceeds().returnFees() != 0) {
-                row(say("The bank's fees for returned payouts", "银行退汇手续费"), money(settlement.proceeds().returnFees()));
+            if (line == Line.PAYOUTS_RETURNED && settlement.proceeds.returnFees != 0) {
+                row(say("The bank's fees for returned payouts", "银行退汇手续费"), money(settlement.proceeds.returnFees));
             }
         }
         total(say("Payout", "付款金额"), money(settlement.payout()));
-        if (settlement.proceeds().notDue() != 0) {
+        if (settlement.proceeds.notDue != 0) {
             html.add("p",
-                say("Transactions that a later statement will list: ", "未到结算期的交易（列入后续结算单）：") + plan.money(settlement.proceeds().notDue()));
+                say("Transactions that a later statement will list: ", "未到结算期的交易（列入后续结算单）：") + plan.money(settlement.proceeds.notDue));
         }
     }
 
@@ -190,19 +192,19 @@ final class HtmlStatement implements MerchantRows.Reader {
     }
 
     private void reserve() {
-        final PastBalances pastBalances = PastBalances.before(books, settlement.merchant().reserveAccount(), run.begunNs());
+        final PastBalances pastBalances = PastBalances.before(books, settlement.merchant.reserveAccount(), run.begunNs());
         final long before = pastBalances == null ? 0 : pastBalances.balance();
         section(say("Reserve", "保证金"), "", "", plan.currency());
         row(say("Before this statement", "结算前余额"), money(before));
-        row(say("Kept", "本期留存"), money(settlement.figures().kept()));
-        row(say("Released", "本期释放"), money(-settlement.figures().released()));
-        total(say("After this statement", "结算后余额"), money(before + settlement.figures().kept() - settlement.figures().released()));
+        row(say("Kept", "本期留存"), money(settlement.figures.kept()));
+        row(say("Released", "本期释放"), money(-settlement.figures.released()));
+        total(say("After this statement", "结算后余额"), money(before + settlement.figures.kept() - settlement.figures.released()));
     }
 
     private void olderOrders(final long fromNs, final long toNs) throws IOException {
         section(say("Orders and other transactions", "交易明细"), "orders", say("Date", "日期"), say("Number", "单号"), say("Type", "类型"),
             say("Amount", "金额"), say("Fees", "手续费"), say("Net", "净额"));
-        Statement next = fromNs > toNs ? null : Statement.of(settlement.merchant().account()).fromNs(fromNs).toNs(toNs);
+        Statement next = fromNs > toNs ? null : Statement.of(settlement.id()).fromNs(fromNs).toNs(toNs);
         while (next != null) {
             final Statement.Page page = books.read(next);
             final Map<UUID, OrderName> orders = OrderSteps.orders(books,
@@ -231,7 +233,7 @@ final class HtmlStatement implements MerchantRows.Reader {
         }
         if (isFee) {
             feeLeg = row;
-            fee += settlement.proceeds().change(row);
+            fee += settlement.proceeds.change(row);
         } else {
             posting = row;
             order = namesOrder(line) ? of : null;
@@ -241,7 +243,7 @@ final class HtmlStatement implements MerchantRows.Reader {
     private void endOrder() {
         final StatementRow row = posting != null ? posting : feeLeg;
         if (row != null) {
-            final long amount = posting == null ? 0 : settlement.proceeds().change(posting);
+            final long amount = posting == null ? 0 : settlement.proceeds.change(posting);
             html.raw("<tr><td>" + date(row) + CELL + Html.escape(number(row)) + CELL + type(row) + CELL + money(amount) + CELL + money(fee)
                 + CELL
                 + money(amount + fee) + "</td></tr>");
@@ -266,7 +268,7 @@ final class HtmlStatement implements MerchantRows.Reader {
     }
 
     private String type(final StatementRow row) {
-        final boolean isCredit = settlement.proceeds().change(row) >= 0;
+        final boolean isCredit = settlement.proceeds.change(row) >= 0;
         if (Codes.role(row) == PostingRole.DISPUTE_FEE) {
             return say("Dispute fee", "争议手续费");
         }
@@ -295,7 +297,7 @@ final class HtmlStatement implements MerchantRows.Reader {
     }
 
     private Line line(final StatementRow row) {
-        return plan.codes().line(row, settlement.proceeds().change(row));
+        return plan.codes().line(row, settlement.proceeds.change(row));
     }
 
     private String date(final StatementRow row) {

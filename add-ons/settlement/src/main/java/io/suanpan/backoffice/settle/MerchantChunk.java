@@ -1,55 +1,47 @@
 package io.suanpan.backoffice.settle;
 
-import io.suanpan.backoffice.settle.calculation.Calculation;
+import static io.suanpan.backoffice.settle.MerchantSettlement.ask;
+import static io.suanpan.backoffice.settle.MerchantSettlement.select;
+
 import io.suanpan.backoffice.settle.calculation.Cycle;
 import io.suanpan.backoffice.settle.confirm.Confirmer;
-import io.suanpan.backoffice.settle.confirm.Gains;
 import io.suanpan.backoffice.settle.confirm.MerchantRows;
-import io.suanpan.backoffice.settle.plan.AccountKinds;
 import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.plan.Sepa;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Breakdown;
-import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.backoffice.settle.stored.Payees;
-import io.suanpan.backoffice.settle.stored.Payout;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.PayoutRecord;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Step;
 import io.suanpan.backoffice.settle.stored.UnpaidReason;
-import io.suanpan.client.Account;
 import io.suanpan.client.Command;
+import io.suanpan.client.Flag;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
-import io.suanpan.client.Statement;
 import io.suanpan.client.Transfer;
 import java.io.IOException;
-import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/**
- * Settles a few hundred merchants together, with one request for each step. A step takes their settlements and returns new ones. A
- * merchant that fails in one step skips the others. One worker.
- */
+/** Settles a few hundred merchants together, with one request for each step. A merchant that fails in one skips the others. One worker. */
 final class MerchantChunk {
-
-    /** Declines that concern one merchant. They use up its payout's id, so every process sees the same, and the next run pays. */
+    /** Declines that concern one merchant. They use up an id of its chain, so every process sees the same, and the next run pays. */
     private static final Set<Reason> OF_MERCHANT = EnumSet.of(Reason.DEBIT_ACCOUNT_FROZEN, Reason.CREDIT_ACCOUNT_FROZEN,
         Reason.DEBIT_ACCOUNT_CLOSED, Reason.CREDIT_ACCOUNT_CLOSED, Reason.EXCEEDS_CREDITS, Reason.EXCEEDS_DEBITS,
-        Reason.EXCEEDS_VELOCITY_AMOUNT, Reason.EXCEEDS_VELOCITY_COUNT, Reason.ALREADY_REVERSED, Reason.EXCEEDS_UNCONFIRMED);
-    private static final List<Step> RECORDS = List.of(Step.PAYOUT, Step.RELEASE, Step.KEEP);
+        Reason.EXCEEDS_VELOCITY_AMOUNT, Reason.EXCEEDS_VELOCITY_COUNT, Reason.ALREADY_REVERSED);
 
     /** Kind of pass over the merchants. */
     enum Mode {
@@ -64,30 +56,30 @@ final class MerchantChunk {
     }
 
     private final Books books;
-    private final Books local;
     private final Schedule schedule;
     private final Plan plan;
     private final Mode mode;
     private final boolean isBooking;
+    private final Confirmer confirmer;
     private final ProceedsReader postings;
     private final ReserveReader reserves;
-    private final Confirmer confirmer;
+    private final EarlierPayouts earlier;
 
     /**
      * Prepares the steps.
      *
      * @param local the books for reads that need only the state at the beginning of the run
      */
-    MerchantChunk(final Books books, final Books local, final Schedule schedule, final AccountKinds kinds, final Mode mode) {
+    MerchantChunk(final Books books, final Books local, final Schedule schedule, final Mode mode) {
         this.books = books;
-        this.local = local;
         this.schedule = schedule;
         this.plan = schedule.plan;
         this.mode = mode;
         isBooking = mode == Mode.FIRST || mode == Mode.AGAIN;
-        postings = new ProceedsReader(local, schedule, kinds);
-        reserves = new ReserveReader(local, schedule, kinds);
-        confirmer = new Confirmer(books, schedule.rules, !isBooking);
+        confirmer = new Confirmer(books, schedule.rules);
+        postings = new ProceedsReader(local, schedule, confirmer);
+        reserves = new ReserveReader(local, schedule);
+        earlier = new EarlierPayouts(books, schedule);
     }
 
     /**
@@ -96,245 +88,171 @@ final class MerchantChunk {
      * @param number index of these merchants in {@link MerchantRows}
      */
     List<MerchantSettlement> settle(final List<Merchant> merchants, final MerchantRows recent, final int number) throws IOException {
-        final Worklist due = selectDue(merchants);
-        final Map<Long, Gains> gains = new HashMap<>();
-        due.active(_ -> true)
-            .forEach(settlement -> gains.put(settlement.merchant().account(), confirmer.begin(settlement.merchant().account(),
-                settlement.merchant().terms().cycle().cutoff(schedule.date, plan.calendar()), plan.start())));
-        final Worklist withProceeds = postings.read(due, recent, number, account -> {
-            final Gains own = gains.get(account);
-            return (row, _, origin) -> confirmer.onRecent(own, row, origin);
-        });
-        gains.replaceAll((_, own) -> confirmer.endRecent(own, recent, mode == Mode.AGAIN));
-        final Worklist withReserves = reserves
-            .read(withProceeds.each(settlement -> !settlement.isBooked(), new EarlierPayouts(books, schedule)::check));
-        final Worklist calculated = calculate(withReserves.together(this::needsConfirmation, some -> confirm(some, gains)));
-        final Worklist booked = isBooking ? book(calculated) : calculated.each(MerchantChunk::isBookable, MerchantSettlement::booked);
-        final Worklist settled = booked.each(MerchantSettlement::isBooked,
-            this::withStatement);
+        final List<MerchantSettlement> all = merchants.stream().map(MerchantSettlement::new).toList();
+        activate(all);
+        postings.read(all, recent, number, mode == Mode.AGAIN);
+        reserves.read(select(all, each -> !each.isBooked));
+        List<MerchantSettlement> left = select(all, _ -> mode != Mode.REWRITE);
+        for (int tries = 1; !left.isEmpty(); tries++) {
+            prepareConfirmations(select(left, each -> confirmer.concerns(each.account)), tries);
+            calculate(select(left, each -> !each.isBooked));
+            left = book(select(left, MerchantSettlement::isBookable), tries);
+        }
+        select(all, each -> each.isBooked)
+            .forEach(each -> each.makeStatement(() -> Breakdown.read(books, plan.controlAccount(), number(each)), schedule.date));
         if (isBooking) {
-            noteFailures(settled);
-            noteBreakdowns(settled.active(MerchantSettlement::isListed));
+            setLimits(all);
+            writeNotes(all);
         }
-        return settled.all();
+        return all;
     }
 
-    /** Activates the merchants that this run has booked already, that have a payday, or whose last payday has failed. */
-    private Worklist selectDue(final List<Merchant> merchants) {
-        final boolean mayHaveRecords = mode != Mode.FIRST && schedule.untilNs != Long.MAX_VALUE;
-        final Worklist listed = new Worklist(merchants.stream().map(MerchantSettlement::of).toList());
-        return listed.unfailed(settlement -> mayHaveRecords, this::readRecords)
-            .unfailed(settlement -> mode != Mode.REWRITE && !settlement.isBooked(),
-                some -> Worklist.zip(some, areOverdue(some), this::withPayday));
-    }
-
-    /** Finds for each merchant whether the run before has failed to pay it. Release 0.3 has left only the declined payout. */
-    private List<Boolean> areOverdue(final List<MerchantSettlement> of) {
+    /** Activates the merchants that this run has booked already, that have a payday, or that the run before has left unpaid. */
+    private void activate(final List<MerchantSettlement> all) {
+        if (mode != Mode.FIRST && schedule.untilNs != Long.MAX_VALUE) {
+            readRecords(all.stream().filter(each -> each.cause == null).toList());
+        }
+        final List<MerchantSettlement> open = all.stream().filter(each -> mode != Mode.REWRITE && each.cause == null && !each.isBooked)
+            .toList();
+        open.stream().filter(each -> schedule.cutoff(each.merchant.terms()) != null).forEach(this::onPayday);
         final Run previous = schedule.withUnpaidMerchants();
-        if (previous == null) {
-            return Collections.nCopies(of.size(), false);
+        for (final Step step : previous == null ? List.<Step>of() : List.of(Step.ARREARS, Step.PAYOUT)) {
+            ask(open.stream().filter(each -> each.proceeds == null && each.merchant.terms().cycle().kind() != Cycle.Kind.PAUSED).toList(),
+                each -> step.id(previous.bookDate(), each.id()), books::records, (each, record) -> {
+                    // Release 0.3 has left only the declined payout.
+                    if (step == Step.ARREARS ? record.result() != Reason.NOT_FOUND : record.result() == Reason.DECLINED) {
+                        onPayday(each);
+                    }
+                });
         }
-        final List<Long> accounts = of.stream().map(settlement -> settlement.merchant().account()).toList();
-        final List<Transfer> notes = UnpaidReason.read(books, previous, accounts);
-        final List<Transfer> records = books.records(accounts.stream().map(id -> Step.PAYOUT.id(previous.bookDate(), id)).toList());
-        return IntStream.range(0, of.size())
-            .mapToObj(i -> notes.get(i).result() != Reason.NOT_FOUND || records.get(i).result() == Reason.DECLINED).toList();
     }
 
-    private MerchantSettlement withPayday(final MerchantSettlement settlement, final boolean isOverdue) {
-        final Cycle cycle = settlement.merchant().terms().cycle();
-        final LocalDate cutoff = isOverdue && cycle.kind() != Cycle.Kind.PAUSED ? cycle.cutoff(schedule.date, plan.calendar())
-            : schedule.cutoff(settlement.merchant().terms());
-        if (cutoff == null) {
-            return settlement;
-        }
-        final String obstacle = schedule.unclear.getOrDefault(settlement.merchant().account(), List.of()).stream()
-            .filter(Payout::holdsBackMerchant)
-            .reduce((older, newer) -> newer).map(payout -> "payout " + payout.number + ": " + payout.problem()).orElse(null);
-        return settlement.with(Proceeds.upTo(schedule, settlement.merchant().account(), cutoff, isOverdue))
-            .failed(UnpaidReason.UNCLEAR_PAYOUT, obstacle);
+    private void onPayday(final MerchantSettlement each) {
+        each.proceeds = Proceeds.upTo(schedule, each.id(), each.merchant.terms().cycle().cutoff(schedule.date, plan.calendar()));
+        schedule.unclear.getOrDefault(each.id(), List.of())
+            .forEach(payout -> each.fail(UnpaidReason.UNCLEAR_PAYOUT, "payout " + payout.number + ": " + payout.problem()));
     }
 
     /** Reads what this run has booked, in any process. It releases holds of 0: no answer of the bank would end them. */
-    private List<MerchantSettlement> readRecords(final List<MerchantSettlement> of) {
-        final Iterator<Transfer> records = books
-            .records(of.stream().flatMap(settlement -> RECORDS.stream().map(step -> id(step, settlement))).toList()).iterator();
-        final List<MerchantSettlement> read = new ArrayList<>();
+    private void readRecords(final List<MerchantSettlement> some) {
         final List<Command> releases = new ArrayList<>();
-        for (final MerchantSettlement settlement : of) {
-            final Transfer record = records.next();
-            final MerchantSettlement found = withRecords(settlement, record, records.next(), records.next());
-            read.add(found);
-            if (isBooking && found.isBooked() && record.isOpen() && record.amount() == 0) { // refunds have taken all the money
-                releases.add(Command.release(record.id()).id(id(Step.GIVE_BACK, settlement)));
+        final Map<UUID, Long> moves = new HashMap<>();
+        final List<Transfer> records = books.records(some.stream().map(each -> id(Step.PAYOUT, each)).toList());
+        books.records(IntStream.range(0, some.size()).filter(i -> mayMoveReserve(some.get(i), records.get(i))).mapToObj(some::get)
+            .flatMap(each -> Stream.of(id(Step.RELEASE, each), id(Step.KEEP, each))).toList()).stream()
+            .filter(move -> move.result() == Reason.OK).forEach(move -> moves.put(move.id(), move.amount()));
+        for (int i = 0; i < some.size(); i++) {
+            final MerchantSettlement each = some.get(i);
+            final Transfer record = records.get(i);
+            if (record.result() == Reason.DECLINED) {
+                onDeclined(each, record.reason());
+            } else if (record.result() == Reason.OK && PayoutRecord.of(record).controlAccount() != plan.controlAccount()) {
+                each.fail(UnpaidReason.BAD_ACCOUNT,
+                    "the plan with control-account " + PayoutRecord.of(record).controlAccount() + " has settled it for this date");
+            } else if (record.result() == Reason.OK) {
+                each.onRecord(record, moves.getOrDefault(id(Step.RELEASE, each), 0L), moves.getOrDefault(id(Step.KEEP, each), 0L));
+                each.proceeds = Objects.requireNonNullElseGet(each.proceeds,
+                    () -> Proceeds.of(schedule, each.id(), PayoutRecord.of(record)));
+                if (isBooking && record.isOpen() && record.amount() == 0) { // refunds have taken all the money
+                    releases.add(Command.release(record.id()).id(id(Step.GIVE_BACK, each)));
+                }
             }
         }
         books.send(releases);
-        return read;
     }
 
-    private MerchantSettlement withRecords(final MerchantSettlement settlement, final Transfer record, final Transfer release,
-        final Transfer keep) {
-        if (record.result() == Reason.DECLINED) {
-            return declined(settlement, record.reason());
-        }
-        if (record.result() != Reason.OK) {
-            return settlement;
-        }
-        final PayoutRecord data = PayoutRecord.of(record);
-        if (data.controlAccount() != plan.controlAccount()) {
-            return settlement.failed(UnpaidReason.BAD_ACCOUNT,
-                "the plan with control-account " + data.controlAccount() + " has settled it for this date");
-        }
-        final MerchantSettlement active = settlement.isActive() ? settlement
-            : settlement.with(Proceeds.of(schedule, settlement.merchant().account(), data));
-        return active.booked(record, release, keep);
+    /** The list can have lost a reserve account since. */
+    private static boolean mayMoveReserve(final MerchantSettlement each, final Transfer record) {
+        return record.result() == Reason.OK && (each.merchant.reserveAccount() != 0 || record.amount() != PayoutRecord.of(record).due());
     }
 
-    /** An account without the flag must get it before a reserve is released to it. */
-    private boolean needsConfirmation(final MerchantSettlement settlement) {
-        return mode != Mode.REWRITE && (confirmer.concerns(settlement.account()) || settlement.reserve().balance() > 0);
+    /** That of a merchant which is booked already is never sent. It only says what waits. */
+    private void prepareConfirmations(final List<MerchantSettlement> some, final int tries) {
+        ask(some, each -> each.account, accounts -> confirmer.prepare(accounts, some.stream().map(each -> each.gains).toList(), tries),
+            (each, confirmation) -> {
+                each.confirmation = confirmation;
+                each.fail(UnpaidReason.BAD_ACCOUNT, each.isBooked ? null : confirmation.problem);
+            });
     }
 
-    /** Confirms the money that is due, and reads what is then available, whichever process has confirmed it. */
-    private List<MerchantSettlement> confirm(final List<MerchantSettlement> of, final Map<Long, Gains> gains) {
-        final List<MerchantSettlement> confirmed = Worklist.zip(of,
-            confirmer.confirm(of.stream().map(MerchantSettlement::account).toList(),
-                of.stream().map(settlement -> gains.get(settlement.merchant().account())).toList()),
-            (settlement, result) -> settlement.with(result).failed(UnpaidReason.BAD_ACCOUNT,
-                settlement.isBooked() ? null : result.problem()));
-        return Worklist.zip(confirmed, books.accounts(of.stream().mapToLong(settlement -> settlement.merchant().account()).toArray()),
-            MerchantSettlement::with);
-    }
-
-    /** Only the process that has calculated the amounts has seen what was available. */
-    private MerchantSettlement withStatement(final MerchantSettlement settlement) {
-        final Calculation figures = settlement.figures();
-        final boolean isStored = settlement.amounts().lacking() < 0
-            && figures.due() + figures.released() - figures.kept() > figures.payout();
-        return settlement.with(new MerchantStatement(settlement,
-            isStored ? Breakdown.read(books, plan.controlAccount(), new PayoutNumber(schedule.date, settlement.merchant().account(), false))
-                : null,
-            schedule.date));
-    }
-
-    /** Calculates the amounts, and checks balances and bank accounts. It first removes credit limits of earlier terms. */
-    private Worklist calculate(final Worklist merchants) {
-        if (isBooking) { // the next record no longer says that settlement has set the limit
-            books.require("a set_limit", merchants.active(settlement -> !settlement.isBooked() && settlement.hasStaleLimit()).stream()
-                .map(settlement -> Command.setLimit(settlement.merchant().account(), 0)).toList());
-        }
-        return merchants.each(settlement -> !settlement.isBooked(), settlement -> settlement.calculated(largestPayout(), !isBooking))
-            .together(settlement -> !settlement.isBooked() && settlement.proceeds().hasBalance(), this::checkControlTotals)
-            .together(settlement -> !settlement.isBooked() && settlement.payout() > 0, this::checkPayees);
-    }
-
-    private List<MerchantSettlement> checkPayees(final List<MerchantSettlement> of) {
-        return Worklist.zip(of, Payees.read(books, of.stream().map(MerchantSettlement::merchant).toList()), (settlement, status) -> {
-            if (status == Payees.Status.CONFIRMED || (status == Payees.Status.UNKNOWN && !settlement.hasNewBankAccount())) {
-                return settlement;
+    /** Calculates the amounts, and checks earlier payouts and bank accounts. */
+    private void calculate(final List<MerchantSettlement> some) {
+        some.forEach(
+            each -> each.calculate(reserves.unconfirmedSales(each), plan.bank().sepa() == null ? Long.MAX_VALUE : Sepa.MOST_CENTS));
+        select(some, each -> isBooking && !each.account.has(Flag.NEEDS_CONFIRMATION)).forEach(each -> each.fail(UnpaidReason.BAD_ACCOUNT,
+            "cannot get the flag needs_confirmation. Fix the number, or open an account without credits_must_not_exceed_debits"));
+        select(some, MerchantSettlement::isBookable).forEach(earlier::check);
+        ask(select(some, each -> each.payout() > 0), each -> each.merchant, rows -> Payees.read(books, rows), (each, status) -> {
+            if (status == Payees.Status.CLOSED || (status == Payees.Status.UNKNOWN && each.hasNewBankAccount())) {
+                final UnpaidReason cause = status == Payees.Status.CLOSED ? UnpaidReason.CLOSED_BANK_ACCOUNT
+                    : UnpaidReason.NEW_BANK_ACCOUNT;
+                each.fail(cause, plan.money(each.payout()) + " wait, because " + cause.meaning);
             }
-            final UnpaidReason cause = status == Payees.Status.CLOSED ? UnpaidReason.CLOSED_BANK_ACCOUNT : UnpaidReason.NEW_BANK_ACCOUNT;
-            return settlement.failed(cause, plan.money(settlement.payout()) + " wait, because " + cause.meaning);
         });
+        // The next record no longer says that settlement has set the limit.
+        books.require("a set_limit",
+            select(some, each -> isBooking && each.hasStaleLimit()).stream().map(each -> Command.setLimit(each.id(), 0)).toList());
     }
 
-    private long largestPayout() {
-        return plan.bank().sepa() == null ? Long.MAX_VALUE : Sepa.MOST_CENTS;
-    }
-
-    private List<MerchantSettlement> checkControlTotals(final List<MerchantSettlement> of) {
-        final List<Account> accounts = of.stream().map(MerchantSettlement::account).toList();
-        final Iterator<Statement.Page> later = local.pages(IntStream.range(0, of.size())
-            .filter(i -> !of.get(i).proceeds().endsAt(accounts.get(i)))
-            .mapToObj(i -> PastBalances.request(accounts.get(i).id(), of.get(i).proceeds().untilNs())).toList()).iterator();
-        final List<MerchantSettlement> checked = new ArrayList<>();
-        for (int i = 0; i < of.size(); i++) {
-            final Account now = accounts.get(i);
-            checked.add(checkControlTotal(of.get(i),
-                of.get(i).proceeds().endsAt(now) ? new PastBalances(now.debitsPosted(), now.creditsPosted(), 0)
-                    : PastBalances.of(now, later.next())));
+    /** Sends the chains, and reads their records back. Returns the merchants whose money another process has confirmed meanwhile. */
+    private List<MerchantSettlement> book(final List<MerchantSettlement> some, final int tries) {
+        if (!isBooking) {
+            some.forEach(each -> each.isBooked = each.needsRecord());
+            return List.of();
         }
-        return checked;
-    }
-
-    /** Compares the rows that were read with the balances at the beginning of the run. Null = those are not known. */
-    private MerchantSettlement checkControlTotal(final MerchantSettlement settlement, final PastBalances begun) {
-        final Proceeds proceeds = settlement.proceeds();
-        final long unexplained = begun == null ? settlement.payout()
-            : begun.balance() - proceeds.balance();
-        if (unexplained == 0) {
-            return settlement;
+        final Iterator<Outcome> outcomes = books.sendChains(some.stream().map(each -> each.commands(plan, schedule.date)).toList())
+            .iterator();
+        readRecords(some);
+        final List<MerchantSettlement> overtaken = new ArrayList<>();
+        for (final MerchantSettlement each : some) {
+            final Outcome outcome = outcomes.next();
+            if (each.isBooked || each.cause != null || outcome.status() == Outcome.Status.SUCCEEDED) {
+                continue;
+            }
+            final boolean isOvertaken = outcome.reason() == Reason.EXCEEDS_UNCONFIRMED || outcome.text().startsWith("exists");
+            if (isOvertaken && tries < Confirmer.TRIES) {
+                overtaken.add(each);
+            } else if (isOvertaken || OF_MERCHANT.contains(outcome.reason())) {
+                onDeclined(each, outcome.reason());
+            } else {
+                throw Books.declined("the payout of account " + each.id(), outcome);
+            }
         }
-        return settlement.with(new MerchantSettlement.Failure(UnpaidReason.BAD_ACCOUNT,
-            "its control total is off by " + plan.money(unexplained) + proceeds.advice(), true));
+        ask(overtaken, MerchantSettlement::id, books::accounts, (each, account) -> {
+            each.account = account;
+            each.gains = each.gains.again();
+            each.confirmation = null;
+        });
+        return overtaken;
     }
 
-    private static boolean isBookable(final MerchantSettlement settlement) {
-        return !settlement.isBooked() && settlement.needsRecord();
-    }
-
-    /** Books the payouts and the reserves, and then sets the credit limits. */
-    private Worklist book(final Worklist calculated) {
-        final Worklist booked = calculated.together(MerchantChunk::isBookable, this::bookPayouts).together(
-            settlement -> settlement.isBooked() && settlement.merchant().terms().setsLimit() && settlement.merchant().reserveAccount() != 0,
-            reserves::readAccounts);
-        books.require("a set_limit", booked.active(MerchantSettlement::needsNewLimit).stream()
-            .map(settlement -> Command.setLimit(settlement.merchant().account(), settlement.creditLimit())).toList());
-        return booked;
-    }
-
-    /** An answer shows all amounts only for a plain payout that the ledger took unchanged. The other records are read back. */
-    private List<MerchantSettlement> bookPayouts(final List<MerchantSettlement> of) {
-        final List<Outcome> outcomes = books.sendChains(of.stream().map(settlement -> settlement.commands(plan, schedule.date)).toList());
-        final Worklist answered = new Worklist(Worklist.zip(of, outcomes, (settlement, outcome) -> {
-            final boolean isUnchanged = outcome.reason() == Reason.OK && settlement.isPlain()
-                && outcome.amount() == settlement.payout();
-            return isUnchanged ? settlement.booked() : settlement;
-        }));
-        return Worklist.zip(answered.together(settlement -> !settlement.isBooked(), this::readRecords).all(), outcomes,
-            MerchantChunk::requireDecided);
-    }
-
-    private static MerchantSettlement requireDecided(final MerchantSettlement settlement, final Outcome outcome) {
-        if (settlement.isBooked() || settlement.failure() != null) {
-            return settlement;
-        }
-        if (!OF_MERCHANT.contains(outcome.reason())) {
-            throw Books.declined("the payout of account " + settlement.merchant().account(), outcome);
-        }
-        return declined(settlement, outcome.reason());
-    }
-
-    private static MerchantSettlement declined(final MerchantSettlement settlement, final Reason reason) {
+    private static void onDeclined(final MerchantSettlement each, final Reason reason) {
         final boolean isShort = reason == Reason.EXCEEDS_DEBITS;
-        return settlement.failed(isShort ? UnpaidReason.BANK_SHORT : UnpaidReason.DECLINED,
+        each.fail(isShort ? UnpaidReason.BANK_SHORT : UnpaidReason.DECLINED,
             "declined as " + reason.text() + (isShort ? ": " + UnpaidReason.BANK_SHORT.meaning : ""));
     }
 
-    private void noteFailures(final Worklist settled) {
+    private void setLimits(final List<MerchantSettlement> all) {
+        reserves.readAccounts(select(all, each -> each.isBooked && each.merchant.terms().setsLimit()));
+        books.require("a set_limit",
+            select(all, MerchantSettlement::needsNewLimit).stream().map(each -> Command.setLimit(each.id(), each.creditLimit())).toList());
+    }
+
+    /** Notes who is unpaid, and what explains each payout. If two processes write these notes, those of the first count. */
+    private void writeNotes(final List<MerchantSettlement> all) {
         final Map<Long, UnpaidReason> causes = new LinkedHashMap<>();
-        settled.active(settlement -> settlement.waitsSince() != null)
-            .forEach(settlement -> causes.put(settlement.merchant().account(), UnpaidReason.WAITING));
-        settled.all().stream().filter(settlement -> settlement.failure() != null && settlement.merchant().account() != 0)
-            .forEach(settlement -> causes.put(settlement.merchant().account(), settlement.failure().cause()));
+        all.stream().filter(each -> each.id() != 0 && (each.cause != null || each.waits()))
+            .forEach(each -> causes.put(each.id(), Objects.requireNonNullElse(each.cause, UnpaidReason.WAITING)));
         UnpaidReason.write(books, plan, schedule.runs, schedule.date, causes);
+        books.send(select(all, MerchantSettlement::isListed).stream()
+            .flatMap(each -> Breakdown.notes(plan, number(each), each.lines, each.withheld, each.claims).stream()).toList());
     }
 
-    /** If two processes write these notes, those of the first count. */
-    private void noteBreakdowns(final List<MerchantSettlement> of) {
-        final List<Command> notes = new ArrayList<>();
-        for (final MerchantSettlement settlement : of) {
-            final MerchantStatement statement = settlement.statement();
-            notes.addAll(Breakdown.notes(plan, new PayoutNumber(schedule.date, settlement.merchant().account(), false), statement.lines(),
-                statement.withheld, statement.claims));
-        }
-        for (int first = 0; first < notes.size(); first += Books.BATCH) {
-            books.send(notes.subList(first, Math.min(notes.size(), first + Books.BATCH)));
-        }
+    private PayoutNumber number(final MerchantSettlement each) {
+        return new PayoutNumber(schedule.date, each.id(), false);
     }
 
-    private UUID id(final Step step, final MerchantSettlement settlement) {
-        return step.id(schedule.date, settlement.merchant().account());
+    private UUID id(final Step step, final MerchantSettlement each) {
+        return step.id(schedule.date, each.id());
     }
 }

@@ -4,25 +4,25 @@ import io.suanpan.backoffice.settle.calculation.Calculation;
 import io.suanpan.backoffice.settle.calculation.Line;
 import io.suanpan.backoffice.settle.confirm.MerchantRows;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.OwnCredits;
 import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.backoffice.settle.stored.PayoutRecord;
 import io.suanpan.backoffice.settle.stored.Step;
 import io.suanpan.client.Account;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
-import io.suanpan.client.Transfer;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Proceeds of one merchant: the sums of its postings since its last settlement. It reads the postings newest first, and keeps only a few of
  * them.
  *
- * <p>They make the lines of its statement, and the base of its reserve. The amount that is due follows from the account's balance, less the
- * proceeds that are not due yet. So money that was paid is never due again, and money that was not paid always is. The last
- * {@link PayoutRecord} only says where this statement begins.
+ * <p>They make the lines of its statement, and the base of its reserve. They pay nothing: only the confirmation makes money available. The
+ * last {@link PayoutRecord} says where this statement begins.
  */
 final class Proceeds {
     /** Rows of the first page, and of a first page that has no earliest time. */
@@ -34,87 +34,124 @@ final class Proceeds {
     private static final String LOST = "the node has lost postings of the account, or cannot read them, so its reserve is not known. "
         + "Rebuild the history. If that is impossible, settle the merchant once by terms without a reserve";
 
-    /** True if the run before has failed to pay the merchant. */
-    final boolean isOverdue;
-
     /** Book dates of the payouts whose money has come back. */
     final List<LocalDate> cameBack = new ArrayList<>();
+
+    /** Time of the first posting that is not due yet, or else of the run. */
+    long cursorNs;
+    long notDue;
+
+    /** True if the merchant has anything to read in a statement. */
+    boolean hasPostings;
+
+    /** Ends of the postings that are due; null = there are none. */
+    StatementRow firstDue;
+    StatementRow lastDue;
+
+    /** Record of the last settlement; null = the rows have none. */
+    StatementRow previous;
+    PayoutRecord previousRecord = PayoutRecord.NONE;
+
+    /** As {@link PayoutRecord#payee}. {@link EarlierPayouts} finds it if the rows do not. */
+    int lastPayee;
+
     /** True if the plan's start has ended the reading before any record. */
     boolean endsAtStart;
+
+    /** The node lacks rows before this time; 0 = none that are needed. */
+    long forgottenNs;
+
+    /** Account of the newest movement of the reserve in the rows that were read; 0 = none. */
+    long formerReserve;
+
+    /** Part of the fees that the bank has kept of returns, negative. */
+    long returnFees;
+    boolean isDone;
+
+    /** Reason why the sums are not known; null = they are. */
+    String problem;
+
+    /** True if that reason is rows that do not add up. */
+    boolean isUnexplained;
+
     private final long[] lines = new long[Line.ALL.size()];
     private final Schedule schedule;
     private final long account;
+
     /** Last book date that is due; null = {@link #cursorNs} is given. */
     private final LocalDate cutoff;
 
-    private long cursorNs;
-    /** Payments that are due, before their failures and reversals. Like refunds, those do not lower the reserve. */
-    private long sales;
-    private long notDue;
+    /** Amounts by which decisions on breaks that are due, and failures and decisions that are not, have lowered the sales. */
+    private long decided;
+    private long laterFailures;
+
+    /** As {@link Calculation#deferred}, of the last settlement. */
+    private long deferred;
+
     /** Amount by which postings that a restore has brought back, and that came after the run, have lowered the available balance. */
     private long laterDebits;
-    private boolean hasPostings;
     private StatementRow newest;
+
     /** Posted balances before the oldest row so far. They show a row that is missing or wrong. */
     private long debitsBefore;
     private long creditsBefore;
-    /** Ends of the postings that are due; null = there are none. */
-    private StatementRow firstDue;
-    private StatementRow lastDue;
-    private StatementRow previous;
-    private PayoutRecord previousRecord = PayoutRecord.NONE;
-    private long formerReserve;
-    private long returnFees;
     private long previousBegunNs;
     private long floorNs;
+
     /** All rows from this time on were read. */
     private long reachedNs;
     private long fromNs;
+
     /** An account without money is done if it has no row from this time on. */
     private long emptyFromNs = NOT_EMPTY;
     private int openRows = FEW_ROWS;
-    /** The node lacks rows before this time; 0 = none that are needed. */
-    private long forgottenNs;
-    /** Balances when the run began, if the node has forgotten all rows before that; otherwise null. */
-    private PastBalances pastBalances;
-    /** True if the rows that were last compared can have come from the cache of postings. */
-    private boolean isOfCache;
-    private boolean isDone;
-    private String problem;
-    private boolean isUnexplained;
 
-    private Proceeds(final Schedule schedule, final long account, final LocalDate cutoff, final long cursorNs, final boolean isOverdue) {
+    /** Balances when the run began, if the node has forgotten all rows before that. */
+    private PastBalances pastBalances = new PastBalances(0, 0, 0);
+
+    private Proceeds(final Schedule schedule, final long account, final LocalDate cutoff, final long cursorNs) {
         this.schedule = schedule;
         this.account = account;
         this.cutoff = cutoff;
         this.cursorNs = cursorNs;
-        this.isOverdue = isOverdue;
         reachedNs = schedule.untilNs;
     }
 
     /** Begins the sums of the book dates up to a cutoff. */
-    static Proceeds upTo(final Schedule schedule, final long account, final LocalDate cutoff, final boolean isOverdue) {
-        return new Proceeds(schedule, account, cutoff, schedule.untilNs, isOverdue);
+    static Proceeds upTo(final Schedule schedule, final long account, final LocalDate cutoff) {
+        return new Proceeds(schedule, account, cutoff, schedule.untilNs);
     }
 
     /** Begins the sums of a payout that is booked already. */
     static Proceeds of(final Schedule schedule, final long account, final PayoutRecord booked) {
-        return new Proceeds(schedule, account, null, booked.nextStatementNs(), false);
+        return new Proceeds(schedule, account, null, booked.nextStatementNs());
     }
 
-    boolean isDone() {
-        return isDone;
-    }
-
-    /** Takes one of the {@link MerchantRows}, newest first and before any page. */
-    void onRecent(final StatementRow row) {
-        if (!isDone) {
-            isOfCache = true;
-            onRow(row);
+    /** Takes the next older row. Those of the {@link MerchantRows} come before any page. */
+    void onRow(final StatementRow row) {
+        if (isDone) {
+            return;
+        }
+        if (!chain(row)) {
+            onUnexplained("the balances after posting " + row.id() + " do not match the account's other postings");
+            return;
+        }
+        newest = Objects.requireNonNullElse(newest, row);
+        final Step step = Step.of(row.id(), account);
+        if (row.timestampNs() < floorNs) {
+            isDone = true;
+        } else if (step == Step.PAYOUT) {
+            onRecord(row);
+        } else if (step == Step.KEEP || step == Step.RELEASE) {
+            onReserve(row, step);
+        } else if (step != null || isPayout(Step.of(row.otherId(), account))) {
+            onAnswer(row);
+        } else if (PastBalances.isPosting(row)) {
+            onPosting(row);
         }
     }
 
-    /** Notes that those were all rows from a time on. If there were none, the pages begin with the newest. */
+    /** Notes that it has had all rows from a time on. If there were none, the pages begin with the newest. */
     void endRecent(final long sinceNs) {
         if (newest != null) {
             reachedNs = sinceNs;
@@ -135,15 +172,11 @@ final class Proceeds {
 
     /** Takes a page. A reserve is a share of the payments, so it needs their rows: the balance is not enough. */
     void onPage(final Statement.Page page, final boolean keepsReserve) {
-        if (page == null) {
-            fail("the account does not exist");
+        if (page == null) { // the account does not exist
+            isDone = true;
             return;
         }
-        for (int i = 0; i < page.rows().size() && !isDone; i++) {
-            isOfCache &= !page.hasLostRows();
-            onRow(page.rows().get(i));
-            isOfCache &= problem != null; // a statement has confirmed the cached rows
-        }
+        page.rows().forEach(this::onRow);
         isDone |= seemsEmpty();
         final boolean isFull = page.next() != null;
         reachedNs = isFull ? page.rows().get(page.rows().size() - 1).timestampNs() : fromNs;
@@ -169,47 +202,35 @@ final class Proceeds {
         }
     }
 
-    /** Whether the node has forgotten all rows before the run, so that none shows the balance. */
-    boolean needsPastBalances() {
-        return newest == null && forgottenNs != 0;
+    boolean hasRows() {
+        return newest != null;
     }
 
-    Statement pastBalancesRequest() {
-        return PastBalances.request(account, Math.min(forgottenNs, schedule.untilNs));
+    /** Returns true if the node has forgotten all rows before the run, or if the account's balances cannot check the newest row. */
+    boolean needsBalances(final Account now) {
+        return newest == null ? forgottenNs != 0 : !endsAt(now);
     }
 
-    void onPastBalances(final PastBalances found) {
-        pastBalances = found;
-        if (found == null || (found.balance() != found.debitsPending() && !areForgottenDue())) {
+    /** A dry run has no beginning, so its rows end with the newest. */
+    Statement balancesRequest() {
+        return PastBalances.request(account, newest == null ? Math.min(forgottenNs, schedule.untilNs)
+            : schedule.untilNs == Long.MAX_VALUE ? newest.timestampNs() + 1 : schedule.untilNs);
+    }
+
+    /** Takes the balances at the beginning of the run, which are the control total of the rows. Null = they are not known. */
+    void onBalances(final PastBalances found) {
+        if (found == null || (newest == null && found.balance() != found.debitsPending() && !areForgottenDue())) {
             fail(FORGOTTEN);
+        } else if (newest == null) {
+            pastBalances = found;
+        } else if (found.balance() != balance()) {
+            onUnexplained("its control total is off by " + schedule.plan.money(found.balance() - balance()));
         }
     }
 
-    private boolean seemsEmpty() {
-        return newest == null && emptyFromNs != NOT_EMPTY;
-    }
-
-    /** Returns true if a row, or the balances before forgotten ones, has given the balance. Other accounts have no free money. */
-    boolean hasBalance() {
-        return newest != null || pastBalances != null;
-    }
-
-    /** Whether the merchant has anything to read in a statement. */
-    boolean hasPostings() {
-        return hasPostings;
-    }
-
-    /** Data of the last settlement; {@link PayoutRecord#NONE} if none was found. */
-    PayoutRecord previousRecord() {
-        return previousRecord;
-    }
-
-    StatementRow firstDue() {
-        return firstDue;
-    }
-
-    StatementRow lastDue() {
-        return lastDue;
+    /** Returns true if a credit that it has read is a sale of this statement, or of an earlier one. */
+    boolean isDueSale(final StatementRow credit) {
+        return credit.timestampNs() < cursorNs && schedule.plan.codes().line(credit, credit.amount()) == Line.PAYMENTS;
     }
 
     /** Returns true if a row is one of the postings that are due. */
@@ -218,86 +239,25 @@ final class Proceeds {
             && Step.of(row.id(), account) == null && !isPayout(Step.of(row.otherId(), account)) && PastBalances.isPosting(row);
     }
 
-    /** Part of the fees that the bank has kept of returns, negative. */
-    long returnFees() {
-        return returnFees;
-    }
-
-    boolean hasPrevious() {
-        return previous != null;
-    }
-
-    /** The last record, if another plan has made it; otherwise null. */
-    Transfer ofFormerPlan() {
-        return previous == null || previousRecord.controlAccount() == schedule.plan.controlAccount() ? null : previous;
-    }
-
-    /** Account of the newest movement of the reserve in the rows that were read; 0 = none. */
-    long formerReserve() {
-        return formerReserve;
-    }
-
-    /** Reason why the sums are not known; null = they are. */
-    String problem() {
-        return problem;
-    }
-
-    /** Returns true if that reason is rows that do not add up. */
-    boolean isUnexplained() {
-        return isUnexplained;
-    }
-
-    /** End of a message about rows that do not add up. The cache is a copy of the history, so it can have the history's fault. */
-    String advice() {
-        return isOfCache ? ". Delete the cache of postings. If that does not help, run suanpan audit, and rebuild the node's history"
-            : ". Run suanpan audit, and rebuild the node's history";
-    }
-
-    /** Time of the first posting that is not due yet, or else of the run. */
-    long cursorNs() {
-        return cursorNs;
-    }
-
-    long notDue() {
-        return notDue;
-    }
-
-    /** Posted balance when the run began, as far as the rows show it. */
-    long balance() {
-        if (newest == null) {
-            return pastBalances == null ? 0 : pastBalances.balance();
-        }
-        return newest.creditsPosted() - newest.debitsPosted();
-    }
-
-    /** Returns true if an account has had no posting after the rows. */
-    boolean endsAt(final Account now) {
-        return newest != null && now.creditsPosted() == newest.creditsPosted() && now.debitsPosted() == newest.debitsPosted();
-    }
-
-    /** Time from which the postings do not count. A dry run has no beginning. */
-    long untilNs() {
-        return schedule.untilNs == Long.MAX_VALUE && newest != null ? newest.timestampNs() + 1 : schedule.untilNs;
-    }
-
     /** Input of the calculation. The account is as for {@link #held}. */
-    Calculation.Sums sums(final Account now, final long available, final long reserve, final long reserveDue) {
+    Calculation.Sums sums(final Account now, final long available, final long unconfirmedSales, final long reserve, final long reserveDue) {
         final long free = balance() - held(now);
         // Money that no row explains can be that of forgotten sales, so it keeps a reserve.
         final long forgotten = forgottenNs == 0 ? 0 : Math.max(0, free - notDue - Arrays.stream(lines).sum());
-        return new Calculation.Sums(free, Math.min(free, available + laterDebits), sales + forgotten, notDue, reserve, reserveDue);
+        return new Calculation.Sums(free, Math.min(free, available + laterDebits), notDue,
+            lines[Line.PAYMENTS.ordinal()] - decided + forgotten, unconfirmedSales + laterFailures, deferred, reserve, reserveDue);
     }
 
     /**
      * Money that holds reserved when the run began.
      *
-     * @param now the account, or null. A hold that expires has no row, so only the account shows that
+     * @param now the account. A hold that expires has no row, so only the account shows that
      */
     long held(final Account now) {
         if (newest == null) {
-            return pastBalances == null ? 0 : pastBalances.debitsPending();
+            return pastBalances.debitsPending();
         }
-        return Math.min(newest.debitsPending(), now != null && endsAt(now) ? now.debitsPending() : Long.MAX_VALUE);
+        return Math.min(newest.debitsPending(), endsAt(now) ? now.debitsPending() : Long.MAX_VALUE);
     }
 
     /** All lines of the statement, so that they add up to the payout. */
@@ -321,31 +281,27 @@ final class Proceeds {
         return leadsOn && debitsBefore >= 0 && creditsBefore >= 0;
     }
 
-    private void onRow(final StatementRow row) {
-        if (!chain(row)) {
-            isUnexplained = true;
-            fail("the balances after posting " + row.id() + " do not match the account's other postings" + advice());
-            return;
+    private boolean seemsEmpty() {
+        return newest == null && emptyFromNs != NOT_EMPTY;
+    }
+
+    /** Posted balance when the run began. */
+    private long balance() {
+        return newest == null ? pastBalances.balance() : newest.creditsPosted() - newest.debitsPosted();
+    }
+
+    /** Returns true if an account has had no posting after the rows. */
+    private boolean endsAt(final Account now) {
+        return now.creditsPosted() == newest.creditsPosted() && now.debitsPosted() == newest.debitsPosted();
+    }
+
+    private void onReserve(final StatementRow row, final Step step) {
+        if (formerReserve == 0) {
+            formerReserve = step == Step.KEEP ? row.creditAccountId() : row.debitAccountId();
         }
-        if (newest == null) {
-            newest = row;
-            if (row.ledger() != schedule.plan.ledger()) {
-                fail("the account is in ledger " + Integer.toUnsignedString(row.ledger()));
-                return;
-            }
-        }
-        final Step step = Step.of(row.id(), account);
-        if (row.timestampNs() < floorNs) {
-            isDone = true;
-        } else if (step == Step.PAYOUT) {
-            onRecord(row);
-        } else if (step == Step.KEEP || step == Step.RELEASE) {
-            formerReserve = formerReserve != 0 ? formerReserve : step == Step.KEEP ? row.creditAccountId() : row.debitAccountId();
-            add(Line.BROUGHT_FORWARD, previous != null && Step.date(row.id()).equals(Step.date(previous.id())) ? change(row) : 0);
-        } else if (step != null || isPayout(Step.of(row.otherId(), account))) {
-            onAnswer(row);
-        } else if (PastBalances.isPosting(row)) {
-            onPosting(row);
+        if (previous != null && Step.date(row.id()).equals(Step.date(previous.id()))) {
+            add(Line.BROUGHT_FORWARD, change(row));
+            deferred += row.userData64();
         }
     }
 
@@ -353,6 +309,7 @@ final class Proceeds {
         if (previous == null) {
             previous = row;
             previousRecord = PayoutRecord.of(row);
+            lastPayee = previousRecord.payee();
             previousBegunNs = schedule.begunNs(row);
             floorNs = previousRecord.nextStatementNs();
             add(Line.BROUGHT_FORWARD, previousRecord.due() - row.amount());
@@ -375,19 +332,22 @@ final class Proceeds {
 
     private void onPosting(final StatementRow row) {
         final LocalDate date = row.bookDate() == null ? LocalDate.EPOCH : row.bookDate();
-        if (date.isAfter(schedule.date) && schedule.isLost() && row.timestampNs() < schedule.runs.restoredNs() && !isPaidByHand(row)) {
+        final Line line = schedule.plan.codes().line(row, change(row));
+        final long loss = line == Line.PAYMENTS || OwnCredits.isOfDecision(row) ? Math.max(0, -change(row)) : 0;
+        final boolean isAfterLostRun = date.isAfter(schedule.date) && schedule.isLost() && row.timestampNs() < schedule.runs.restoredNs();
+        if (isAfterLostRun && !isPaidByHand(row)) {
             laterDebits += Math.max(0, row.unconfirmedChange() - change(row));
         }
         if (cutoff == null ? row.timestampNs() >= cursorNs : date.isAfter(cutoff)) {
             notDue += isPaidByHand(row) ? 0 : change(row);
+            laterFailures += isAfterLostRun ? 0 : loss;
             cursorNs = Math.min(cursorNs, row.timestampNs());
         } else if (previous == null && date.isBefore(schedule.plan.start())) {
             isDone = true;
             endsAtStart = true;
         } else {
-            final Line line = schedule.plan.codes().line(row, change(row));
             add(line, change(row));
-            sales += line == Line.PAYMENTS ? Math.max(0, change(row)) : 0;
+            decided += line == Line.PAYMENTS ? 0 : loss;
             hasPostings = true;
             firstDue = row;
             lastDue = lastDue == null ? row : lastDue;
@@ -415,6 +375,12 @@ final class Proceeds {
             return forgottenNs <= cursorNs;
         }
         return schedule.isDue(forgottenNs, cutoff) || (schedule.previousNs == 0 && lastDue != null && lastDue.timestampNs() >= forgottenNs);
+    }
+
+    /** The cache is a copy of the history, so it can have the history's fault. */
+    private void onUnexplained(final String what) {
+        isUnexplained = true;
+        fail(what + ". Delete the cache of postings. If that does not help, run suanpan audit, and rebuild the node's history");
     }
 
     private void fail(final String why) {

@@ -1,7 +1,12 @@
 package io.suanpan.backoffice.settle;
 
+import static io.suanpan.backoffice.settle.MerchantSettlement.ask;
+import static io.suanpan.backoffice.settle.MerchantSettlement.select;
+
+import io.suanpan.backoffice.settle.calculation.Terms;
+import io.suanpan.backoffice.settle.confirm.Confirmer;
+import io.suanpan.backoffice.settle.confirm.Gains;
 import io.suanpan.backoffice.settle.confirm.MerchantRows;
-import io.suanpan.backoffice.settle.plan.AccountKinds;
 import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.PastBalances;
@@ -11,109 +16,67 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
-import java.util.function.Predicate;
 
-/**
- * Step of a {@link MerchantChunk}: reads the merchants' postings into their {@link Proceeds}, and their accounts. One worker.
- */
-final class ProceedsReader {
-    private final Books books;
-    private final Schedule schedule;
-    private final AccountKinds kinds;
-
-    ProceedsReader(final Books books, final Schedule schedule, final AccountKinds kinds) {
-        this.books = books;
-        this.schedule = schedule;
-        this.kinds = kinds;
-    }
-
+/** Step of a {@link MerchantChunk}: reads the merchants' accounts, and their postings into {@link Proceeds} and {@link Gains}. */
+record ProceedsReader(Books books, Schedule schedule, Confirmer confirmer) {
     /**
-     * Reads the recent postings from the bulk read, and the older ones from the accounts' statements.
+     * Reads the recent postings from the bulk read, and the older proceeds from the accounts' statements.
      *
-     * @param others further readers of the recent postings, by account
+     * @param isRepeat whether another process can have confirmed money since the run began
      */
-    Worklist read(final Worklist due, final MerchantRows recent, final int chunk, final Function<Long, MerchantRows.Reader> others)
-        throws IOException {
-        final Worklist begun = readRecent(due, recent, chunk, others)
-            .together(settlement -> !settlement.proceeds().hasBalance(), some -> readPages(some, Proceeds.FIRST_ROWS))
-            .together(settlement -> true, this::readAccounts);
-        return readOlder(begun)
-            .together(settlement -> settlement.proceeds().needsPastBalances() && !settlement.isBooked(), this::readPastBalances)
-            .each(settlement -> !settlement.isBooked(), this::checkCode);
+    void read(final List<MerchantSettlement> all, final MerchantRows recent, final int chunk, final boolean isRepeat) throws IOException {
+        final Map<Long, MerchantRows.Reader> readers = new HashMap<>();
+        select(all, _ -> true).forEach(each -> readers.put(each.id(), begin(each)));
+        recent.read(chunk, true, readers);
+        for (final MerchantSettlement each : select(all, _ -> true)) {
+            each.proceeds.endRecent(recent.sinceNs(each.id()));
+            each.gains = each.isBooked ? each.gains.again() : each.gains.endRecent(recent, isRepeat);
+            each.fail(UnpaidReason.BAD_ACCOUNT, each.proceeds.problem);
+        }
+        readPages(select(all, each -> !each.proceeds.hasRows()), Proceeds.FIRST_ROWS);
+        ask(select(all, _ -> true), MerchantSettlement::id, books::accounts, this::onAccount);
+        for (List<MerchantSettlement> left = undone(all); !left.isEmpty(); left = undone(left)) {
+            readPages(left, Books.ROWS / left.size());
+        }
+        ask(select(all, each -> !each.isBooked && each.proceeds.needsBalances(each.account)), each -> each.proceeds.balancesRequest(),
+            books::pages, (each, page) -> {
+                each.proceeds.onBalances(PastBalances.of(each.account, page));
+                each.fail(UnpaidReason.BAD_ACCOUNT, each.proceeds.problem);
+            });
     }
 
-    private static Worklist readRecent(final Worklist due, final MerchantRows recent, final int chunk,
-        final Function<Long, MerchantRows.Reader> others) throws IOException {
-        final Map<Long, MerchantRows.Reader> readers = new HashMap<>();
-        for (final MerchantSettlement settlement : due.active(_ -> true)) {
-            final MerchantRows.Reader other = others.apply(settlement.merchant().account());
-            readers.put(settlement.merchant().account(), (row, order, origin) -> {
-                settlement.proceeds().onRecent(row);
-                other.onRow(row, order, origin);
-            });
-        }
-        recent.read(chunk, true, readers);
-        return due.each(settlement -> true, settlement -> {
-            settlement.proceeds().endRecent(recent.sinceNs(settlement.merchant().account()));
-            return checked(settlement);
+    private MerchantRows.Reader begin(final MerchantSettlement each) {
+        final Terms terms = each.merchant.terms();
+        each.gains = confirmer.begin(each.id(), terms.cycle().cutoff(schedule.date, schedule.plan.calendar()), schedule.plan.start(),
+            row -> terms.reservePpm() > 0 && each.proceeds.isDueSale(row));
+        return (row, order, origin) -> {
+            each.proceeds.onRow(row);
+            confirmer.onRecent(each.gains, row, origin);
+        };
+    }
+
+    private static List<MerchantSettlement> undone(final List<MerchantSettlement> all) {
+        return select(all, each -> !each.proceeds.isDone);
+    }
+
+    private void readPages(final List<MerchantSettlement> some, final int mostRows) {
+        ask(some, each -> each.proceeds.next(mostRows), books::pages, (each, page) -> {
+            each.proceeds.onPage(page, each.merchant.terms().reservePpm() > 0);
+            each.fail(UnpaidReason.BAD_ACCOUNT, each.proceeds.problem);
         });
     }
 
-    private Worklist readOlder(final Worklist begun) {
-        final Predicate<MerchantSettlement> needsMore = settlement -> !settlement.proceeds().isDone();
-        Worklist read = begun;
-        while (!read.active(needsMore).isEmpty()) {
-            read = read.together(needsMore, some -> readPages(some, Books.ROWS / some.size()));
-        }
-        return read;
-    }
-
-    private List<MerchantSettlement> readPages(final List<MerchantSettlement> of, final int mostRows) {
-        return Worklist.zip(of, books.pages(of.stream().map(settlement -> settlement.proceeds().next(mostRows)).toList()),
-            (settlement, page) -> {
-                settlement.proceeds().onPage(page, settlement.merchant().terms().reservePpm() > 0);
-                return checked(settlement);
-            });
-    }
-
-    private List<MerchantSettlement> readPastBalances(final List<MerchantSettlement> of) {
-        return Worklist.zip(of, books.pages(of.stream().map(settlement -> settlement.proceeds().pastBalancesRequest()).toList()),
-            (settlement, page) -> {
-                settlement.proceeds().onPastBalances(PastBalances.of(settlement.account(), page));
-                return checked(settlement);
-            });
-    }
-
-    private static MerchantSettlement checked(final MerchantSettlement settlement) {
-        final Proceeds proceeds = settlement.proceeds();
-        return proceeds.problem() == null ? settlement
-            : settlement.with(new MerchantSettlement.Failure(UnpaidReason.BAD_ACCOUNT, proceeds.problem(), proceeds.isUnexplained()));
-    }
-
-    private List<MerchantSettlement> readAccounts(final List<MerchantSettlement> of) {
-        return Worklist.zip(of, books.accounts(of.stream().mapToLong(settlement -> settlement.merchant().account()).toArray()),
-            this::withAccount);
-    }
-
-    private MerchantSettlement withAccount(final MerchantSettlement settlement, final Account account) {
+    private void onAccount(final MerchantSettlement each, final Account account) {
+        final Merchant merchant = each.merchant;
+        each.account = account;
         if (account == null || account.ledger() != schedule.plan.ledger()) {
-            return settlement.failed(UnpaidReason.BAD_ACCOUNT, "the account does not exist in the plan's ledger");
+            each.fail(UnpaidReason.BAD_ACCOUNT, "the account does not exist in the plan's ledger");
+        } else if (!each.isBooked && !schedule.plan.kinds().isMerchant(account.code())) {
+            each.fail(UnpaidReason.BAD_ACCOUNT,
+                "has the code " + account.code()
+                    + ", which is not a merchant's. Fix the number, or name the code in account-codes.merchants");
+        } else if (!each.isBooked && merchant.reserveAccount() == 0 && account.creditLimit() == merchant.terms().limit(0)) {
+            each.proceeds.limitIfEmpty(account, schedule.settledNs(merchant.terms()));
         }
-        final Merchant merchant = settlement.merchant();
-        if (!settlement.isBooked() && !settlement.proceeds().isOverdue && merchant.reserveAccount() == 0
-            && account.creditLimit() == merchant.terms().limit(0)) {
-            settlement.proceeds().limitIfEmpty(account, schedule.settledNs(merchant.terms()));
-        }
-        return settlement.with(account);
-    }
-
-    private MerchantSettlement checkCode(final MerchantSettlement settlement) {
-        final int code = settlement.account().code();
-        if ((settlement.proceeds().hasPrevious() ? kinds.unguarded() : kinds).isMerchant(code)) {
-            return settlement;
-        }
-        return settlement.failed(UnpaidReason.BAD_ACCOUNT,
-            "has the code " + code + ", which is not a merchant's. Fix the number, or name the code in account-codes.merchants");
     }
 }

@@ -96,13 +96,11 @@ public final class Settlement {
             }
         }
         try (MerchantList merchants = MerchantList.read(plan)) {
-            if (runs.of(date) == null) {
-                final Run before = runs.before(date);
-                confirmations(date.plusDays(1)).carryOver(plan, merchants, days,
-                    before == null ? Schedule.firstOfFirstRun(plan, date) : plan.firstUnsettled(before.bookDate()));
-                if (waitsForBills(runs, date, merchants)) {
-                    return SettleReport.of(SettleReport.Outcome.WAITS_FOR_NIGHT, plan, date, null, late);
-                }
+            final Run before = runs.before(date);
+            confirmations(date.plusDays(1)).carryOver(plan, merchants, days,
+                before == null ? Schedule.firstOfFirstRun(plan, date) : plan.firstUnsettled(before.bookDate()));
+            if (runs.of(date) == null && waitsForBills(runs, date, merchants)) {
+                return SettleReport.of(SettleReport.Outcome.WAITS_FOR_NIGHT, plan, date, null, late);
             }
             MerchantChunk.Mode mode = runs.of(date) == null ? MerchantChunk.Mode.FIRST : MerchantChunk.Mode.AGAIN;
             runs = begun(runs, date, merchants.fingerprint());

@@ -12,7 +12,6 @@ import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.calculation.Totals;
 import io.suanpan.backoffice.settle.confirm.Confirmations;
 import io.suanpan.backoffice.settle.confirm.MerchantRows;
-import io.suanpan.backoffice.settle.plan.AccountKinds;
 import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.MerchantList;
 import io.suanpan.backoffice.settle.plan.Plan;
@@ -21,7 +20,6 @@ import io.suanpan.backoffice.settle.stored.NoteAccount;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.Sources;
-import io.suanpan.client.Account;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -45,7 +43,7 @@ final class SettlementPass {
     Problems problems;
     /** Money that nobody reconciles, by source. */
     final Map<Long, Claim> unreconciled = new TreeMap<>();
-    /** Oldest book date of the money that waits for its source or for a bank account; null = there is none. */
+    /** First book date whose postings the next run needs for money that waits; null = there is none. */
     LocalDate waitsSince;
     /** Fingerprint of the bank file; 0 = there is none. */
     long bankFile;
@@ -56,7 +54,6 @@ final class SettlementPass {
     private final DayPostings days;
     private final Plan plan;
     private final Schedule schedule;
-    private final AccountKinds kinds;
     private final Runs runs;
     private final Run run;
     private final MerchantChunk.Mode mode;
@@ -71,8 +68,6 @@ final class SettlementPass {
 
         this.schedule = new Schedule(plan, runs, date, sources,
             mode == MerchantChunk.Mode.REWRITE ? Map.of() : PayoutReview.unclear(books, plan, runs, mode != MerchantChunk.Mode.DRY));
-        final List<Account> own = books.accounts(plan.bankAccount(), plan.controlAccount());
-        this.kinds = own.contains(null) ? plan.kinds() : plan.kinds().inBooks(own.get(0).code(), own.get(1).code());
         this.runs = runs;
         this.run = runs.of(date);
         this.mode = mode;
@@ -127,8 +122,8 @@ final class SettlementPass {
                 while (started < merchants.count() && open.size() <= WORKERS) {
                     final List<Merchant> next = merchants.next(MerchantRows.CHUNK);
                     open.add(Workers.start(number -> {
-                        final List<MerchantSettlement> settlements = new MerchantChunk(books, local, schedule, kinds, mode).settle(next,
-                            recent, number);
+                        final List<MerchantSettlement> settlements = new MerchantChunk(books, local, schedule, mode).settle(next, recent,
+                            number);
                         if (statements != null) {
                             statements.writeOwn(settlements.stream().filter(MerchantSettlement::isListed).toList(), recent, number);
                         }
@@ -161,38 +156,37 @@ final class SettlementPass {
     }
 
     private void onWaiting(final LocalDate since) {
-        if (since != null && (waitsSince == null || since.isBefore(waitsSince))) {
+        if (waitsSince == null || since.isBefore(waitsSince)) {
             waitsSince = since;
         }
     }
 
     private void onSettlement(final MerchantSettlement settlement, final StatementFiles statements, final BankFile payouts)
         throws IOException {
-        Confirmations.addUnreconciled(settlement.confirmed().waiting(), unreconciled);
-        onWaiting(settlement.waitsSince());
-        if (settlement.failure() != null && settlement.failure().cause().isOfPayee() && mode != MerchantChunk.Mode.DRY) {
+        Confirmations.addUnreconciled(settlement.waiting(), unreconciled);
+        if (settlement.waits()) { // only the money of a source needs its postings again; a claim has its amount
+            onWaiting(schedule.date.plusDays(1));
+            settlement.waiting().stream().filter(claim -> claim.cause().isOfSource()).map(Claim::since).forEach(this::onWaiting);
+        }
+        if (settlement.cause != null && settlement.cause.isOfPayee() && mode != MerchantChunk.Mode.DRY) {
             onWaiting(schedule.date); // a problem would last until the next run, also after the operator has confirmed it
-        } else if (settlement.failure() != null) {
-            unexplained += settlement.failure().isUnexplained() ? 1 : 0;
-            problems.add(settlement.merchant().account() == 0 ? "a row" : "account " + settlement.merchant().account(),
-                settlement.failure().text());
+        } else if (settlement.cause != null) {
+            unexplained += settlement.proceeds != null && settlement.proceeds.isUnexplained ? 1 : 0;
+            problems.add(settlement.id() == 0 ? "a row" : "account " + settlement.id(), settlement.problem);
+        } else if (settlement.reserveBalance() > 0 && !runs.areWhole() && schedule.reserveDueNs(settlement.merchant.terms()) == 0) {
+            problems.add("account " + settlement.id(), "its reserve cannot be released, because the node forgets settlements"
+                + " before they are reserve.days old. Raise history.keep-for. The rest is settled");
         }
         if (settlement.isListed()) {
-            totals.onStatement(settlement.statement().lines(), settlement.statement().withheld);
+            totals.onStatement(settlement.lines, settlement.withheld);
             if (statements != null) {
                 statements.add(settlement);
             }
         }
-        if (settlement.failure() == null && settlement.reserve().balance() > 0 && !runs.areWhole()
-            && schedule.reserveDueNs(settlement.merchant().terms()) == 0) {
-            problems.add("account " + settlement.merchant().account(),
-                "its reserve cannot be released, because the node forgets settlements"
-                    + " before they are reserve.days old. Raise history.keep-for. The rest is settled");
-        }
-        if (settlement.isBooked() && settlement.payout() > 0 && !settlement.amounts().booking().isEnded()) {
+        if (settlement.isBooked && settlement.payout() > 0 && !settlement.isEnded) {
             totals.onPayout(settlement.payout());
             if (payouts != null) {
-                payouts.add(settlement.merchant(), settlement.payout());
+                payouts.add(settlement.merchant, settlement.payout());
             }
         }
     }

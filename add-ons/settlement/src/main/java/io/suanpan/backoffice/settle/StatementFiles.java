@@ -52,20 +52,20 @@ final class StatementFiles implements Closeable {
     }
 
     void add(final MerchantSettlement settlement) throws IOException {
-        final String account = Long.toString(settlement.merchant().account());
-        table.text(dateText).text(account).text(settlement.merchant().party().name()).text(plan.currency());
-        for (final long amount : settlement.statement().lines()) {
+        final String account = Long.toString(settlement.id());
+        table.text(dateText).text(account).text(settlement.merchant.party().name()).text(plan.currency());
+        for (final long amount : settlement.lines) {
             table.amount(amount, plan.decimals());
         }
-        table.amount(settlement.payout(), plan.decimals()).text(number(settlement)).amount(settlement.proceeds().notDue(), plan.decimals())
-            .amount(settlement.statement().withheld, plan.decimals()).endRow();
+        table.amount(settlement.payout(), plan.decimals()).text(number(settlement)).amount(settlement.proceeds.notDue, plan.decimals())
+            .amount(settlement.withheld, plan.decimals()).endRow();
     }
 
     /** Writes the files of some merchants of a chunk. Any thread. */
     void writeOwn(final List<MerchantSettlement> settlements, final MerchantRows recent, final int chunk) throws IOException {
         final Map<Long, HtmlStatement> pages = new HashMap<>();
         for (final MerchantSettlement settlement : own == null ? List.<MerchantSettlement>of() : settlements) {
-            final long account = settlement.merchant().account();
+            final long account = settlement.id();
             final Path path = own.resolve(account + "." + plan.statementFiles());
             if (plan.statementFiles().equals("html")) {
                 pages.put(account, new HtmlStatement(books, plan, run, settlement, path).begin(recent.sinceNs(account)));
@@ -91,23 +91,23 @@ final class StatementFiles implements Closeable {
     }
 
     private String number(final MerchantSettlement settlement) {
-        return settlement.payout() == 0 ? null : new PayoutNumber(date, settlement.merchant().account(), false).toString();
+        return settlement.payout() == 0 ? null : new PayoutNumber(date, settlement.id(), false).toString();
     }
 
     private void writeSheet(final Path path, final MerchantSettlement settlement) throws IOException {
         try (OutputStream stream = new BufferedOutputStream(Files.newOutputStream(path))) {
             final Sheet sheet = SheetFormat.of(path).open(stream, "statement " + date, List.of("line", "amount", "note"));
-            sheet.text("merchant").text(null).text(settlement.merchant().party().name()).endRow();
-            sheet.text("account").text(null).text(Long.toString(settlement.merchant().account())).endRow();
+            sheet.text("merchant").text(null).text(settlement.merchant.party().name()).endRow();
+            sheet.text("account").text(null).text(Long.toString(settlement.id())).endRow();
             sheet.text("book date").text(null).text(dateText).endRow();
             sheet.text("currency").text(null).text(plan.currency()).endRow();
             for (final Line line : Line.ALL) {
-                sheet.text(line.text()).amount(settlement.statement().line(line), plan.decimals()).text(null).endRow();
+                sheet.text(line.text()).amount(settlement.line(line), plan.decimals()).text(null).endRow();
             }
             sheet.text("payout").amount(settlement.payout(), plan.decimals()).text(number(settlement)).endRow();
-            sheet.text("not due yet").amount(settlement.proceeds().notDue(), plan.decimals()).text("in a later statement").endRow();
-            if (settlement.statement().withheld > 0) {
-                sheet.text("withheld").amount(settlement.statement().withheld, plan.decimals()).text("part of what is carried forward")
+            sheet.text("not due yet").amount(settlement.proceeds.notDue, plan.decimals()).text("in a later statement").endRow();
+            if (settlement.withheld > 0) {
+                sheet.text("withheld").amount(settlement.withheld, plan.decimals()).text("part of what is carried forward")
                     .endRow();
             }
             sheet.finish();

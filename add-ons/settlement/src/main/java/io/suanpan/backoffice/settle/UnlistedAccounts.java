@@ -74,7 +74,7 @@ public final class UnlistedAccounts {
             for (List<Merchant> rows = list.next(Books.BATCH); !rows.isEmpty(); rows = list.next(Books.BATCH)) {
                 final long[] accounts = rows.stream().mapToLong(Merchant::account).filter(id -> id != 0).toArray();
                 LongStream.concat(LongStream.of(accounts), rows.stream().mapToLong(Merchant::reserveAccount)).forEach(known::add);
-                books.accounts(accounts).stream().filter(Objects::nonNull).map(Account::code).filter(plan.kinds().guarded()::isMerchant)
+                books.accounts(accounts).stream().filter(Objects::nonNull).map(Account::code).filter(plan.kinds()::isMerchant)
                     .forEach(merchantCodes::add);
             }
         }

@@ -240,13 +240,9 @@ class SimulatedRestoreTest {
         tell("payout " + number(day, merchant) + " is " + record.amount() + " for " + real);
         if (record.amount() > 0) {
             assertEquals(0, shop.decide(number(day, merchant), Decision.REJECTED).problems(), story::toString);
-            // Two rejections in a row look like a closed bank account.
-            shop.settlement().confirmPayee(merchant, List.of("001", "2", "3").get(MERCHANTS.indexOf(merchant)));
         }
         if (real > 0) {
-            shop.send(Command.setLimit(merchant, 10_000_000));
-            shop.move(merchant, Shop.BANK, real, 11);
-            shop.send(Command.setLimit(merchant, 0));
+            shop.send(OrderCommand.pay(number(day, merchant), merchant, Shop.BANK, real).code(11).byChannel());
         }
     }
 

@@ -10,6 +10,7 @@ import io.suanpan.backoffice.settle.calculation.Line;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
+import io.suanpan.client.OrderCommand;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Request;
 import io.suanpan.client.SuanpanClient;
@@ -138,6 +139,11 @@ final class Acquirer {
     Command charge(final int merchant, final long amount, final int code) {
         return identified(Command.transfer()).debitAccountId(account(merchant)).creditAccountId(channel).amount(amount).ledger(156)
             .code(code);
+    }
+
+    /** The same as a fact of the channel, which can take more than is available. */
+    OrderCommand fact(final int merchant, final long amount, final int code) {
+        return OrderCommand.pay("F" + IDS.incrementAndGet(), account(merchant), channel, amount).code(code).byChannel();
     }
 
     Command refund(final UUID payment, final long amount) {

@@ -77,10 +77,11 @@ class BankFormsTest extends OnLedger {
     @Test
     void shouldFollowTheRulesOfSepa() throws IOException {
         final Acquirer books = acquirer(Acquirer.DAILY + ", ledger = 978, bank-account = 71, control-account = 72\n"
-            + "bank { format = pain.001, sepa = true, name = Zahlstelle, account = DE89370400440532013000, address { town = Köln, country = DE } }");
-        LongStream.rangeClosed(71, 76).forEach(id -> books.send(Command.openAccount(id).ledger(978).code(1)));
+            + "bank { format = pain.001, sepa = true, name = Zahlstelle, account = DE89370400440532013000, "
+            + "address { town = Köln, country = DE } }");
+        LongStream.rangeClosed(70, 76).forEach(id -> books.send(Command.openAccount(id).ledger(978).code(1)));
         LongStream.rangeClosed(73, 76).forEach(
-            id -> books.send(Acquirer.identified(Command.transfer()).debitAccountId(71).creditAccountId(id).amount(5).ledger(978).code(1)));
+            id -> books.send(Acquirer.identified(Command.transfer()).debitAccountId(70).creditAccountId(id).amount(5).ledger(978).code(1)));
         Files.writeString(books.home.resolve("merchants.csv"), """
             account,name,bank_account,street,town,country
             73,Weiß & Søn Café %s,GB82WEST12345698765432,1 High St,Leeds,gb

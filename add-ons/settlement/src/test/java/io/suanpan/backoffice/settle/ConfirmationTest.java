@@ -13,6 +13,7 @@ import io.suanpan.backoffice.settle.confirm.Confirmer;
 import io.suanpan.backoffice.settle.confirm.Unreconciled;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Checkpoint;
+import io.suanpan.backoffice.settle.stored.OwnCredits;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.PayoutView;
 import io.suanpan.backoffice.settle.stored.SettleException;
@@ -31,7 +32,9 @@ import io.suanpan.testkit.TestLedger;
 import io.suanpan.text.JsonBytes;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.DayOfWeek;
 import java.time.LocalDate;
+import java.time.temporal.TemporalAdjusters;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -51,6 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Money becomes available once, on evidence, and when it is due. Each test has books of its own, because evidence is of a currency. */
 class ConfirmationTest {
     private static final String BY_BILLS = "missing-bill = wait, " + Acquirer.DAILY;
+    private static final String RESERVE = "reserve { percent = 10, days = 999 }";
     private static final DayPostings DAYS = new DayPostings(null, ReconcileProgress.NONE);
 
     private final TestLedger ledger = TestLedger.open(new MapHistory());
@@ -137,9 +141,9 @@ class ConfirmationTest {
         if (isInBulk) {
             shop.settlement().run(date);
         } else {
-            final Confirmer confirmer = new Confirmer(books, Confirmer.Rules.of(shop.plan(), confirmations().sources(), date), false);
+            final Confirmer confirmer = new Confirmer(books, Confirmer.Rules.of(shop.plan(), confirmations().sources(), date));
             confirmer.confirm(books.accounts(shop.account(1), shop.account(2)),
-                Stream.of(1, 2).map(merchant -> confirmer.begin(shop.account(merchant), date, null)).toList());
+                Stream.of(1, 2).map(merchant -> confirmer.begin(shop.account(merchant), date, null, _ -> false)).toList());
         }
 
         assertEquals(List.of(223L, 27L), List.of(unconfirmed(1), unconfirmed(2)));
@@ -188,15 +192,79 @@ class ConfirmationTest {
     }
 
     @Test
-    void shouldKeepTheReserveOfSalesThatWait() throws IOException {
-        shop.plan(BY_BILLS + ", terms.default.reserve { percent = 10, days = 2 }");
+    void shouldKeepTheReserveOfASaleWhenItIsConfirmed() throws IOException {
+        shop.plan(BY_BILLS + ", terms.default.reserve { percent = 10, days = 1 }");
         shop.merchant("default", true).pay(1, 1_000);
-
         assertEquals(Map.of(), night(claim(1, 1_000, Claim.Cause.SALE_NOT_YET_CONFIRMED, shop.today)));
         assertTrue(show(1).contains("\"carried_because\":\"withheld\""), () -> show(1));
+        assertEquals(0, shop.free(shop.reserve(1)));
         assertEquals(Map.of(1, 900L), night());
         assertEquals(Map.of(1, 100L), night());
         assertEquals(0, unconfirmed(1));
+    }
+
+    /** The sale has a fee, so its claim and its sum are less than the base of its reserve. */
+    @ParameterizedTest
+    @ValueSource(strings = {"late", "claimed", "failed", "decided"})
+    void shouldKeepNoReserveOfASaleThatNoBillHasConfirmed(final String fate) throws IOException {
+        shop.plan(BY_BILLS + ", terms.default.reserve { percent = 10, days = 90 }");
+        shop.merchant("default", true);
+        night();
+        final long payer = fate.equals("late") ? source(1, 1001) : shop.channel;
+        final long suspense = source(2, 2901);
+        shop.send(Command.setRule("fee", Fee.to(shop.control, 2).ratePpm(fate.equals("decided") ? 0 : 10_000)));
+        shop.pay(1, 1_000);
+        final UUID sale = shop.send(OrderCommand.pay("B", payer, shop.account(1), 10_000).rule("fee")).id();
+        final LocalDate date = shop.cut();
+        final Claim claim = new Claim(shop.account(1), 9_900, Claim.Cause.SALE_NOT_CONFIRMED, date, sale, payer, sale, -10_000, date);
+        final Claim[] claims = fate.equals("claimed") ? new Claim[] {claim} : new Claim[0];
+        if (fate.equals("failed")) {
+            shop.send(OrderCommand.reverse("B", "V"));
+        } else if (fate.equals("decided")) {
+            final Command transfer = move(shop.account(1), suspense, 10_000).code(90).userData64(0x5E7724L << 40 | 1);
+            shop.send(Chain.of(OwnCredits.charge(books, sale, transfer, shop.account(1), suspense, 10_000, 90)));
+        }
+        report(shop.channel, claims);
+        shop.settlement().run(date);
+        shop.pay(1, 2_000);
+        assertEquals(List.of(Map.of(1, 900L), Map.of(1, 1_800L), 300L),
+            List.of(shop.payouts(date), night(claims), shop.free(shop.reserve(1))));
+    }
+
+    @Test
+    void shouldConfirmNothingForAMerchantThatIsHeldBack() throws IOException {
+        shop.plan(BY_BILLS + ", terms.default.reserve { percent = 10, days = 90 }");
+        shop.merchant("default", true).merchant("default", true).merchant("default", true);
+        Stream.of(1, 2, 3).forEach(merchant -> shop.pay(merchant, 1_000));
+        final Claim first = claim(3, 600, Claim.Cause.SALE_NOT_CONFIRMED, shop.today);
+        final Claim second = claim(3, 400, Claim.Cause.SALE_NOT_CONFIRMED, shop.today);
+        night(first, second);
+        shop.list(shop.rows().stream().map(row -> row.replace(",001,", ",009,")).toList());
+        shop.send(Command.freeze(shop.reserve(2), Command.Side.CREDIT));
+        Stream.of(1, 2).forEach(merchant -> shop.pay(merchant, 500));
+        assertEquals(Map.of(), night(first, second));
+        report(shop.channel, second);
+        confirmOthers();
+        Stream.of(1, 2, 3).forEach(merchant -> ledger.assertAvailable(shop.account(merchant), 0));
+        shop.settlement().confirmPayee(shop.account(1), "009");
+        shop.send(Command.unfreeze(shop.reserve(2), Command.Side.CREDIT));
+        assertEquals(Map.of(1, 450L, 2, 450L, 3, 540L), night(second));
+    }
+
+    @Test
+    void shouldNotConfirmALateChannelForARefundOfAnotherSource() throws IOException {
+        shop.merchants(1);
+        night();
+        final long other = source(2, 2901);
+        transfer(source(1, 1001), 1, 500);
+        final UUID credit = transfer(other, 1, 100);
+        final LocalDate date = shop.cut();
+        report(shop.channel);
+        Confirmations.confirmSource(books, other, date);
+        shop.settlement().run(date);
+        shop.send(shop.refund(credit, 100));
+        night();
+        assertEquals(500, unconfirmed(1));
     }
 
     @Test
@@ -239,10 +307,10 @@ class ConfirmationTest {
         shop.plan(BY_BILLS + ", terms.default.minimum = 1000");
         shop.merchants(1).pay(1, 700);
         night();
-        final Confirmer slow = new Confirmer(books, Confirmer.Rules.of(shop.plan(), confirmations().sources(), Acquirer.FIRST_DAY), false);
+        final Confirmer slow = new Confirmer(books, Confirmer.Rules.of(shop.plan(), confirmations().sources(), Acquirer.FIRST_DAY));
         report(shop.channel, claim(1, 300, Claim.Cause.REFUND, Acquirer.FIRST_DAY));
         confirmOthers();
-        slow.confirm(List.of(account(1)), List.of(slow.begin(shop.account(1), Acquirer.FIRST_DAY, null)));
+        slow.confirm(List.of(account(1)), List.of(slow.begin(shop.account(1), Acquirer.FIRST_DAY, null, _ -> false)));
 
         assertEquals(300, unconfirmed(1));
     }
@@ -299,17 +367,19 @@ class ConfirmationTest {
         final Map<Long, LocalDate> next = new HashMap<>(Map.of(payers.get(2), LocalDate.MAX));
         final List<Claim> open = new ArrayList<>();
         final List<Claim> claims = new ArrayList<>();
-        shop.merchants(3);
+        shop.merchant("plain", false).merchant("default", true).merchant("weekly", true);
         long gained = 0;
+        long reserved = 0;
         for (int day = 0; day < Campaign.size(25, 120); day++) {
             for (int sale = random.nextInt(8); sale > 0; sale--) {
                 final int merchant = random.nextInt(1, 4);
                 final long payer = payers.get(random.nextInt(4));
-                final long amount = random.nextInt(1, 1_000);
+                final long amount = 10L * random.nextInt(1, 100);
                 final UUID id = transfer(payer, merchant, amount);
-                open.add(
-                    new Claim(shop.account(merchant), amount, Claim.Cause.SALE_NOT_CONFIRMED, shop.today, id, payer, id, 0, shop.today));
+                final Claim.Cause cause = random.nextBoolean() ? Claim.Cause.SALE_NOT_CONFIRMED : Claim.Cause.SALE_NOT_YET_CONFIRMED;
+                open.add(new Claim(shop.account(merchant), amount, cause, shop.today, id, payer, id, 0, shop.today));
                 gained += amount;
+                reserved += merchant == 1 ? 0 : amount / 10;
                 if (payers.indexOf(payer) < 2 && random.nextInt(4) == 0) {
                     claims.add(open.getLast());
                 }
@@ -326,13 +396,17 @@ class ConfirmationTest {
                 next.put(payers.get(3), shop.today);
             }
             final int lag = random.nextInt(1, 4);
-            shop.plan("missing-bill = wait, calendar.weekend = [], terms.default.cycle = \"T+" + lag + '"');
+            shop.plan("missing-bill = wait, calendar.weekend = [], terms.default { cycle = \"T+" + lag + "\", " + RESERVE
+                + " }, terms.weekly { cycle = \"weekly tuesday\", " + RESERVE + " }, terms.plain.cycle = \"T+" + lag + '"');
             confirmOthers();
             shop.settlement().run(date);
-            open.removeIf(sale -> !sale.since().isAfter(date.minusDays(lag - 1))
+            final LocalDate monday = date.with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY));
+            open.removeIf(sale -> !sale.since().isAfter(sale.account() == shop.account(3) ? monday : date.minusDays(lag - 1))
                 && sale.since().isBefore(next.getOrDefault(sale.source(), LocalDate.MIN)));
-            assertEquals(Stream.concat(open.stream(), claims.stream()).distinct().mapToLong(Claim::amount).sum(),
-                unconfirmed(1) + unconfirmed(2) + unconfirmed(3), date::toString);
+            final List<Claim> waiting = Stream.concat(open.stream(), claims.stream()).distinct().toList();
+            assertEquals(Claim.sum(waiting), unconfirmed(1) + unconfirmed(2) + unconfirmed(3), date::toString);
+            assertEquals(reserved - Claim.sum(waiting.stream().filter(sale -> sale.account() != shop.account(1)).toList()) / 10,
+                shop.free(shop.reserve(2)) + shop.free(shop.reserve(3)), date::toString);
             assertTrue(shop.held() <= gained - Claim.sum(open), date::toString);
         }
         assertTrue(shop.held() > gained / 3, "the world has payouts");
@@ -359,9 +433,8 @@ class ConfirmationTest {
     void shouldSayWhyNothingIsPaid() throws IOException {
         shop.plan(BY_BILLS + ", terms.default.minimum = 50");
         shop.merchants(3);
-        shop.send(Command.setLimit(shop.account(2), 99));
         shop.pay(1, 10);
-        shop.send(shop.charge(2, 10, 60));
+        shop.send(shop.fact(2, 10, 60));
         final UUID sale = shop.pay(3, 100);
         final LocalDate date = shop.cut();
         shop.send(shop.refund(sale, 80));

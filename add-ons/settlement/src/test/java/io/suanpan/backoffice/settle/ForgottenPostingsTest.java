@@ -50,7 +50,26 @@ class ForgottenPostingsTest {
             shop.pay(1, 70);
             ledger.otherBusiness();
             shop.settlement().run(date);
-            assertEquals(Map.of(1, 1L, 3, 3L, 4, 4L), shop.payouts(date));
+            assertEquals(Map.of(3, 3L, 4, 4L), shop.payouts(date));
+            shop.settlement().confirmPayee(shop.account(1), "001");
+            assertEquals(Map.of(1, 71L), shop.night());
+        }
+    }
+
+    @Test
+    void shouldNotLetARecordWithoutAPayoutHideThatTheLastBankAccountIsForgotten() throws IOException {
+        try (ForgetfulLedger ledger = new ForgetfulLedger(1_000)) {
+            final Acquirer shop = new Acquirer(ledger.client, directory, Acquirer.FIRST_DAY,
+                Acquirer.DAILY + ", terms.default.minimum = 50").merchants(1);
+            shop.pay(1, 4_000);
+            shop.night();
+            pause(ledger, shop);
+            shop.list(List.of(shop.rows().getFirst().replace(",001,", ",009,")));
+            for (final long amount : List.of(10L, 60L)) {
+                shop.pay(1, amount);
+                assertEquals(Map.of(), shop.night());
+            }
+            shop.settlement().confirmPayee(shop.account(1), "009");
             assertEquals(Map.of(1, 70L), shop.night());
         }
     }
@@ -67,6 +86,7 @@ class ForgottenPostingsTest {
             shop.plan(terms + "paused");
             pause(ledger, shop);
             shop.plan(terms + "\"T+0\"");
+            shop.settlement().confirmPayee(shop.account(1), "001");
             assertEquals(Map.of(1, 400L, 2, 45L), shop.night());
             assertEquals(Map.of(2, 5L), shop.night());
             pause(ledger, shop);
@@ -117,6 +137,7 @@ class ForgottenPostingsTest {
 
             shop.pay(1, 100);
             final LocalDate date = shop.cut();
+            shop.settlement().confirmPayee(shop.account(1), "001");
             shop.settlement().run(date);
 
             assertEquals(Map.of(1, 90L), shop.payouts(date));

@@ -118,17 +118,16 @@ class MerchantRowsTest extends OnLedger {
         final LocalDate date = books.cut();
         final Proceeds proceeds = Proceeds.upTo(new Schedule(books.plan(), Runs.read(books.client, books.control), date,
             Sources.read(new Books(books.client), 156), Map.of()),
-            books.account(1), date, false);
+            books.account(1), date);
         final Statement all = Statement.of(books.account(1)).newestFirst();
         final List<StatementRow> rows = books.client.execute(all).rows();
         if (isOfCache) {
-            rows.stream().filter(row -> row.amount() != 200).forEach(proceeds::onRecent);
+            rows.stream().filter(row -> row.amount() != 200).forEach(proceeds::onRow);
         } else {
             proceeds.onPage(books.client.execute(all.limit(1)), false);
             proceeds.onPage(books.client.execute(all.toNs(rows.get(2).timestampNs())), false);
         }
-        assertTrue(proceeds.problem().contains("rebuild the node's history"), proceeds::problem);
-        assertEquals(isOfCache, proceeds.problem().contains("Delete the cache"), proceeds::problem);
+        assertTrue(proceeds.isUnexplained && proceeds.problem.matches(".*Delete the cache.*rebuild the node's history"), proceeds.problem);
     }
 
     @ParameterizedTest

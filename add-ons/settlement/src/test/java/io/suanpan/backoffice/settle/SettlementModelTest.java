@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.client.Command;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
 import io.suanpan.testkit.TestLedger;
@@ -56,7 +55,6 @@ class SettlementModelTest {
         books.plan("calendar.holidays = " + holidays + "\n" + models.stream().map(Model::terms).collect(Collectors.joining("\n")));
         for (final Model model : models) {
             books.merchant("t" + model.number, model.percent > 0);
-            books.send(Command.setLimit(books.account(model.number), 1_000_000));
         }
         LocalDate settled = null;
         long payouts = 0;
@@ -117,6 +115,9 @@ class SettlementModelTest {
         final List<Posting> reserve = new ArrayList<>();
         long owed;
 
+        /** Reserve of sales whose money later debits have taken for now. */
+        long deferred;
+
         Model(final int number) {
             this.number = number;
             cycle = CYCLES.get(number % CYCLES.size());
@@ -134,7 +135,7 @@ class SettlementModelTest {
                 if (isPayment) {
                     books.pay(number, amount);
                 } else {
-                    books.send(books.charge(number, amount, random.nextBoolean() ? 2 : 60));
+                    books.send(books.fact(number, amount, random.nextBoolean() ? 2 : 60));
                 }
                 proceeds.add(new Posting(books.today, isPayment ? amount : -amount, isPayment));
             }
@@ -164,15 +165,17 @@ class SettlementModelTest {
                 return;
             }
             final List<Posting> due = proceeds.stream().filter(posting -> !settledWith(posting.date).isAfter(date)).toList();
-            final List<Posting> ripe = reserve.stream().filter(kept -> !kept.date.plusDays(days).isAfter(date)).toList();
+            final List<Posting> matured = reserve.stream().filter(kept -> !kept.date.plusDays(days).isAfter(date)).toList();
             proceeds.removeAll(due);
-            reserve.removeAll(ripe);
-            owed += Stream.concat(due.stream(), ripe.stream()).mapToLong(Posting::amount).sum();
+            reserve.removeAll(matured);
+            owed += Stream.concat(due.stream(), matured.stream()).mapToLong(Posting::amount).sum();
             final long payments = due.stream().filter(Posting::isPayment).mapToLong(Posting::amount).sum();
             final long reservable = Math.max(0, owed + Math.min(0, proceeds.stream().mapToLong(Posting::amount).sum()));
-            final long kept = Math.min(reservable, payments * percent / 100);
+            final long ripe = Math.min(reservable, deferred + payments * percent / 100);
             // A later debit counts at once, and a later sale only when it is due.
             final long payable = owed + proceeds.stream().mapToLong(posting -> Math.min(0, posting.amount)).sum();
+            final long kept = Math.clamp(payable, 0, ripe);
+            deferred = ripe - kept;
             reserve.add(new Posting(date, kept, false));
             owed -= kept;
             gross.put(number, payments);

@@ -296,8 +296,8 @@ class SettlementTest extends OnLedger {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', 100", "'bank.wait-days = 2', 0", "'account-codes.merchants = [2001]', 0"})
-    void shouldPayAPlanOfAnEarlierReleaseWithAChartOfItsOwn(final String newer, final long paid) throws IOException {
+    @CsvSource({"'', 0", "'account-codes.merchants = [2001]', 0", "'account-codes.merchants = [3000]', 100"})
+    void shouldPayAChartOfItsOwnOnlyByItsCodes(final String newer, final long paid) throws IOException {
         final Acquirer books = acquirer(Acquirer.DAILY);
         books.send(Command.openAccount(books.control + 1).ledger(156).code(900));
         books.send(Command.openAccount(books.account(1)).ledger(156).code(3000));
@@ -447,10 +447,11 @@ class SettlementTest extends OnLedger {
         assertTrue(Files.readString(books.file("problems", books.today.minusDays(1))).contains("has a reserve of 1.00 CNY"));
         books.list(books.rows());
         assertEquals(Map.of(2, 100L), books.night());
-        IntStream.rangeClosed(1, 3).forEach(merchant -> ledger.assertAvailable(books.account(merchant), 0));
+        IntStream.rangeClosed(1, 3)
+            .forEach(merchant -> assertEquals(0, books.client.execute(Account.read(books.account(merchant))).creditLimit()));
         books.send(Command.setLimit(books.account(3), 9));
         books.night();
-        ledger.assertAvailable(books.account(3), 9);
+        assertEquals(9, books.client.execute(Account.read(books.account(3))).creditLimit());
     }
 
     @Test
@@ -474,6 +475,31 @@ class SettlementTest extends OnLedger {
         assertEquals(Map.of(), books.night());
         books.list(List.of(books.rows().get(0).replace(",001,", ",009,")));
         assertEquals(Map.of(1, 70L), books.night());
+    }
+
+    /** A settlement that pays nothing must not make the new bank account the last one either. */
+    @ParameterizedTest
+    @CsvSource({"false, 10", "true, 10", "false, 70", "true, 70"})
+    void shouldFindTheLastBankAccountBeforeTheStart(final boolean isMoved, final long amount) throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY).merchants(2);
+        Stream.of(1, 2).forEach(merchant -> books.pay(merchant, 100));
+        books.night();
+        Stream.of(1, 2).forEach(merchant -> books.pay(merchant, amount));
+        books.cut();
+        final String terms = Acquirer.DAILY + ", terms.default.minimum = 50, start = " + books.today;
+        if (isMoved) {
+            books.move(terms);
+        } else {
+            books.plan(terms);
+        }
+        books.list(books.rows().stream().map(row -> row.replace(",001,", ",009,")).toList());
+        for (final long more : List.of(1L, 60L)) {
+            Stream.of(1, 2).forEach(merchant -> books.pay(merchant, more));
+            assertFalse(books.night().containsKey(1));
+        }
+        books.settlement().confirmPayee(books.account(1), "009");
+        assertEquals(Map.of(1, amount + 61), books.night());
+        assertEquals(0, books.free(books.account(2)));
     }
 
     @Test

@@ -24,17 +24,23 @@ import java.util.stream.Stream;
  * Next chain of one account. It confirms each sum of its {@link Gains} that is due and reconciled, and sets the withheld amount to the sum
  * of its claims. Unconfirmed money that neither explains stays as it is. It reads nothing. For one use.
  */
-final class Confirmation {
+public final class Confirmation {
     /** Forgotten postings have no date, so an operator's word on them counts for some days. */
     private static final int FORGOTTEN_DAYS = 7;
     private static final Comparator<Gains.Key> OLDEST_FIRST = Comparator.comparing(Gains.Key::date).thenComparingLong(Gains.Key::source);
 
     /** Empty = nothing changes. */
-    final List<Command> commands = new ArrayList<>();
+    public final List<Command> commands = new ArrayList<>();
     /** Money that is due, and stays unconfirmed. */
-    final List<Claim> waiting = new ArrayList<>();
+    public final List<Claim> waiting = new ArrayList<>();
     /** Amount by which the chain raises {@code unconfirmed}. */
-    long change;
+    public long change;
+
+    /** Sum of the {@link Gains#sales} whose sums stay unconfirmed. */
+    public long openSales;
+
+    /** Reason why the commands must not be sent; null = there is none. */
+    public String problem;
 
     private final Account account;
     private final Gains gains;
@@ -69,6 +75,13 @@ final class Confirmation {
         confirm();
         withhold(claims);
         write(number);
+        // Forgotten money can be of sales.
+        open.forEach((key, amount) -> openSales += key.source() == kinds.forgotten ? amount : gains.sales.getOrDefault(key, 0L));
+        problem = commands.size() <= Checkpoint.MOST_ROWS ? gains.problem
+            : "has money from too many sources. List the codes of its payers in sources-without-bills";
+        if (problem != null) {
+            waiting.clear();
+        }
     }
 
     /** Makes the sums agree with the balance. What others have confirmed is taken off them, so that nothing is confirmed twice. */
@@ -87,6 +100,7 @@ final class Confirmation {
                 .min(List.of(closed.minusDays(FORGOTTEN_DAYS), Collections.max(List.of(gains.cutoff, LocalDate.EPOCH))));
             open.merge(new Gains.Key(date, kinds.of(kinds.forgotten)), -excess, Math::addExact);
         }
+        excess = take(excess, key -> regrouped.contains(key.date()) && isConfirmed(key)); // not in place of a sum that waits
         excess = take(excess, key -> gains.confirmedByOthers.contains(key.source()) || regrouped.contains(key.date()));
         withheld -= Math.max(0, take(excess, _ -> true));
     }
@@ -147,7 +161,8 @@ final class Confirmation {
                 waiting.add(claim.withAmount(claim.amount() - covered));
             }
         }
-        if (sources.version() < last.version()) { // the node has forgotten the claims
+        // The node can have forgotten the claims. Only a payday releases money, because it also keeps the reserve.
+        if (sources.version() < last.version() || gains.cutoff.equals(LocalDate.MIN)) {
             target = Math.max(target, withheld);
         }
         // A row of each date keeps the withheld amount in a history that forgets.

@@ -161,11 +161,11 @@ public final class Confirmations {
         NoteAccount.open(books, plan);
         merchants.rewind();
         for (List<Merchant> rows = merchants.next(Books.BATCH); !rows.isEmpty(); rows = merchants.next(Books.BATCH)) {
-            // The flag stays for ever, so a mistyped number must not get it. The settlement checks any other account first.
+            // The flag stays for ever, so a mistyped number must not get it.
             final List<Account> lacking = books
                 .accounts(rows.stream().filter(row -> row.fault() == null).mapToLong(Merchant::account).toArray())
                 .stream().filter(account -> account != null && account.ledger() == ledger && !account.has(Flag.NEEDS_CONFIRMATION)
-                    && plan.kinds().guarded().isMerchant(account.code()))
+                    && plan.kinds().isMerchant(account.code()))
                 .toList();
             books.send(lacking.stream().map(Checkpoint::flag).toList());
             lacking.forEach(account -> flagged.addLong(account.id()));
@@ -227,32 +227,24 @@ public final class Confirmations {
             IntStream.range(0, ids.size()).forEach(i -> recent.place(ids.getLong(i), i / MerchantRows.CHUNK, since));
             recent.load(books, days, LocalDate.MAX, false);
             Workers.run(Math.ceilDiv(ids.size(), MerchantRows.CHUNK), chunk -> {
-                final Confirmer confirmer = new Confirmer(books, rules, false);
+                final Confirmer confirmer = new Confirmer(books, rules);
                 final List<Account> accounts = books
                     .accounts(IntStream.range(chunk * MerchantRows.CHUNK, ids.size()).limit(MerchantRows.CHUNK)
                         .mapToLong(ids::getLong).toArray())
                     .stream()
                     .filter(account -> account != null && account.ledger() == ledger && account.has(Flag.NEEDS_CONFIRMATION)).toList();
-                final List<Gains> all = accounts.stream().map(account -> confirmer.begin(account.id(), cutoff, start)).toList();
+                final List<Gains> all = accounts.stream().map(account -> confirmer.begin(account.id(), cutoff, start, _ -> false)).toList();
                 final Map<Long, MerchantRows.Reader> readers = new HashMap<>();
                 all.forEach(gains -> readers.put(gains.account, (row, _, origin) -> confirmer.onRecent(gains, row, origin)));
                 recent.read(chunk, true, readers);
-                return check(accounts,
-                    confirmer.confirm(accounts, all.stream().map(gains -> confirmer.endRecent(gains, recent, false)).toList()),
-                    start == null);
-            }, results -> results.forEach(result -> addUnreconciled(result.waiting(), unreconciled)));
+                return confirmer.confirm(accounts, all.stream().map(gains -> gains.endRecent(recent, false)).toList());
+            }, results -> results.forEach((account, result) -> {
+                if (result.problem != null && start == null) { // only the problem of a merchant is reported by its settlement
+                    throw new SettleException("account " + account + ": " + result.problem);
+                }
+                addUnreconciled(result.waiting, unreconciled);
+            }));
         }
         return unreconciled.values();
-    }
-
-    /** The settlement reports the problem of a merchant. Nothing else would report that of another account. */
-    private static List<Confirmer.Result> check(final List<Account> accounts, final List<Confirmer.Result> results,
-        final boolean isUnlisted) {
-        for (int i = 0; isUnlisted && i < results.size(); i++) {
-            if (results.get(i).problem() != null) {
-                throw new SettleException("account " + accounts.get(i).id() + ": " + results.get(i).problem());
-            }
-        }
-        return results;
     }
 }

@@ -6,8 +6,6 @@ import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Checkpoint;
 import io.suanpan.backoffice.settle.stored.Sources;
 import io.suanpan.client.Account;
-import io.suanpan.client.Command;
-import io.suanpan.client.Flag;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Statement;
@@ -21,20 +19,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Confirms the money of a few hundred accounts together: reads their {@link Gains}, and sends each its {@link Confirmation}. It can be
+ * Confirms the money of a few hundred accounts together: reads their {@link Gains}, and makes each its {@link Confirmation}. It can be
  * killed, repeated, or run by two processes at once. One worker.
  */
 public final class Confirmer {
     /** Only another process that confirms the same account makes a second try necessary. */
-    private static final int TRIES = 8;
+    public static final int TRIES = 8;
 
     private final Books books;
     private final Rules rules;
-    private final boolean isDry;
     private final SourceKinds kinds;
 
     /**
@@ -58,22 +56,9 @@ public final class Confirmer {
         }
     }
 
-    /**
-     * Result for one account.
-     *
-     * @param change  amount by which it has raised {@code unconfirmed}, or would have
-     * @param waiting money that is due, and stays unconfirmed
-     * @param problem reason why nothing was confirmed; null = there is none
-     */
-    public record Result(long change, List<Claim> waiting, String problem) {
-        public static final Result NONE = new Result(0, List.of(), null);
-    }
-
-    /** Creates a confirmer. A dry one sends no command. */
-    public Confirmer(final Books books, final Rules rules, final boolean isDry) {
+    public Confirmer(final Books books, final Rules rules) {
         this.books = books;
         this.rules = rules;
-        this.isDry = isDry;
         kinds = new SourceKinds(books, rules);
     }
 
@@ -82,9 +67,10 @@ public final class Confirmer {
      *
      * @param cutoff last book date that is due
      * @param start  the {@code start} of the account's plan; null = it has none, so nothing is carried over
+     * @param isSale whether a reserve is kept of a credit
      */
-    public Gains begin(final long account, final LocalDate cutoff, final LocalDate start) {
-        return new Gains(account, cutoff, start, rules.sources, kinds);
+    public Gains begin(final long account, final LocalDate cutoff, final LocalDate start, final Predicate<StatementRow> isSale) {
+        return new Gains(account, cutoff, start, rules.sources, kinds, isSale);
     }
 
     /** Takes a row of a bulk read, newest first. */
@@ -96,78 +82,54 @@ public final class Confirmer {
         }
     }
 
-    /**
-     * Ends the rows of a bulk read. Returns the gains to go on with: new ones if those rows cannot be trusted.
-     *
-     * @param mayBeStale whether the account can have got its flag after the newest of them
-     */
-    public Gains endRecent(final Gains gains, final MerchantRows recent, final boolean mayBeStale) {
-        if (gains.problem != null || (mayBeStale && gains.chainRow == null)) {
-            return again(gains);
-        }
-        gains.endRecent(recent.sinceNs(gains.account), recent.since(gains.account));
-        return gains;
-    }
-
     /** Returns true if an account can have anything to confirm, to withhold, or to carry over. */
     public boolean concerns(final Account account) {
         return account.unconfirmed() > 0 || Books.free(account) > 0 || rules.claims.containsKey(account.id());
     }
 
-    /** Reads the older rows of some accounts, and confirms their money. An account without the flag gets it. */
-    public List<Result> confirm(final List<Account> accounts, final List<Gains> begun) {
-        final List<Gains> all = new ArrayList<>(begun);
-        final List<Integer> unflagged = IntStream.range(0, all.size()).filter(i -> !isDry && !accounts.get(i).has(Flag.NEEDS_CONFIRMATION))
-            .boxed().toList();
-        final Result[] results = new Result[all.size()];
-        final Iterator<Outcome> flags = books.send(unflagged.stream().map(i -> Checkpoint.flag(accounts.get(i))).toList()).iterator();
-        for (final int i : unflagged) {
-            final Outcome outcome = flags.next();
-            all.set(i, again(all.get(i))); // it can have had a sale since the bulk read
-            if (outcome.status() != Outcome.Status.SUCCEEDED) {
-                results[i] = new Result(0, List.of(), "cannot get the flag needs_confirmation: " + outcome.text());
-            }
-        }
-        List<Integer> left = IntStream.range(0, all.size()).filter(i -> results[i] == null).boxed().toList();
-        for (int tries = 1; !left.isEmpty(); tries++) {
-            left = attempt(accounts, all, left, results, tries);
-            left.forEach(i -> all.set(i, again(all.get(i))));
-        }
-        return List.of(results);
-    }
-
-    /** Returns the indexes of the accounts that another process has changed meanwhile. */
-    private List<Integer> attempt(final List<Account> accounts, final List<Gains> all, final List<Integer> indexes, final Result[] results,
-        final int tries) {
-        final List<Gains> own = indexes.stream().map(all::get).toList();
-        read(own);
+    /**
+     * Reads the older rows of some accounts, and returns their next chains. It sends nothing.
+     *
+     * @param tries number of this try, from 1. Each needs new gains
+     */
+    public List<Confirmation> prepare(final List<Account> accounts, final List<Gains> all, final int tries) {
+        read(all);
         // An older list could release what a newer one withholds.
-        final Rules newest = own.stream()
+        final Rules newest = all.stream()
             .anyMatch(gains -> gains.chainRow != null && Checkpoint.of(gains.chainRow).version() > rules.sources.version())
                 ? Rules.of(rules.ledger, Sources.read(books, rules.ledger), rules.unbilled, rules.mirror, rules.closed) : rules;
-        final Map<Integer, List<Command>> chains = new LinkedHashMap<>();
-        for (final int i : indexes) {
-            final Gains gains = all.get(i);
-            final Confirmation next = new Confirmation(accounts.get(i), gains, newest.sources,
-                newest.claims.getOrDefault(gains.account, List.of()), kinds, rules.closed,
-                tries == 1 ? gains.nextNumber() : unusedNumber(gains));
-            final String problem = next.commands.size() <= Checkpoint.MOST_ROWS ? gains.problem
-                : "has money from too many sources. List the codes of its payers in sources-without-bills";
-            results[i] = problem == null ? new Result(next.change, next.waiting, null) : new Result(0, List.of(), problem);
-            if (problem == null && !isDry && !next.commands.isEmpty()) {
-                chains.put(i, next.commands);
-            }
-        }
+        return IntStream.range(0, all.size())
+            .mapToObj(i -> new Confirmation(accounts.get(i), all.get(i), newest.sources,
+                newest.claims.getOrDefault(accounts.get(i).id(), List.of()), kinds, rules.closed,
+                tries == 1 ? all.get(i).nextNumber() : unusedNumber(all.get(i))))
+            .toList();
+    }
+
+    /** Prepares and sends the chains of some accounts that have no payout. Returns them by account. */
+    public Map<Long, Confirmation> confirm(final List<Account> accounts, final List<Gains> all) {
+        return confirm(accounts, all, 1);
+    }
+
+    private Map<Long, Confirmation> confirm(final List<Account> accounts, final List<Gains> all, final int tries) {
+        final List<Confirmation> chains = prepare(accounts, all, tries);
+        final List<Integer> sent = IntStream.range(0, all.size())
+            .filter(i -> chains.get(i).problem == null && !chains.get(i).commands.isEmpty()).boxed().toList();
+        final Iterator<Outcome> outcomes = books.sendChains(sent.stream().map(i -> chains.get(i).commands).toList()).iterator();
         final List<Integer> failed = new ArrayList<>();
-        final Iterator<Outcome> outcomes = books.sendChains(List.copyOf(chains.values())).iterator();
-        for (final int i : chains.keySet()) {
+        for (final int i : sent) {
             final Outcome outcome = outcomes.next();
             if (outcome.status() != Outcome.Status.SUCCEEDED) {
-                results[i] = new Result(0, List.of(), "its confirmation was declined as " + outcome.text());
+                chains.get(i).problem = "its confirmation was declined as " + outcome.text();
                 failed.add(i);
             }
         }
-        return tries == TRIES ? List.of() : failed;
+        final Map<Long, Confirmation> results = new LinkedHashMap<>();
+        IntStream.range(0, all.size()).forEach(i -> results.put(accounts.get(i).id(), chains.get(i)));
+        if (!failed.isEmpty() && tries < TRIES) {
+            results.putAll(
+                confirm(failed.stream().map(accounts::get).toList(), failed.stream().map(i -> all.get(i).again()).toList(), tries + 1));
+        }
+        return results;
     }
 
     /** The numbers begin again if the node has forgotten the rows of all chains, and it can remember their ids for longer. */
@@ -179,10 +141,6 @@ public final class Confirmer {
                 return number;
             }
         }
-    }
-
-    private Gains again(final Gains gains) {
-        return begin(gains.account, gains.cutoff, gains.start);
     }
 
     private void read(final List<Gains> all) {

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +43,9 @@ public final class Gains {
     /** Gains less their confirmations. */
     Map<Key, Long> open = new HashMap<>();
     Map<Key, Long> carried = new HashMap<>();
+
+    /** Sales that a reserve is kept of, before their fees. */
+    Map<Key, Long> sales = new HashMap<>();
     /** Newest row of a chain; null = there is none. */
     StatementRow chainRow;
     /** Null = the node has no row. */
@@ -53,6 +57,7 @@ public final class Gains {
 
     private final Sources sources;
     private final SourceKinds kinds;
+    private final Predicate<StatementRow> isSale;
     private final List<Credit> command = new ArrayList<>();
     /** Amounts that refunds and reversals have taken back, by the id of their transfer. */
     private final Map<UUID, Long> undone = new HashMap<>();
@@ -76,12 +81,19 @@ public final class Gains {
 
     private record Credit(StatementRow row, long source) {}
 
-    Gains(final long account, final LocalDate cutoff, final LocalDate start, final Sources sources, final SourceKinds kinds) {
+    Gains(final long account, final LocalDate cutoff, final LocalDate start, final Sources sources, final SourceKinds kinds,
+        final Predicate<StatementRow> isSale) {
         this.account = account;
         this.cutoff = cutoff;
         this.start = start;
         this.sources = sources;
         this.kinds = kinds;
+        this.isSale = isSale;
+    }
+
+    /** Begins to read the same account anew, from its statement. */
+    public Gains again() {
+        return new Gains(account, cutoff, start, sources, kinds, isSale);
     }
 
     boolean isDone() {
@@ -128,11 +140,19 @@ public final class Gains {
         }
     }
 
-    /** Notes that it has had all rows from a time on, which include those from a book date on. */
-    void endRecent(final long sinceNs, final LocalDate since) {
-        if (newest != null && (sinceNs == 0 || (chainRow != null && !firstOpen.isBefore(since)))) {
+    /**
+     * Ends the rows of a bulk read. Returns the gains to go on with: new ones if those rows cannot be trusted.
+     *
+     * @param mayBeStale whether the account can have got its flag after the newest of them
+     */
+    public Gains endRecent(final MerchantRows recent, final boolean mayBeStale) {
+        if (problem != null || (mayBeStale && chainRow == null)) {
+            return again();
+        }
+        if (newest != null && (recent.sinceNs(account) == 0 || (chainRow != null && !firstOpen.isBefore(recent.since(account))))) {
             end(0);
         }
+        return this;
     }
 
     /** Notes that the node has no older rows. */
@@ -155,13 +175,14 @@ public final class Gains {
     }
 
     Stream<Long> payers() {
-        return Stream.concat(open.keySet().stream(), carried.keySet().stream()).map(Key::source);
+        return Stream.of(open, carried, sales).flatMap(sums -> sums.keySet().stream()).map(Key::source);
     }
 
     /** Adds up the sums of the sources without bills. Their codes must be loaded. */
     void fold() {
         open = fold(open);
         carried = fold(carried);
+        sales = fold(sales);
         folded = open.size() + carried.size();
     }
 
@@ -216,6 +237,9 @@ public final class Gains {
         }
         if (row.creditAccountId() == account) {
             command.add(new Credit(row, source));
+            if (isSale.test(row)) {
+                add(sales, new Key(date(row), source), row.amount());
+            }
             return;
         }
         debited += row.amount();
@@ -250,7 +274,7 @@ public final class Gains {
     }
 
     private boolean isCarried(final Credit credit) {
-        if (start == null || Step.of(credit.row.id(), account) != null || OwnCredits.isOfOldDecision(credit.row)) {
+        if (start == null || Step.of(credit.row.id(), account) != null || OwnCredits.isOfDecision(credit.row)) {
             return false;
         }
         return isUnsettled(credit.row)

@@ -3,7 +3,6 @@ package io.suanpan.backoffice.settle.confirm;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.NoteAccount;
 import io.suanpan.backoffice.settle.stored.Sources;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -52,12 +51,8 @@ final class SourceKinds {
         if (known.size() > MOST_KNOWN) {
             known.clear();
         }
-        final long[] ids = accounts.filter(id -> hasBills() && !isOwn(id) && !known.containsKey(id)).distinct().mapToLong(Long::longValue)
-            .toArray();
-        for (int first = 0; first < ids.length; first += Books.BATCH) {
-            books.accounts(Arrays.copyOfRange(ids, first, Math.min(ids.length, first + Books.BATCH)))
-                .forEach(account -> known.put(account.id(), codes.contains(account.code()) ? unbilled : account.id()));
-        }
+        books.accounts(accounts.filter(id -> hasBills() && !isOwn(id) && !known.containsKey(id)).distinct().toList())
+            .forEach(account -> known.put(account.id(), codes.contains(account.code()) ? unbilled : account.id()));
     }
 
     /** Source under which the money of an account is confirmed. */

@@ -15,7 +15,8 @@ public record Unreconciled(long source, long amount, LocalDate since, LocalDate 
             return money + " are not paid, because the node has forgotten their postings. Check that bills have confirmed them";
         }
         return money + " from account " + source + " since " + since + " are not paid, because nobody reconciles that account on these "
-            + "dates. If it is a channel, add it to the end-of-day run. Otherwise reverse the postings that are wrong, and confirm the rest";
+            + "dates. If it is a channel, add it to the end-of-day run. Otherwise reverse the postings that are wrong, and confirm the "
+            + "rest";
     }
 
     /** Options of {@code suanpan settle} that end it. */

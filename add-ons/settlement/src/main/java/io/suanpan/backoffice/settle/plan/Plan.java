@@ -86,9 +86,7 @@ public final class Plan {
             "wait-days", "check-digits", "map", "answers-map", "sepa", "address", "short-ids"));
         calendar = calendar(plan.section("calendar", "weekend", "holidays", "workdays"));
         codes = codes(plan.section("codes", "payments", "fees", "chargebacks", "payout", "reserve"));
-        kinds = kinds(plan.section("account-codes", "merchants", "reserves"),
-            Stream.of("account-codes", "statement-issuer", "statement-language").anyMatch(plan::has)
-                || Stream.of("wait-days", "check-digits", "map", "answers-map", "sepa").anyMatch(plan.section("bank")::has));
+        kinds = kinds(plan.section("account-codes", "merchants", "reserves"));
         sourcesWithoutBills = plan.list("sources-without-bills",
             Stream.concat(USUAL_SOURCES_WITHOUT_BILLS.stream(), kinds.merchants().stream()).toList(),
             Plan::code, "must be account codes from 1 to " + MOST_CODE);
@@ -320,11 +318,9 @@ public final class Plan {
         return Section.number(text, 1, MOST_CODE) == null ? null : Integer.valueOf(text);
     }
 
-    /** A plan with a setting that 5dd34a37 did not know has always had the guard. */
-    private static AccountKinds kinds(final Section given, final boolean isGuarded) {
+    private static AccountKinds kinds(final Section given) {
         final String rule = "must be account codes from 1 to " + MOST_CODE;
-        return new AccountKinds(given.list("merchants", List.of(), Plan::code, rule), given.list("reserves", List.of(), Plan::code, rule),
-            isGuarded);
+        return new AccountKinds(given.list("merchants", List.of(), Plan::code, rule), given.list("reserves", List.of(), Plan::code, rule));
     }
 
     private static Codes codes(final Section given) {

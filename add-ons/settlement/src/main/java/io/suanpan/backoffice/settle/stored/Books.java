@@ -25,7 +25,9 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * Access of settlement and the end-of-day run to their node. Each call returns the ledger's answer, or throws a {@link SettleException}.
@@ -97,7 +99,7 @@ public final class Books implements Records {
 
     @Override
     public List<Transfer> records(final List<UUID> ids) {
-        return ids.isEmpty() ? List.of() : read(Transfer.readAll(ids));
+        return inBatches(ids, some -> read(Transfer.readAll(some)));
     }
 
     /** Records that one call on an order has made, given the id of the first. */
@@ -138,7 +140,12 @@ public final class Books implements Records {
 
     /** Accounts in the order of their ids; null = one does not exist. */
     public List<Account> accounts(final long... ids) {
-        return ids.length == 0 ? List.of() : read(Account.readAll(ids));
+        return accounts(LongStream.of(ids).boxed().toList());
+    }
+
+    /** The same for a list. */
+    public List<Account> accounts(final List<Long> ids) {
+        return inBatches(ids, some -> read(Account.readAll(some.stream().mapToLong(Long::longValue).toArray())));
     }
 
     /** Passes on the rows of a statement. Returns whether the node still has all of them. */
@@ -189,9 +196,10 @@ public final class Books implements Records {
 
     /** Sends commands. Each has succeeded or was declined. */
     public List<Outcome> send(final List<? extends Request<Outcome>> commands) {
-        if (commands.isEmpty()) {
-            return List.of();
-        }
+        return inBatches(commands, this::sendBatch);
+    }
+
+    private List<Outcome> sendBatch(final List<? extends Request<Outcome>> commands) {
         final Batch batch = new Batch();
         commands.forEach(batch::add);
         final List<Outcome> outcomes = client.execute(batch);
@@ -242,6 +250,14 @@ public final class Books implements Records {
 
     public static SettleException declined(final String what, final Outcome outcome) {
         return new SettleException(what + " was declined as " + outcome.text() + fix(outcome.text()) + REPEAT);
+    }
+
+    private static <Q, A> List<A> inBatches(final List<Q> questions, final Function<List<Q>, List<A>> request) {
+        final List<A> answers = new ArrayList<>(questions.size());
+        for (int first = 0; first < questions.size(); first += BATCH) {
+            answers.addAll(request.apply(questions.subList(first, Math.min(questions.size(), first + BATCH))));
+        }
+        return answers;
     }
 
     private static String fix(final String answer) {

@@ -65,7 +65,7 @@ public record Breakdown(Map<Line, Long> lines, long withheld, List<Claim> claims
             figures[STORED.size()], claims.stream().filter(claim -> claim.amount() > 0).toList());
     }
 
-    /** Reads a claim. Release 0.7 has stored the merchant in place of the source, and also claims that were charged: they get the amount 0. */
+    /** Reads a claim. Release 0.7 has stored the merchant in place of the source, and claims that were charged: they get the amount 0. */
     static Claim readClaim(final LongBuffer in) {
         final long account = in.get();
         final long amount = in.get();

@@ -18,7 +18,8 @@ import java.util.stream.LongStream;
 
 /**
  * Account of a currency that receives only notes: transfers of 0 whose user data stores state. They come from the control account of a
- * plan, or else from the currency's <em>author</em>. A list of numbers takes one note for every three. Each note has the length of its list.
+ * plan, or else from the currency's <em>author</em>. A list of numbers takes one note for every three. Each note has the length of its
+ * list.
  */
 public final class NoteAccount {
     private static final long PREFIX = 0x5E771F;

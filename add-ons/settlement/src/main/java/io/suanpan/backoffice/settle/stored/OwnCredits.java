@@ -11,7 +11,7 @@ import java.util.UUID;
 
 /** Confirmations in one chain with a posting of settlement or of the end-of-day run. Their ids follow from the posting's. */
 public final class OwnCredits {
-    private static final long OLD_DECISION = 0x5E7724;
+    private static final long DECISION = 0x5E7724;
     private static final long CREDIT = 0x5E7726;
     private static final long LOAN = 0x5E772B;
     private static final long REPAYMENT = 0x5E772C;
@@ -64,9 +64,9 @@ public final class OwnCredits {
         return prefix == LOAN || prefix == REPAYMENT;
     }
 
-    /** Returns true if release 0.7 has made a transfer for an operator's decision on a break. */
-    public static boolean isOfOldDecision(final Transfer row) {
-        return row.userData64() >>> 40 == OLD_DECISION;
+    /** Returns true if a transfer belongs to an operator's decision on a break. */
+    public static boolean isOfDecision(final Transfer row) {
+        return row.userData64() >>> 40 == DECISION;
     }
 
     private static UUID id(final long prefix, final UUID posting) {

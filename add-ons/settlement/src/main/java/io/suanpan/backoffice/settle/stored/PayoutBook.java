@@ -103,7 +103,7 @@ public final class PayoutBook {
 
     /** A bank need not say why it fails a payout. So the second failure in a row counts as a wrong bank account, whatever its reason. */
     private boolean failsAgain(final Runs runs, final Payout payout) {
-        if (!hasFailed(payout) || payout.isBooked() || payout.has(Evidence.BAD_ACCOUNT)) {
+        if (!hasFailed(runs, payout) || payout.isBooked() || payout.has(Evidence.BAD_ACCOUNT)) {
             return false;
         }
         final List<PayoutNumber> earlier = runs.all().reversed().stream().map(Run::bookDate).filter(payout.number.bookDate()::isAfter)
@@ -111,13 +111,13 @@ public final class PayoutBook {
         final List<Transfer> holds = books.records(earlier.stream().map(PayoutNumber::holdId).toList());
         return IntStream.range(0, holds.size()).filter(i -> holds.get(i).result() == Reason.OK && holds.get(i).amount() > 0).limit(1)
             .filter(i -> PayoutRecord.of(holds.get(i)).payee() == PayoutRecord.of(payout.hold).payee())
-            .anyMatch(i -> hasFailed(stored.complete(List.of(new Payout(earlier.get(i), holds.get(i)))).getFirst()));
+            .anyMatch(i -> hasFailed(runs, stored.complete(List.of(new Payout(earlier.get(i), holds.get(i)))).getFirst()));
     }
 
-    /** The rejection of a whole file says nothing about a merchant's bank account. */
-    private static boolean hasFailed(final Payout payout) {
-        return payout.state() == PayoutState.RETURNED
-            || (payout.state() == PayoutState.GIVEN_BACK && payout.reach() != Payout.Reach.WHOLE_FILE);
+    /** The rejection of a whole file says nothing about a merchant's bank account. Nor does that of a payout which a restore has lost. */
+    private static boolean hasFailed(final Runs runs, final Payout payout) {
+        return payout.state() == PayoutState.RETURNED || (payout.state() == PayoutState.GIVEN_BACK
+            && payout.reach() != Payout.Reach.WHOLE_FILE && payout.number.bookDate().isAfter(runs.sentBeforeRestore()));
     }
 
     private void pass(final List<Payout> batch, final Reader reader) {
@@ -217,7 +217,7 @@ public final class PayoutBook {
             }
             if ((step == Step.LATE || step == Step.RETURN_FEE)
                 && account.available().orElse(Long.MAX_VALUE) < amount - account.unconfirmed()) {
-                return "account " + account.id() + " has less than " + plan.money(amount) + ". Wait for money, or raise its credit limit";
+                return "account " + account.id() + " has less than " + plan.money(amount) + ". Its next proceeds cover it";
             }
         }
         return null;

@@ -22,6 +22,9 @@ public record PayoutRecord(long controlAccount, long nextStatementNs, long due, 
     /** Stands for the last record of a merchant that has none. */
     public static final PayoutRecord NONE = new PayoutRecord(0, 0, 0, 0, false);
 
+    /** Stands for a bank account that the node has forgotten. No fingerprint has this value. */
+    public static final int FORGOTTEN_PAYEE = 4;
+
     private static final int SETS_LIMIT = 1;
 
     /** Decodes a record with an id of {@link Step#PAYOUT}. */

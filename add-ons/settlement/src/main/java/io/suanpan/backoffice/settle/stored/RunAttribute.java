@@ -33,7 +33,7 @@ public enum RunAttribute {
     UNRECONCILED,
     /** Number of merchants whose control totals have failed. */
     UNEXPLAINED,
-    /** Merchants wait for a source or for their bank account. The number is the oldest epoch day of that money. */
+    /** Money that is due waits. The number is the first epoch day whose postings the next run needs for it. */
     WAITING;
 
     private static final RunAttribute[] ALL = values();

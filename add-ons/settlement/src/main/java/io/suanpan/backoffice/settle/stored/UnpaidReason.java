@@ -6,7 +6,6 @@ import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
@@ -23,8 +22,9 @@ public enum UnpaidReason {
     UNCLEAR_PAYOUT("an earlier payout waits for an operator, or for money"),
     LOST_RESERVE("its row no longer names the account that has its reserve"),
     UNLISTED("no list of merchants has this account. Add it, with paused terms if it must not be paid"),
-    WAITING("money that is due waits for its source. The rest is paid"),
-    NEW_BANK_ACCOUNT("its bank account is new. Ask the merchant, by a way that you knew before, and confirm it"),
+    WAITING("money that is due waits for a bill, a decision or its source. The rest is paid"),
+    NEW_BANK_ACCOUNT(
+        "its bank account is new, or the node has forgotten the last one. Ask the merchant, by a way that you knew before, and confirm it"),
     CLOSED_BANK_ACCOUNT("the bank says that its bank account is closed or wrong. Enter the right one in the list, and confirm it");
 
     public final String meaning;
@@ -46,16 +46,12 @@ public enum UnpaidReason {
         return LocalDate.ofEpochDay(note.userData32());
     }
 
-    /** Reads the notes of a run. */
-    public static List<Transfer> read(final Books books, final Run run, final Collection<Long> accounts) {
-        return books.records(accounts.stream().map(account -> Step.ARREARS.id(run.bookDate(), account)).toList());
-    }
-
     /** Writes the notes of a run. Of two processes, the first one's count. */
     public static void write(final Books books, final Plan plan, final Runs runs, final LocalDate date,
         final Map<Long, UnpaidReason> causes) {
         final Run previous = runs.before(date);
-        final List<Transfer> earlier = previous == null ? null : read(books, previous, causes.keySet());
+        final List<Transfer> earlier = previous == null ? null
+            : books.records(causes.keySet().stream().map(account -> Step.ARREARS.id(previous.bookDate(), account)).toList());
         final List<Command> notes = new ArrayList<>();
         causes.forEach((account, cause) -> {
             final Transfer last = earlier == null ? null : earlier.get(notes.size());

@@ -46,7 +46,9 @@ final class Withholding {
     private void readParts(final LongBuffer parts, final LongBuffer losses, final LongBuffer gains) {
         while (parts.hasRemaining()) {
             final long channel = parts.get();
-            final LocalDate first = LocalDate.ofEpochDay(Math.min(parts.get(), parts.get())); // not compared, or stopped
+            final long uncompared = parts.get();
+            final long stopped = parts.get();
+            final LocalDate first = LocalDate.ofEpochDay(Math.min(uncompared, stopped));
             if (channel != 0 && first.isBefore(LocalDate.MAX)) {
                 next.put(channel, first);
             }
