@@ -43,6 +43,7 @@ final class BankReconciliation {
     private final BankReceivables receivables;
     private final NightDirectory directory;
     private final NightReport report;
+    private Set<Integer> customerCodes;
     private NegativeBalances debts;
     /** Newest date whose figures were right in this run. */
     private LocalDate passed = LocalDate.EPOCH;
@@ -174,10 +175,13 @@ final class BankReconciliation {
         final List<TrialBalance> trial = books.read(TrialBalance.at(date));
         final BigInteger mirror = debits(trial, Set.of(bank.code()));
         final BigInteger receivable = debits(trial, bank.receivableCodes());
-        debts = debts != null ? debts : new NegativeBalances(books, accounts, bank.money().ledger(), bank.customerCodes(), plans);
+        if (debts == null) {
+            customerCodes = customerCodes();
+            debts = new NegativeBalances(books, accounts, bank.money().ledger(), customerCodes, plans);
+        }
         final BigInteger overdrawn = debts.at(date);
-        final BigInteger customers = overdrawn.subtract(debits(trial, bank.customerCodes()));
-        if (rows(trial, bank.customerCodes()).findAny().isEmpty()) {
+        final BigInteger customers = overdrawn.subtract(debits(trial, customerCodes));
+        if (rows(trial, customerCodes).findAny().isEmpty()) {
             throw new BadInputException(
                 "no account had one of the customer-codes " + bank.customerCodes() + ". List the codes of your customers' accounts");
         }
@@ -191,6 +195,15 @@ final class BankReconciliation {
         final Figures figures = new Figures(closing, payouts, later, mirror, receivable, customers, overdrawn,
             date.isBefore(firstOpen) ? receivables.open(date, receivable, later) : List.of());
         return judge(date, figures, transit, suspect, String.join(", ", balances.keySet()));
+    }
+
+    /** Whoever a plan pays is a customer, whatever the setting says. */
+    private Set<Integer> customerCodes() throws IOException {
+        final Set<Integer> others = books.read(TrialBalance.at(report.newest())).stream()
+            .filter(row -> row.ledger() == bank.money().ledger()).map(TrialBalance::code)
+            .filter(code -> code != bank.code() && !bank.receivableCodes().contains(code) && !bank.customerCodes().contains(code))
+            .collect(Collectors.toSet());
+        return Stream.concat(bank.customerCodes().stream(), new Merchants(books, plans).codes(others).stream()).collect(Collectors.toSet());
     }
 
     private Finding judge(final LocalDate date, final Figures figures, final ItemsInTransit transit, final String suspect,

@@ -153,13 +153,8 @@ final class BillComparison implements CarryOver.Earlier {
         if (repeats.hasGivenUp()) {
             exceptions.add(ChannelExceptions.REPEATS);
         }
-        rows.unbilled().forEach((code, amounts) -> {
-            final String payees = reconciliation.merchants().payees(amounts.keySet()).stream()
-                .map(account -> " " + account + ' ' + amounts.get(account)).collect(Collectors.joining());
-            if (!payees.isEmpty()) {
-                exceptions.add(ChannelExceptions.UNBILLED + ' ' + code + payees);
-            }
-        });
+        rows.unbilled(reconciliation.merchants()).forEach((code, amounts) -> exceptions.add(ChannelExceptions.UNBILLED + ' ' + code
+            + amounts.entrySet().stream().map(held -> " " + held.getKey() + ' ' + held.getValue()).collect(Collectors.joining())));
         reconciliation.exceptions().write(date, exceptions);
     }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * Lists the breaks of the end-of-day plan, and decides one by its id. A decision makes its bookings, all or none, under ids that follow
@@ -52,7 +53,7 @@ public final class Breaks {
             final Channels channels = new Channels(books, plan, directory, report);
             channels.review(false);
             requireReviewed(channels, report);
-            return channels.findings().stream().map(Finding::shown).toList();
+            return Stream.concat(channels.abandoned().stream(), channels.findings().stream().map(Finding::shown)).toList();
         }
     }
 
@@ -93,6 +94,7 @@ public final class Breaks {
                 }
             }
         }
+        channels.abandoned().forEach(each -> require(!each.id().equals(id), each, each.subject()));
         final boolean hasEnded = !id.equals(Finding.NO_POSTING) && (channels.reviews.stream().anyMatch(each -> each.judged.contains(id))
             || Corrections.choice(books.record(id)) != null);
         return hasEnded ? "this was decided or booked before; nothing is booked again" : null;

@@ -6,6 +6,7 @@ import io.suanpan.backoffice.reconcile.Movement;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.reconcile.ReconcileSettings;
 import io.suanpan.backoffice.reconcile.bill.Bill;
+import io.suanpan.backoffice.settle.confirm.Origins;
 import io.suanpan.backoffice.settle.plan.Codes;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.OrderSteps;
@@ -35,6 +36,8 @@ import java.util.function.Predicate;
 /** Movements of a channel's account on one book date, each with its order number. For one use. */
 final class ChannelRows implements Movement.Source {
     private static final int MOST_HOLDS = 100_000;
+    /** Each posting costs some reads. */
+    private static final int MOST_FOLLOWED = 100_000;
 
     private final Books books;
     private final Channel channel;
@@ -47,10 +50,23 @@ final class ChannelRows implements Movement.Source {
     private final Predicate<Movement> isCompared;
     /** The same for all channels with the account. */
     private final List<Predicate<Movement>> isComparedBy;
-    private final Map<Integer, Map<Long, Long>> unbilled = new ConcurrentHashMap<>();
+    private final Map<Integer, Unbilled> unbilled = new ConcurrentHashMap<>();
     /** References of the newest holds. */
     private final Map<UUID, String> holds = new HashMap<>();
     private Movement.Listener listener;
+
+    /** Postings of one transfer code that no row can confirm. Any thread. */
+    private static final class Unbilled {
+        final Set<Long> accounts = new HashSet<>();
+        final List<Transfer> first = new ArrayList<>();
+
+        synchronized void add(final Transfer posting) {
+            accounts.add(posting.creditAccountId());
+            if (first.size() <= MOST_FOLLOWED) {
+                first.add(posting);
+            }
+        }
+    }
 
     /** Without {@code days}, it reads the account's statement. */
     ChannelRows(final Books books, final Channel channel, final List<Channel> siblings, final LocalDate date, final DayPostings days,
@@ -94,9 +110,26 @@ final class ChannelRows implements Movement.Source {
         return failed;
     }
 
-    /** Amounts that the channel's account has paid to accounts, and that no row can confirm, by their transfer codes. */
-    Map<Integer, Map<Long, Long>> unbilled() {
-        return new TreeMap<>(unbilled);
+    /**
+     * Amounts that accounts hold of what the channel's account has paid to merchants, and no row can confirm, by transfer codes. Empty as
+     * amounts = they are not known.
+     */
+    Map<Integer, Map<Long, Long>> unbilled(final Merchants merchants) {
+        final Map<Integer, Map<Long, Long>> held = new TreeMap<>();
+        final boolean isFollowed = !channel.ignored().contains(ChannelExceptions.UNBILLED);
+        unbilled.forEach((code, postings) -> {
+            final Set<Long> payees = merchants.payees(postings.accounts);
+            if (!payees.isEmpty()) {
+                held.put(code, new TreeMap<>());
+            }
+            if (isFollowed && postings.first.size() <= MOST_FOLLOWED) {
+                postings.first.stream().filter(each -> payees.contains(each.creditAccountId()))
+                    .forEach(each -> Weights.mostHeld(Origins.follow(books, List.of(each)), Map.of(each.creditAccountId(), each.amount()))
+                        .forEach((holder, amount) -> held.get(code).merge(holder, amount, Long::sum)));
+            }
+        });
+        held.values().forEach(amounts -> amounts.keySet().retainAll(merchants.payees(amounts.keySet())));
+        return held;
     }
 
     /** The end-of-day run's own transfers belong to earlier bills. */
@@ -124,7 +157,7 @@ final class ChannelRows implements Movement.Source {
             total.onBeside(row);
             if (movement.isDebit() && PastBalances.isPosting(row) && row.amount() > 0
                 && isComparedBy.stream().noneMatch(each -> each.test(movement))) {
-                unbilled.computeIfAbsent(row.code(), _ -> new ConcurrentHashMap<>()).merge(row.creditAccountId(), row.amount(), Long::sum);
+                unbilled.computeIfAbsent(row.code(), _ -> new Unbilled()).add(row);
             }
         } else if (!PastBalances.isPosting(row)) {
             return; // the reversal of a hold in the channel's favour is no refund

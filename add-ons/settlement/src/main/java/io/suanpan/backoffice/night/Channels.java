@@ -9,6 +9,7 @@ import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
+import io.suanpan.backoffice.settle.stored.Sources;
 import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.acts.NightNote.Step;
 import io.suanpan.engine.file.FileLookup;
@@ -28,6 +29,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 
 /**
  * All channels of a plan in one run: it compares their bills, reviews their breaks, and reports both to the {@link Confirmations}. A step
@@ -148,6 +150,25 @@ final class Channels {
         return reviews.stream().flatMap(each -> each.findings.stream()).sorted(Comparator.comparing(each -> each.shown().since())).toList();
     }
 
+    /** Breaks for which money waits, and whose channel no end-of-day run has had since the last closed date. Nothing would end them. */
+    List<Break> abandoned() {
+        final List<Break> found = new ArrayList<>();
+        for (final int ledger : plan.ledgers()) {
+            final Sources sources = confirmations(ledger).sources();
+            final Set<Long> served = new HashSet<>(byAccount.keySet());
+            sources.channels().filter(range -> !range.reported().isBefore(report.newest())).forEach(range -> served.add(range.source()));
+            sources.claims().stream()
+                .filter(claim -> claim.amount() != 0 && !claim.cause().isOfSource() && !served.contains(claim.source()))
+                .collect(Collectors.groupingBy(Claim::item, LinkedHashMap::new, Collectors.toList()))
+                .forEach((item, claims) -> found.add(new Break(item, "account " + claims.getFirst().source(), Break.State.KEPT,
+                    claims.getFirst().changed(),
+                    "break of a channel that the plan lacks. Put the channel back until its breaks are decided",
+                    ledger, -claims.stream().mapToLong(Claim::amount).sum(), Map.of(),
+                    Finding.withheld(claims), false)));
+        }
+        return found;
+    }
+
     /** Writes the lists, and gives an operator the tasks. A question that each bill raises again is one task. */
     void list() throws IOException {
         for (final ChannelReview review : reviews) {
@@ -168,6 +189,10 @@ final class Channels {
         if (tasks.size() > MOST_TASKS) {
             report.task("and " + (tasks.size() - MOST_TASKS) + " more", command);
         }
+        abandoned().stream().limit(MOST_TASKS).forEach(each -> {
+            report.stop(Step.DIFFERENCES, report.newest());
+            report.task(each.text(), command);
+        });
     }
 
     private void summarise(final ChannelReview review) {

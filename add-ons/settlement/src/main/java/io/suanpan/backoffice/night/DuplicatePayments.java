@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.night;
 
+import io.suanpan.backoffice.settle.confirm.Origins;
 import io.suanpan.backoffice.settle.plan.Codes;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.SettleException;
@@ -77,24 +78,29 @@ final class DuplicatePayments {
         return hasGivenUp;
     }
 
-    /** Amounts that accounts have got of a reference beyond their largest payment; empty = it was paid once. */
+    /** Amounts that accounts hold of a reference beyond its largest payment to each payee; empty = it was paid once. */
     Map<Long, Long> surplus(final String reference) {
         final Map<UUID, Transfer> records = new HashMap<>();
         final List<Transfer> all = books.search(reference);
         all.stream().filter(record -> record.result() == Reason.OK).forEach(record -> records.put(record.id(), record));
         all.forEach(record -> record.legs().stream().skip(1).forEach(leg -> records.remove(leg.id())));
-        final Map<Receiver, Map<UUID, Long>> payments = new HashMap<>();
+        final Map<Receiver, Map<UUID, List<Transfer>>> payments = new HashMap<>();
         for (final Transfer record : records.values()) {
             if (isPayment(record) && (record.bookDate() == null || !record.bookDate().isAfter(date)) && isPaid(record, all)) {
                 payments.computeIfAbsent(new Receiver(record.creditAccountId(), record.code(),
                     records.getOrDefault(origin(record), record).scope()), _ -> new HashMap<>())
-                    .merge(record.step() == null ? origin(record) : ORDER, record.amount() - record.refunded(), Long::sum);
+                    .computeIfAbsent(record.step() == null ? origin(record) : ORDER, _ -> new ArrayList<>()).add(record);
             }
         }
         final Map<Long, Long> surplus = new TreeMap<>();
-        payments.forEach((receiver, amounts) -> amounts.values().stream().sorted(Comparator.reverseOrder()).skip(1)
-            .forEach(amount -> surplus.merge(receiver.account(), amount, Long::sum)));
+        payments.forEach((receiver, each) -> each.values().stream().sorted(Comparator.comparingLong(payment -> -left(payment))).skip(1)
+            .forEach(payment -> Weights.mostHeld(Origins.follow(books, payment),
+                Map.of(receiver.account(), left(payment))).forEach((account, held) -> surplus.merge(account, held, Long::sum))));
         return surplus;
+    }
+
+    private static long left(final List<Transfer> payment) {
+        return payment.stream().mapToLong(record -> record.amount() - record.refunded()).sum();
     }
 
     private boolean isPayment(final Transfer record) {

@@ -1,9 +1,12 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.settle.plan.AccountKinds;
+import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.MerchantList;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.client.Account;
 import io.suanpan.client.Flag;
 import io.suanpan.client.Statement;
 import io.suanpan.client.Transfer;
@@ -17,6 +20,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.agrona.collections.LongHashSet;
 
 /** Accounts that the settlement plans of a currency pay. The lists are read when a break needs them. */
@@ -56,6 +60,29 @@ final class Merchants {
                 .filter(account -> account.has(Flag.NEEDS_CONFIRMATION) || accounts().contains(account.id())
                     || plans.stream().anyMatch(plan -> plan.kinds().isMerchant(account.code())))
                 .forEach(account -> found.add(account.id()));
+        }
+        return found;
+    }
+
+    /** Those of some account codes that a plan names, or that its merchants or their reserves have. */
+    Set<Integer> codes(final Set<Integer> some) throws IOException {
+        final Set<Integer> found = new TreeSet<>();
+        for (final Plan plan : plans) {
+            final AccountKinds kinds = plan.kinds();
+            final Set<Integer> allowed = some.stream().filter(code -> kinds.isMerchant(code) || kinds.isReserve(code))
+                .collect(Collectors.toSet());
+            allowed.stream().filter(code -> kinds.merchants().contains(code) || kinds.reserves().contains(code)).forEach(found::add);
+            if (found.containsAll(allowed)) {
+                continue;
+            }
+            try (MerchantList list = MerchantList.read(plan)) {
+                list.rewind();
+                for (List<Merchant> rows = list.next(Books.BATCH / 2); !rows.isEmpty(); rows = list.next(Books.BATCH / 2)) {
+                    books.accounts(rows.stream().flatMapToLong(row -> LongStream.of(row.account(), row.reserveAccount()))
+                        .filter(id -> id != 0).toArray()).stream().filter(Objects::nonNull).map(Account::code).filter(allowed::contains)
+                        .forEach(found::add);
+                }
+            }
         }
         return found;
     }

@@ -3,6 +3,7 @@ package io.suanpan.backoffice.night;
 import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.reconcile.bill.Kind;
+import io.suanpan.backoffice.settle.confirm.Origins;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.OrderSteps;
 import io.suanpan.client.Fee;
@@ -73,7 +74,8 @@ record Owners(Books books, BillOrders orders, long channel) {
         final Transfer sale = payments.getFirst();
         final Map<Long, Long> charged = Map.of(other(sale), amount);
         final Map<Long, Long> withheld = new LinkedHashMap<>(charged);
-        Weights.ofAll(books.legs(sale.id()), Set.of(channel), Set.of())
+        Weights.ofAll(Origins.follow(books, Stream.concat(books.legs(sale.id()).stream(), payments.stream()).toList()), Set.of(channel),
+            Set.of())
             .forEach((account, got) -> withheld.putIfAbsent(account, Weights.part(Math.min(amount, sale.amount()), got, sale.amount())));
         return new Shares(sale.id(), date(sale.bookDate()), charged, withheld, null);
     }
@@ -114,7 +116,7 @@ record Owners(Books books, BillOrders orders, long channel) {
         return held;
     }
 
-    /** Each account has the part that the posting's command has given it, or taken from it. */
+    /** Each account has the part that the posting and its chain have given it, or taken from it. */
     private Shares ofPosting(final OpenItem item, final UUID id, final long amount) {
         final Transfer own = books.read(Transfer.readAllNamed(List.of(id))).getFirst();
         if (own.result() != Reason.OK) {
@@ -129,18 +131,19 @@ record Owners(Books books, BillOrders orders, long channel) {
         if (legs == null) {
             return null;
         }
-        final Map<Long, Long> net = Weights.positive(Weights.ofAll(legs, Set.of(channel), Set.of(other(own))));
-        final Map<Long, Long> gross = Weights.positive(Weights.ofAll(legs.stream().filter(this::isOfChannel).toList(), Set.of(channel),
-            Set.of(other(own))));
-        final boolean hasOtherPayer = found != null ? found.order().payers().size() > 1 : net.values().stream().anyMatch(part -> part < 0);
-        final Map<Long, Long> weights;
-        if (Weights.sum(gross) == 0 || (Weights.sum(gross) > item.ourAmount() && own.amount() == item.ourAmount())) {
-            weights = Map.of(other(own), 1L);
-        } else {
-            weights = hasOtherPayer || item.kind().isDispute() ? gross : net;
-        }
-        final Map<Long, Long> parts = Weights.divide(amount, weights);
-        return new Shares(id, date(own.bookDate()), parts, parts, found);
+        final boolean isAlone = Math.abs(moved(legs)) > item.ourAmount() && own.amount() == item.ourAmount();
+        final List<Transfer> ours = isAlone ? List.of(own) : legs.stream().filter(this::isOfChannel).toList();
+        final boolean isSale = own.debitAccountId() == channel && !item.kind().isDispute();
+        final List<Transfer> read = isAlone ? ours : legs;
+        // The legs of an order are all that its command has passed on, and it cannot be in a chain.
+        final List<Transfer> all = isSale && (found == null || isAlone) ? Origins.follow(books, read) : read;
+        final Map<Long, Long> net = Weights.positive(Weights.ofAll(all, Set.of(channel), Set.of(other(own))));
+        final Map<Long, Long> gross = Weights.positive(Weights.ofAll(ours, Set.of(channel), Set.of(other(own))));
+        final boolean isMixed = moved(all) != moved(ours)
+            || (found != null ? found.order().payers().size() > 1 : net.values().stream().anyMatch(part -> part < 0));
+        final Map<Long, Long> parts = Weights.divide(amount,
+            Weights.sum(gross) == 0 ? Map.of(other(own), 1L) : isMixed || item.kind().isDispute() ? gross : net);
+        return new Shares(id, date(own.bookDate()), parts, isSale && isMixed ? Weights.mostHeld(all, parts) : parts, found);
     }
 
     /** Postings that make up our side of an item; null = not all are found. With {@code add-legs}, several commands have made them. */

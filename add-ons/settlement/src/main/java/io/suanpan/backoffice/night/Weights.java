@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Arithmetic of amounts by account, by which an item is divided. */
 final class Weights {
@@ -33,6 +34,20 @@ final class Weights {
         }
         moved.entrySet().removeIf(each -> each.getValue() == 0 || payers.contains(each.getKey()));
         return moved;
+    }
+
+    /** Most that each account can hold of some payees' amounts, after postings that have mixed them with other money and passed them on. */
+    static Map<Long, Long> mostHeld(final List<Transfer> postings, final Map<Long, Long> paid) {
+        final Set<Long> credited = postings.stream().map(Transfer::creditAccountId).collect(Collectors.toSet());
+        final Set<Long> passers = postings.stream().map(Transfer::debitAccountId).collect(Collectors.toSet());
+        final Map<Long, Long> net = ofAll(postings, Set.of(), Set.of());
+        final Map<Long, Long> held = new LinkedHashMap<>(paid);
+        postings.stream().filter(each -> credited.contains(each.debitAccountId()))
+            .forEach(each -> held.merge(each.creditAccountId(), each.amount(), Long::sum));
+        held.replaceAll((account, most) -> Math.clamp(passers.contains(account) ? Math.min(most, net.getOrDefault(account, 0L)) : most, 0,
+            sum(paid)));
+        held.values().removeIf(most -> most == 0);
+        return held;
     }
 
     /** The same weights, with the sign that makes their sum positive. */

@@ -96,6 +96,22 @@ class BankReconciliationTest {
         assertEquals(List.of(0L, 0L), List.of(shop.held(), shop.ledger.balance(Shop.MERCHANT)));
     }
 
+    /** The usual merchant has one of the customer-codes. Another one and its reserve have none. */
+    @ParameterizedTest
+    @CsvSource({"2101, account-codes.merchants = [2101]", "2101, ''", "2103, ''"})
+    void shouldCountWhatThePlansMerchantsOwnWhateverTheirCodes(final long owner, final String codes) throws IOException {
+        List.of(2101L, 2103L, 2201L).forEach(shop::account);
+        shop.plan(Shop.SETTLES + Shop.PROVES);
+        shop.terms(codes);
+        shop.merchants("2101,Other,2,default,2103");
+        shop.move(Shop.BANK, Shop.MERCHANT, 500, 1);
+        shop.move(Shop.COSTS, owner, 2_000, 3);
+        shop.move(Shop.COSTS, 2201, 70, 3);
+        shop.end();
+        shop.statement(0, "500");
+        expect(Outcome.STOPPED, "the customers own 20.00 CNY more");
+    }
+
     @Test
     void shouldNotProveBooksThatOweMoreThanThereIs() throws IOException {
         shop.plan(Shop.PROVES);

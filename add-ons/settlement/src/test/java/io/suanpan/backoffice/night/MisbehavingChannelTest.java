@@ -10,6 +10,7 @@ import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.client.Account;
+import io.suanpan.client.Chain;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
 import io.suanpan.client.Flag;
@@ -53,9 +54,12 @@ class MisbehavingChannelTest {
     private static final long PLAIN = 32_001;
     private static final List<Trouble> PLAIN_TROUBLES = List.of(Trouble.NONE, Trouble.FAILS, Trouble.IS_NEXT_DAY, Trouble.IS_SMALLER,
         Trouble.IS_LACKING, Trouble.CHARGEBACK);
+    private static final List<Trouble> CHAIN_TROUBLES = List.of(Trouble.NONE, Trouble.FAILS, Trouble.IS_NEXT_DAY, Trouble.IS_SMALLER,
+        Trouble.IS_LACKING);
     private static final List<Long> MERCHANTS = List.of(Shop.MERCHANT, SLOW, MARKET, PLAIN);
     private static final long PRICE = 1_000;
     private static final long PART = 300;
+    private static final long COUPON = 10;
 
     private final Random random = new Random(Seeds.next(getClass()));
     private final List<Row> rows = new ArrayList<>();
@@ -66,6 +70,7 @@ class MisbehavingChannelTest {
     private final Map<Integer, List<OrderCommand>> calls = new HashMap<>();
     private final Set<String> repeated = new HashSet<>();
     private final Map<Long, Long> paid = new TreeMap<>();
+    private final Map<Long, Long> coupons = new HashMap<>();
     private final List<String> story = new ArrayList<>();
     private Shop shop;
     private String plan;
@@ -129,6 +134,7 @@ class MisbehavingChannelTest {
             while (today < Campaign.size(6, 16)) {
                 IntStream.range(0, 5).forEach(i -> sell(Trouble.values()[random.nextInt(Trouble.values().length)], PRICE));
                 sell(PLAIN_TROUBLES.get(random.nextInt(PLAIN_TROUBLES.size())), List.of(PLAIN), PRICE, false);
+                sellInChain();
                 closeDay();
                 for (int acts = 1 + random.nextInt(4); acts > 0; acts--) {
                     act();
@@ -184,6 +190,26 @@ class MisbehavingChannelTest {
         }
         addSaleRows(trouble, sale, later);
         addStepRows(trouble, sale, later);
+    }
+
+    /** The marketplace's tenth is a transfer of its own. A coupon, which needs no bill, can stand anywhere before it. */
+    private void sellInChain() {
+        final boolean hasFlag = shop.client.execute(Account.read(Shop.MERCHANT)).has(Flag.NEEDS_CONFIRMATION);
+        final long seller = hasFlag && random.nextBoolean() ? Shop.MERCHANT : SLOW; // any other account may give its money away
+        final Sale sale = new Sale("N" + sales.size(), List.of(seller), true, today, PRICE);
+        final Trouble trouble = CHAIN_TROUBLES.get(random.nextInt(CHAIN_TROUBLES.size()));
+        final List<Command> chain = new ArrayList<>(List.of(
+            shop.posting(Command.transfer(), Shop.CHANNEL, seller, PRICE, 1).reference(sale.number),
+            shop.posting(Command.transfer(), seller, MARKET, PRICE / 10, 30)));
+        final int coupon = trouble == Trouble.NONE || trouble == Trouble.IS_NEXT_DAY ? random.nextInt(3) : 2;
+        if (coupon < 2) {
+            chain.add(coupon, shop.posting(Command.transfer(), Shop.WALLET, seller, COUPON, 3));
+            coupons.merge(seller, COUPON, Long::sum);
+        }
+        shop.send(Chain.of(chain));
+        sales.add(sale);
+        tell(trouble + " in a chain " + sale + " coupon " + coupon);
+        addSaleRows(trouble, sale, today + random.nextInt(3));
     }
 
     private void addParts(final Sale sale, final int later, final boolean isRepeated) {
@@ -493,7 +519,8 @@ class MisbehavingChannelTest {
 
     /** Money of an account in the bills that a night has read. */
     private long most(final long account) {
-        return rows.stream().filter(row -> isShown(row) && row.day < read).mapToLong(row -> row.share(account)).sum();
+        return rows.stream().filter(row -> isShown(row) && row.day < read).mapToLong(row -> row.share(account)).sum()
+            + coupons.getOrDefault(account, 0L);
     }
 
     /** Large sales end all debts, once the last row of a trouble has come. */
@@ -514,8 +541,9 @@ class MisbehavingChannelTest {
         }
         assertEquals(List.of(), shop.breaks().list(), story::toString);
         assertEquals(MERCHANTS.stream().collect(Collectors.toMap(account -> account,
-            account -> rows.stream().filter(row -> row.version != Version.WRONG).mapToLong(row -> row.share(account)).sum())), paid,
-            story::toString);
+            account -> rows.stream().filter(row -> row.version != Version.WRONG).mapToLong(row -> row.share(account)).sum()
+                + coupons.getOrDefault(account, 0L))),
+            paid, story::toString);
     }
 
     private void tell(final String event) {

@@ -210,6 +210,27 @@ class WithheldTest {
     }
 
     @Test
+    void shouldNameWhatIsWithheldForAChannelThatHasLeftThePlan() throws IOException {
+        sale("A", 600);
+        night("");
+        shop.write("night.conf", WITHOUT_CHANNELS);
+        night("");
+        final NightReport report = night("");
+        assertEquals(NightReport.Outcome.STOPPED, report.outcome());
+        assertTrue(report.json().matches(".*account 1001.*Put the channel back.*6.00 CNY.*"), report::json);
+        assertEquals(List.of(600L), shop.breaks().list().stream().map(Break::withheld).toList());
+        assertTrue(assertThrows(BadInputException.class, () -> decide(Choice.US)).getMessage().contains("Put the channel back"));
+
+        shop.plan(PLAN);
+        shop.night();
+        decide(Choice.US);
+        shop.write("night.conf", WITHOUT_CHANNELS);
+        night("");
+        assertTrue(night("").json().contains("\"tasks\":[]"));
+        assertEquals(600, paid(Shop.MERCHANT));
+    }
+
+    @Test
     void shouldWithholdFromAMerchantThatIsListedAfterTheReview() throws IOException {
         shop.write("merchants.csv", "account,name,bank_account\n" + MARKET + ",Market,2\n");
         night(sale("A", 100) + ' ' + sale("B", 600) + ",no");

@@ -78,7 +78,7 @@ public final class Confirmer {
         if (origin != Origins.UNKNOWN || gains.isDone() || !gains.needsOrigin(row)) {
             gains.onRow(row, origin == Origins.UNKNOWN ? row.debitAccountId() : origin);
         } else {
-            gains.onRow(row, Origins.read(books, List.of(row)).getFirst());
+            gains.onRow(row, Origins.read(books, kinds, List.of(row)).getFirst());
         }
     }
 
@@ -152,7 +152,7 @@ public final class Confirmer {
                 pages.get(i).rows().stream().filter(left.get(i)::needsOrigin).forEach(credits::add);
             }
             final IdentityHashMap<StatementRow, Long> origins = new IdentityHashMap<>();
-            final Iterator<Long> found = Origins.read(books, credits).iterator();
+            final Iterator<Long> found = Origins.read(books, kinds, credits).iterator();
             credits.forEach(credit -> origins.put(credit, found.next()));
             for (int i = 0; i < left.size(); i++) {
                 onPage(left.get(i), pages.get(i), origins);

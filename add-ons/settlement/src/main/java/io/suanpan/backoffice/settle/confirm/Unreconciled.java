@@ -12,7 +12,8 @@ public record Unreconciled(long source, long amount, LocalDate since, LocalDate 
     /** Describes the task, given the amount as a text. */
     public String text(final String money) {
         if (source == NoteAccount.author((int) source)) {
-            return money + " are not paid, because the node has forgotten their postings. Check that bills have confirmed them";
+            return money + " are not paid, because their source is not known: a payment has mixed the money of several sources, or the "
+                + "node has forgotten their postings. Check that bills have confirmed them";
         }
         return money + " from account " + source + " since " + since + " are not paid, because nobody reconciles that account on these "
             + "dates. If it is a channel, add it to the end-of-day run. Otherwise reverse the postings that are wrong, and confirm the "
