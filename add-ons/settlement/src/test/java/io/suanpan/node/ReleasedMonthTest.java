@@ -93,7 +93,8 @@ class ReleasedMonthTest {
         try (ServingNode opened = serve(Build.THIS)) {
             bill(OLD_DAYS - 1);
             run("night");
-            assertTrue(opened.get("/v1/accounts/23").body().contains("\"available\":0"), "sales that are not due cannot be withdrawn");
+            assertTrue(opened.get("/v1/accounts/23").body().contains("\"available\":" + (REFUND / 100 - REFUND)),
+                "sales that are not due are unconfirmed, and a refund counts at once");
             for (int day = OLD_DAYS; day < DAYS; day++) {
                 trade(day);
                 run("night");

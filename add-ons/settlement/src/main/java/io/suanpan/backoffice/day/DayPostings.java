@@ -4,7 +4,6 @@ import io.suanpan.backoffice.parts.Workers;
 import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.client.StatementRow;
 import io.suanpan.client.TrialBalance;
 import io.suanpan.engine.file.FileLookup;
@@ -206,16 +205,8 @@ public final class DayPostings {
 
     /** Posted debits of a ledger at the close of a date, modulo 2^64; null = the ledger has no trial balance of it. */
     private static Long total(final Books books, final int ledger, final int date) {
-        try {
-            return date < 1 ? null
-                : books.read(TrialBalance.at(LocalDate.ofEpochDay(date))).stream().filter(sums -> sums.ledger() == ledger)
-                    .mapToLong(sums -> sums.debitsPosted().longValue()).sum();
-        } catch (final SettleException e) {
-            if (!e.getMessage().contains("book_date_")) {
-                throw e;
-            }
-            return null;
-        }
+        return date < 1 ? null : books.readClosed(() -> books.read(TrialBalance.at(LocalDate.ofEpochDay(date))).stream()
+            .filter(sums -> sums.ledger() == ledger).mapToLong(sums -> sums.debitsPosted().longValue()).sum(), _ -> null);
     }
 
     private static long partOf(final long ordinal) {

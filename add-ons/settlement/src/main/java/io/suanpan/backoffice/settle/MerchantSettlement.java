@@ -229,8 +229,8 @@ final class MerchantSettlement {
         }
         final List<Command> debits = new ArrayList<>();
         if (figures.kept() > 0 || figures.deferred() != 0) {
-            debits.add(debit(Command.transfer(), merchant.reserveAccount(), figures.kept()).id(Step.KEEP.id(date, id()))
-                .userData64(figures.deferred()).ledger(plan.ledger()).code(plan.codes().reserve()));
+            debits.add(PayoutRecord.withDeferred(debit(Command.transfer(), merchant.reserveAccount(), figures.kept()), figures.deferred())
+                .id(Step.KEEP.id(date, id())).ledger(plan.ledger()).code(plan.codes().reserve()));
         }
         debits.add(record(plan).id(Step.PAYOUT.id(date, id())).ledger(plan.ledger()).code(plan.codes().payout()));
         final long taken = figures.kept() + payout();

@@ -1,6 +1,5 @@
 package io.suanpan.backoffice.settle;
 
-import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.MerchantList;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
@@ -33,13 +32,8 @@ public final class NegativeBalances {
                     .forEach(account -> debtors.add(account.id())));
         }
         for (final Plan plan : debtors.isEmpty() ? List.<Plan>of() : plans) {
-            try (MerchantList list = MerchantList.read(plan)) {
-                list.rewind();
-                for (List<Merchant> rows = list.next(Books.BATCH); !rows.isEmpty(); rows = list.next(Books.BATCH)) {
-                    rows.stream().filter(row -> debtors.contains(row.account()) && row.reserveAccount() != 0)
-                        .forEach(row -> reserves.put(row.account(), row.reserveAccount()));
-                }
-            }
+            MerchantList.forEach(plan, rows -> rows.stream().filter(row -> debtors.contains(row.account()) && row.reserveAccount() != 0)
+                .forEach(row -> reserves.put(row.account(), row.reserveAccount())));
         }
         reserves.values()
             .removeIf(id -> books.accounts(id).stream().noneMatch(reserve -> reserve != null && codes.contains(reserve.code())));

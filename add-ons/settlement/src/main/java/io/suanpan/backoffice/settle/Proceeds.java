@@ -301,7 +301,7 @@ final class Proceeds {
         }
         if (previous != null && Step.date(row.id()).equals(Step.date(previous.id()))) {
             add(Line.BROUGHT_FORWARD, change(row));
-            deferred += row.userData64();
+            deferred += PayoutRecord.deferredOf(row);
         }
     }
 
@@ -331,22 +331,23 @@ final class Proceeds {
     }
 
     private void onPosting(final StatementRow row) {
-        final LocalDate date = row.bookDate() == null ? LocalDate.EPOCH : row.bookDate();
-        final Line line = schedule.plan.codes().line(row, change(row));
-        final long loss = line == Line.PAYMENTS || OwnCredits.isOfDecision(row) ? Math.max(0, -change(row)) : 0;
+        final LocalDate date = Objects.requireNonNullElse(row.bookDate(), LocalDate.EPOCH);
+        final long change = change(row);
+        final Line line = schedule.plan.codes().line(row, change);
+        final long loss = line == Line.PAYMENTS || OwnCredits.isOfDecision(row) ? Math.max(0, -change) : 0;
         final boolean isAfterLostRun = date.isAfter(schedule.date) && schedule.isLost() && row.timestampNs() < schedule.runs.restoredNs();
         if (isAfterLostRun && !isPaidByHand(row)) {
-            laterDebits += Math.max(0, row.unconfirmedChange() - change(row));
+            laterDebits += Math.max(0, row.unconfirmedChange() - change);
         }
         if (cutoff == null ? row.timestampNs() >= cursorNs : date.isAfter(cutoff)) {
-            notDue += isPaidByHand(row) ? 0 : change(row);
+            notDue += isPaidByHand(row) ? 0 : change;
             laterFailures += isAfterLostRun ? 0 : loss;
             cursorNs = Math.min(cursorNs, row.timestampNs());
         } else if (previous == null && date.isBefore(schedule.plan.start())) {
             isDone = true;
             endsAtStart = true;
         } else {
-            add(line, change(row));
+            add(line, change);
             decided += line == Line.PAYMENTS ? 0 : loss;
             hasPostings = true;
             firstDue = row;

@@ -39,7 +39,7 @@ public final class SettleReport {
     private final SettlementPass pass;
     private final List<Path> files;
 
-    private SettleReport(final Outcome outcome, final Plan plan, final LocalDate date, final Run run, final SettlementPass pass,
+    SettleReport(final Outcome outcome, final Plan plan, final LocalDate date, final Run run, final SettlementPass pass,
         final List<Path> files) {
         this.outcome = outcome;
         this.plan = plan;
@@ -49,17 +49,8 @@ public final class SettleReport {
         this.files = List.copyOf(files);
     }
 
-    static SettleReport of(final Outcome outcome, final Plan plan, final LocalDate date, final SettlementPass pass,
-        final List<Path> files) {
-        return new SettleReport(outcome, plan, date, null, pass, files);
-    }
-
     static SettleReport ofEarlier(final Plan plan, final LocalDate date, final Run run, final List<Path> files) {
         return new SettleReport(run.bookDate().equals(date) ? Outcome.ALREADY_SETTLED : Outcome.COVERED, plan, date, run, null, files);
-    }
-
-    static SettleReport ofRewrite(final Plan plan, final Run run, final SettlementPass pass, final List<Path> files) {
-        return new SettleReport(Outcome.REWRITTEN, plan, run.bookDate(), run, pass, files);
     }
 
     public Outcome outcome() {

@@ -22,7 +22,6 @@ import io.suanpan.client.Command;
 import io.suanpan.client.Flag;
 import io.suanpan.client.SuanpanClient;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -100,7 +99,7 @@ public final class Settlement {
             confirmations(date.plusDays(1)).carryOver(plan, merchants, days,
                 before == null ? Schedule.firstOfFirstRun(plan, date) : plan.firstUnsettled(before.bookDate()));
             if (runs.of(date) == null && waitsForBills(runs, date, merchants)) {
-                return SettleReport.of(SettleReport.Outcome.WAITS_FOR_NIGHT, plan, date, null, late);
+                return new SettleReport(SettleReport.Outcome.WAITS_FOR_NIGHT, plan, date, null, null, late);
             }
             MerchantChunk.Mode mode = runs.of(date) == null ? MerchantChunk.Mode.FIRST : MerchantChunk.Mode.AGAIN;
             runs = begun(runs, date, merchants.fingerprint());
@@ -195,7 +194,7 @@ public final class Settlement {
                 pass.problems.add("bank-account " + bank.id(),
                     "has only " + plan.money(available) + ", so some payouts would be declined");
             }
-            return SettleReport.of(SettleReport.Outcome.DRY_RUN, plan, date, pass, List.of());
+            return new SettleReport(SettleReport.Outcome.DRY_RUN, plan, date, null, pass, List.of());
         }
     }
 
@@ -238,7 +237,7 @@ public final class Settlement {
                 runs.markTaken(plan, List.of(run), false);
             }
             files.addAll(outbox.move(stage, withBankFile));
-            return SettleReport.ofRewrite(plan, run, pass, files);
+            return new SettleReport(SettleReport.Outcome.REWRITTEN, plan, date, run, pass, files);
         } finally {
             outbox.discard(stage);
         }
@@ -249,7 +248,7 @@ public final class Settlement {
      *
      * @param sent newest book date whose bank file the bank has got; null = it has got none
      */
-    public void afterRestore(final LocalDate sent) {
+    public void afterRestore(final LocalDate sent) throws IOException {
         final Runs runs = runs();
         if (sent != null && !books.isClosed(plan.controlAccount(), sent)) {
             throw new SettleException("book date " + sent + " is not closed. Send the lost payments and day-cuts again first");
@@ -258,11 +257,7 @@ public final class Settlement {
         if (!runs.markRestored(plan, date).sentBeforeRestore().equals(date)) {
             throw new SettleException("another process has just specified another date. Find out which is right, and run it again");
         }
-        try {
-            outbox.forgetNewest();
-        } catch (final IOException e) {
-            throw new UncheckedIOException("cannot write to " + plan.output() + ": " + e.getMessage(), e);
-        }
+        outbox.forgetNewest();
     }
 
     private Runs knownRuns() {
@@ -317,8 +312,7 @@ public final class Settlement {
     private static void requireTurn(final Runs runs, final LocalDate date) {
         final Run last = runs.last();
         if (last != null && last.state() == Run.State.BEGUN && !last.bookDate().equals(date)) {
-            throw new SettleException("the settlement of " + last.bookDate() + " is not finished. Run it again first, or wait for it",
-                last.bookDate(), null);
+            throw new SettleException("the settlement of " + last.bookDate() + " is not finished. Run it again first, or wait for it");
         }
     }
 
@@ -386,7 +380,7 @@ public final class Settlement {
         }
         final Runs ended = runs.end(plan, runs.of(date), pass.totals, pass.bankFile, pass.problems.count(), nonce);
         final List<Path> files = outbox.publish(ended);
-        return ended.of(date).nonce() == nonce ? SettleReport.of(SettleReport.Outcome.SETTLED, plan, date, pass, files) : null;
+        return ended.of(date).nonce() == nonce ? new SettleReport(SettleReport.Outcome.SETTLED, plan, date, null, pass, files) : null;
     }
 
     private void releaseStrays(final Runs runs, final Run run) {

@@ -16,7 +16,6 @@ import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.MerchantList;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.backoffice.settle.stored.NoteAccount;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.Sources;
@@ -85,9 +84,6 @@ final class SettlementPass {
             BankFile payouts = directory == null ? null
                 : new BankFile(plan, run, mode != MerchantChunk.Mode.REWRITE || runs.hasShortIds(run))) {
             problems = found;
-            if (isReported) {
-                NoteAccount.open(books, plan);
-            }
             settle(merchants, statements, payouts, progress);
             if (isReported) {
                 held = CompletableFuture.supplyAsync(() -> runs.answers(run), task -> new Thread(task, "suanpan-settle").start());

@@ -69,15 +69,12 @@ public final class UnlistedAccounts {
         known.add(plan.bankAccount());
         merchantCodes.addAll(plan.kinds().merchants());
         codes.addAll(plan.kinds().usualReserves());
-        try (MerchantList list = MerchantList.read(plan)) {
-            list.rewind();
-            for (List<Merchant> rows = list.next(Books.BATCH); !rows.isEmpty(); rows = list.next(Books.BATCH)) {
-                final long[] accounts = rows.stream().mapToLong(Merchant::account).filter(id -> id != 0).toArray();
-                LongStream.concat(LongStream.of(accounts), rows.stream().mapToLong(Merchant::reserveAccount)).forEach(known::add);
-                books.accounts(accounts).stream().filter(Objects::nonNull).map(Account::code).filter(plan.kinds()::isMerchant)
-                    .forEach(merchantCodes::add);
-            }
-        }
+        MerchantList.forEach(plan, rows -> {
+            final long[] accounts = rows.stream().mapToLong(Merchant::account).filter(id -> id != 0).toArray();
+            LongStream.concat(LongStream.of(accounts), rows.stream().mapToLong(Merchant::reserveAccount)).forEach(known::add);
+            books.accounts(accounts).stream().filter(Objects::nonNull).map(Account::code).filter(plan.kinds()::isMerchant)
+                .forEach(merchantCodes::add);
+        });
     }
 
     /** A merchant whose first money came after the run's date can still get into the list in time. */

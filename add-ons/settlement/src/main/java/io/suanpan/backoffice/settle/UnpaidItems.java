@@ -92,7 +92,7 @@ public final class UnpaidItems {
         }
         listHeldBack();
         if (plan.terms().stream().anyMatch(UnpaidItems::isPaused)) {
-            listPaused();
+            MerchantList.forEach(plan, this::listPaused);
         }
     }
 
@@ -123,7 +123,7 @@ public final class UnpaidItems {
 
     /** Passes on the merchants that the newest settlement has not paid. */
     public void listHeldBack() throws IOException {
-        final Run run = runs.all().stream().filter(each -> each.state() != Run.State.BEGUN).reduce((_, newer) -> newer).orElse(null);
+        final Run run = runs.lastEnded();
         if (run == null || !runs.hasUnpaidMerchants(run)) {
             return;
         }
@@ -168,17 +168,12 @@ public final class UnpaidItems {
         }
     }
 
-    private void listPaused() throws IOException {
-        try (MerchantList list = MerchantList.read(plan)) {
-            list.rewind();
-            for (List<Merchant> rows = list.next(Books.BATCH); !rows.isEmpty(); rows = list.next(Books.BATCH)) {
-                for (final Account account : books.accounts(rows.stream().filter(row -> row.fault() == null && isPaused(row.terms()))
-                    .flatMapToLong(row -> LongStream.of(row.account(), row.reserveAccount())).filter(id -> id != 0).toArray())) {
-                    if (account != null && Books.free(account) > 0) {
-                        listener.onItem(new Item(account.id(), null, Books.free(account), null, "paused", "its terms are paused", false,
-                            List.of(), null));
-                    }
-                }
+    private void listPaused(final List<Merchant> rows) throws IOException {
+        for (final Account account : books.accounts(rows.stream().filter(row -> row.fault() == null && isPaused(row.terms()))
+            .flatMapToLong(row -> LongStream.of(row.account(), row.reserveAccount())).filter(id -> id != 0).toArray())) {
+            if (account != null && Books.free(account) > 0) {
+                listener.onItem(
+                    new Item(account.id(), null, Books.free(account), null, "paused", "its terms are paused", false, List.of(), null));
             }
         }
     }

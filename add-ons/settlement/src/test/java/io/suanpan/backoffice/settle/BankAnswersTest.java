@@ -69,7 +69,7 @@ class BankAnswersTest extends OnLedger {
         books.answer(date, 1, "PAID");
         final Runs runs = Runs.read(books.client, books.control);
         assertEquals(Run.State.SETTLED, runs.of(date).state());
-        assertEquals(new Runs.Answers(1, 200, 1, 0), runs.answers(runs.of(date)));
+        assertEquals(new Runs.Answers(2, 1, 200), runs.answers(runs.of(date)));
         books.night();
         books.answer(date, 2, "失败");
         assertEquals(Run.State.PAID_OUT, Runs.read(books.client, books.control).of(date).state());

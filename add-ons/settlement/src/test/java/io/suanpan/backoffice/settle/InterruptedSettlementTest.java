@@ -39,7 +39,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Something happens before a request of a run. Each test tries this for many requests. */
 @Tag(Campaign.LONG)
 class InterruptedSettlementTest extends OnLedger {
-    private static final String RESERVE = ", terms.kept { cycle = \"T+0\", reserve { percent = 10, days = 1 }, refunds.from-reserve = true }";
+    private static final String RESERVE = ", terms.kept { cycle = \"T+0\", "
+        + "reserve { percent = 10, days = 1 }, refunds.from-reserve = true }";
     private static final Map<Integer, Long> PAYOUTS = Map.of(1, 500L, 2, 1_900L, 3, 100L);
 
     private Acquirer books;
@@ -91,7 +92,7 @@ class InterruptedSettlementTest extends OnLedger {
             try {
                 books.settlement().run(books.cut());
             } catch (final SettleException e) {
-                assertEquals(date, e.unfinished());
+                assertTrue(e.getMessage().contains(date + " is not finished"), e::getMessage);
             }
         }, () -> {
             books.settlement().run(date.plusDays(1));

@@ -2,6 +2,7 @@ package io.suanpan.backoffice.settle.bank;
 
 import io.suanpan.backoffice.camt.BankFiles;
 import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.parts.Workers;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Decision;
@@ -57,10 +58,7 @@ public final class BankAnswers {
      *     the books have all else
      */
     public AnswerReport note(final StatementLines lines, final LocalDate proved) throws IOException {
-        try (PayoutStatusUpdater updater = new PayoutStatusUpdater(books, plan, Path.of("statement-" + lines.day()), progress)) {
-            updater.apply(lines, proved);
-            return updater.finish();
-        }
+        return update(Path.of("statement-" + lines.day()), updater -> updater.apply(lines, proved));
     }
 
     /**
@@ -69,37 +67,30 @@ public final class BankAnswers {
      * @param agreed newest date on which the bank's balance agrees with the books, with all statements booked; null = the plan has none
      */
     public AnswerReport confirm(final LocalDate agreed) throws IOException {
-        try (PayoutStatusUpdater updater = new PayoutStatusUpdater(books, plan, Path.of("rejections"), progress)) {
-            updater.confirm(agreed, true);
-            return updater.finish();
-        }
+        return update(Path.of("rejections"), updater -> updater.confirm(agreed, true));
     }
 
     /** Books an operator's decision on a payout, or on all payouts of a file that wait for one. */
     public AnswerReport decide(final PayoutNumber number, final Decision decision) throws IOException {
-        try (PayoutStatusUpdater updater = new PayoutStatusUpdater(books, plan, Path.of(number.toString()), progress)) {
-            updater.decide(number, decision);
-            return updater.finish();
-        }
+        return update(Path.of(number.toString()), updater -> updater.decide(number, decision));
     }
 
     private AnswerReport answer(final Path file, final boolean confirms) throws IOException {
         if (BankFiles.isOne(file)) {
             return notification(file);
         }
-        try (PayoutStatusUpdater updater = new PayoutStatusUpdater(books, plan, file, progress);
-            AnswerFile answer = AnswerFile.read(file, plan, updater.problems)) {
-            updater.apply(answer);
+        return update(file, updater -> {
+            try (AnswerFile answer = AnswerFile.read(file, plan, updater.problems)) {
+                updater.apply(answer);
+            }
             if (confirms && !updater.hasStatements()) {
                 updater.confirm(null, false);
             }
-            return updater.finish();
-        }
+        });
     }
 
     private AnswerReport notification(final Path file) throws IOException {
-        try (PayoutStatusUpdater updater = new PayoutStatusUpdater(books, plan, file, progress);
-            StatementLines lines = new StatementLines(plan, null)) {
+        try (StatementLines lines = new StatementLines(plan, null)) {
             final BankChargeClassifier ranked = new BankChargeClassifier(books, lines::add);
             BankFiles.like(plan.bank().answers().table()).read(file, entry -> {
                 if (entry.booked() && entry.currency().equals(plan.currency())) {
@@ -107,7 +98,13 @@ public final class BankAnswers {
                 }
             });
             ranked.flush();
-            updater.apply(lines, null);
+            return update(file, updater -> updater.apply(lines, null));
+        }
+    }
+
+    private AnswerReport update(final Path source, final Workers.Taker<PayoutStatusUpdater> work) throws IOException {
+        try (PayoutStatusUpdater updater = new PayoutStatusUpdater(books, plan, source, progress)) {
+            work.take(updater);
             return updater.finish();
         }
     }

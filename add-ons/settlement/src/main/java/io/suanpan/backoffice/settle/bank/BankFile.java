@@ -26,6 +26,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import javax.xml.stream.XMLStreamException;
 
 /**
  * File with the payouts of a run, for the bank. Its bytes follow from the ledger and the plan alone, so every process writes the same. The
@@ -59,9 +60,17 @@ public final class BankFile implements Closeable {
         final MessageDigest sha256 = Sha256.start();
         if (plan.bank().map() != null) {
             writeMapped(file, sha256, totals);
-            return ByteBuffer.wrap(sha256.digest()).getLong();
+        } else {
+            try {
+                writeOwn(new BufferedOutputStream(new DigestOutputStream(file, sha256), Spool.BUFFER_BYTES), totals);
+            } catch (final XMLStreamException e) {
+                throw new IOException(e.getMessage(), e);
+            }
         }
-        final OutputStream out = new BufferedOutputStream(new DigestOutputStream(file, sha256), Spool.BUFFER_BYTES);
+        return ByteBuffer.wrap(sha256.digest()).getLong();
+    }
+
+    private void writeOwn(final OutputStream out, final Totals totals) throws IOException, XMLStreamException {
         final LocalDate date = run.bookDate();
         final String executionDate = run.begin().bookDate().toString();
 
@@ -86,7 +95,6 @@ public final class BankFile implements Closeable {
             csv.finish();
         }
         out.flush();
-        return ByteBuffer.wrap(sha256.digest()).getLong();
     }
 
     @Override

@@ -9,7 +9,6 @@ import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.plan.Sepa;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Run;
-import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.nio.charset.StandardCharsets;
@@ -27,53 +26,41 @@ final class Pain001 {
     private final boolean isOld;
 
     /** Writes everything that stands before the payouts. */
-    Pain001(final OutputStream out, final Plan plan, final Run run, final Totals totals) throws IOException {
+    Pain001(final OutputStream out, final Plan plan, final Run run, final Totals totals) throws XMLStreamException {
         this.plan = plan;
         sepa = plan.bank().sepa();
         isOld = plan.bank().format() == Bank.Format.PAIN_03;
-        try {
-            xml = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
-            xml.writeStartDocument("UTF-8", "1.0");
-            line();
-            xml.writeStartElement("Document");
-            xml.writeDefaultNamespace("urn:iso:std:iso:20022:tech:xsd:" + plan.bank().format().text);
-            xml.writeStartElement("CstmrCdtTrfInitn");
-            head(run, totals);
-        } catch (final XMLStreamException e) {
-            throw new IOException(e.getMessage(), e);
-        }
+        xml = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
+        xml.writeStartDocument("UTF-8", "1.0");
+        line();
+        xml.writeStartElement("Document");
+        xml.writeDefaultNamespace("urn:iso:std:iso:20022:tech:xsd:" + plan.bank().format().text);
+        xml.writeStartElement("CstmrCdtTrfInitn");
+        head(run, totals);
     }
 
     void payout(final String number, final long amount, final Party payee, final Address address, final String remittance)
-        throws IOException {
-        try {
-            xml.writeStartElement("CdtTrfTxInf");
-            element(number, "PmtId", "EndToEndId");
-            xml.writeStartElement("Amt");
-            xml.writeStartElement("InstdAmt");
-            xml.writeAttribute("Ccy", plan.currency());
-            xml.writeCharacters(AmountForm.text(amount, plan.decimals()));
-            end(2);
-            if (!payee.bank().isEmpty()) {
-                agent("CdtrAgt", payee);
-            }
-            party("Cdtr", "CdtrAcct", payee, address);
-            element(remittance, "RmtInf", "Ustrd");
-            end(1);
-            line();
-        } catch (final XMLStreamException e) {
-            throw new IOException(e.getMessage(), e);
+        throws XMLStreamException {
+        xml.writeStartElement("CdtTrfTxInf");
+        element(number, "PmtId", "EndToEndId");
+        xml.writeStartElement("Amt");
+        xml.writeStartElement("InstdAmt");
+        xml.writeAttribute("Ccy", plan.currency());
+        xml.writeCharacters(AmountForm.text(amount, plan.decimals()));
+        end(2);
+        if (!payee.bank().isEmpty()) {
+            agent("CdtrAgt", payee);
         }
+        party("Cdtr", "CdtrAcct", payee, address);
+        element(remittance, "RmtInf", "Ustrd");
+        end(1);
+        line();
     }
 
-    void finish() throws IOException {
-        try {
-            xml.writeEndDocument();
-            line();
-            xml.flush();
-        } catch (final XMLStreamException e) {
-            throw new IOException(e.getMessage(), e);
-        }
+    void finish() throws XMLStreamException {
+        xml.writeEndDocument();
+        line();
+        xml.flush();
     }
 
     private void head(final Run run, final Totals totals) throws XMLStreamException {

@@ -72,16 +72,15 @@ final class PayoutStatusUpdater implements Closeable {
         this.progress = progress;
         list = plan.output().resolve(Outbox.PROBLEMS + "in-" + source.getFileName() + ".csv");
         problems = new Problems(list);
+        runs = new Runs(books, plan.controlAccount());
     }
 
     void apply(final AnswerFile file) throws IOException {
-        readRuns();
         answer = file;
         apply(file.statuses(), file.count());
     }
 
     void apply(final StatementLines lines, final LocalDate proved) throws IOException {
-        readRuns();
         if (lines.day() != null && !hasStatements() && runs.last() != null) {
             runs = runs.with(plan, runs.all().get(0), RunAttribute.STATEMENTS, bookedByHand(proved).toEpochDay() + 1);
         }
@@ -100,7 +99,7 @@ final class PayoutStatusUpdater implements Closeable {
 
     /** Reviews the watched runs: all, or those that the reported statuses have named. */
     void confirm(final LocalDate agreed, final boolean all) throws IOException {
-        readRuns();
+        runs = new Runs(books, plan.controlAccount());
         for (final Run run : runs.all()) {
             if (runs.isWatched(run, RunAttribute.CLOSED) && (all || dates.contains(run.bookDate()))) {
                 dates.add(run.bookDate());
@@ -111,7 +110,6 @@ final class PayoutStatusUpdater implements Closeable {
     }
 
     void decide(final PayoutNumber number, final Decision decision) throws IOException {
-        readRuns();
         final Run run = runs.of(number.bookDate());
         final Transfer hold = books.records(List.of(number.holdId())).get(0);
         if (run == null || run.state() == Run.State.BEGUN || !isOfPlan(number, hold)) {
@@ -148,10 +146,6 @@ final class PayoutStatusUpdater implements Closeable {
     @Override
     public void close() throws IOException {
         problems.close();
-    }
-
-    private void readRuns() {
-        runs = new Runs(books, plan.controlAccount());
     }
 
     private boolean isOfPlan(final PayoutNumber number, final Transfer hold) {

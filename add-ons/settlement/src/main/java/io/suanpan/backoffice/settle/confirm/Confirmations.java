@@ -159,8 +159,7 @@ public final class Confirmations {
         final Confirmer.Rules rules = Confirmer.Rules.of(plan, change(old -> old), today.minusDays(1));
         final LongArrayList flagged = new LongArrayList();
         NoteAccount.open(books, plan);
-        merchants.rewind();
-        for (List<Merchant> rows = merchants.next(Books.BATCH); !rows.isEmpty(); rows = merchants.next(Books.BATCH)) {
+        merchants.forEach(rows -> {
             // The flag stays for ever, so a mistyped number must not get it.
             final List<Account> lacking = books
                 .accounts(rows.stream().filter(row -> row.fault() == null).mapToLong(Merchant::account).toArray())
@@ -169,7 +168,7 @@ public final class Confirmations {
                 .toList();
             books.send(lacking.stream().map(Checkpoint::flag).toList());
             lacking.forEach(account -> flagged.addLong(account.id()));
-        }
+        });
         visit(rules, flagged, LocalDate.MIN, plan.start(), days, since);
     }
 

@@ -62,7 +62,10 @@ public final class Gains {
     /** Amounts that refunds and reversals have taken back, by the id of their transfer. */
     private final Map<UUID, Long> undone = new HashMap<>();
     private LocalDate firstOpen = LocalDate.EPOCH;
+
+    /** Sequence and book date of the command that it is reading. */
     private long sequence;
+    private LocalDate date;
     private long debited;
     private boolean isCommandFlagged;
     /** Amount that later commands have taken from the credit of their chain, which is still to be read. */
@@ -119,6 +122,7 @@ public final class Gains {
         if (!isDone && row.sequence() != sequence) {
             endCommand();
             sequence = row.sequence();
+            date = date(row);
             isDone = isReached(row);
         }
         if (isDone) {
@@ -194,14 +198,14 @@ public final class Gains {
 
     private boolean isReached(final StatementRow row) {
         if (chainRow != null) {
-            return date(row).isBefore(firstOpen);
+            return date.isBefore(firstOpen);
         }
         return isBeforeFlag && !isUnsettled(row) && (start == null || !kinds.hasBills()
-            || sources.channels().allMatch(range -> date(row).isBefore(range.next())));
+            || sources.channels().allMatch(range -> date.isBefore(range.next())));
     }
 
     private boolean isUnsettled(final StatementRow row) {
-        return start != null && (settledNs == 0 ? !date(row).isBefore(start) : row.timestampNs() >= settledNs);
+        return start != null && (settledNs == 0 ? !date.isBefore(start) : row.timestampNs() >= settledNs);
     }
 
     private void onConfirmation(final StatementRow row) {
@@ -238,7 +242,7 @@ public final class Gains {
         if (row.creditAccountId() == account) {
             command.add(new Credit(row, source));
             if (isSale.test(row)) {
-                add(sales, new Key(date(row), source), row.amount());
+                add(sales, new Key(date, source), row.amount());
             }
             return;
         }
@@ -278,15 +282,15 @@ public final class Gains {
             return false;
         }
         return isUnsettled(credit.row)
-            || (kinds.isChannel(credit.source) && sources.awaits(credit.source, date(credit.row), LocalDate.EPOCH));
+            || (kinds.isChannel(credit.source) && sources.awaits(credit.source, date, LocalDate.EPOCH));
     }
 
     /** A transfer that was taken back needs no evidence. */
     private void onGain(final Map<Key, Long> sums, final Credit credit, final long amount) {
         final long back = undone.isEmpty() ? 0 : Math.min(amount, Objects.requireNonNullElse(undone.remove(credit.row.id()), 0L));
-        add(sums, new Key(date(credit.row), credit.source), amount - back);
+        add(sums, new Key(date, credit.source), amount - back);
         if (back > 0) {
-            add(sums, new Key(date(credit.row), kinds.unbilled), back);
+            add(sums, new Key(date, kinds.unbilled), back);
         }
     }
 

@@ -7,6 +7,7 @@ import io.suanpan.backoffice.input.CsvTable;
 import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.input.StatedCharset;
 import io.suanpan.backoffice.input.TotalRows;
+import io.suanpan.backoffice.parts.Workers;
 import io.suanpan.backoffice.settle.calculation.Terms;
 import io.suanpan.client.spool.Spool;
 import io.suanpan.engine.file.Sha256;
@@ -28,6 +29,7 @@ import org.agrona.collections.LongHashSet;
 public final class MerchantList implements Closeable {
     /** Accounts that the search for duplicates has in memory at a time. */
     private static final int ACCOUNTS_IN_MEMORY = 1 << 20;
+    private static final int BATCH = 2_048;
 
     private final Plan plan;
     private final List<Terms> terms;
@@ -74,26 +76,31 @@ public final class MerchantList implements Closeable {
         }
     }
 
+    /** Reads a list, and passes on its rows, some thousand at a time. */
+    public static void forEach(final Plan plan, final Workers.Taker<List<Merchant>> reader) throws IOException {
+        try (MerchantList list = read(plan)) {
+            list.forEach(reader);
+        }
+    }
+
     /** Passes on the account of each row that names one. */
     public static void accounts(final Plan plan, final LongConsumer accounts) throws IOException {
-        try (MerchantList list = read(plan)) {
-            list.rewind();
-            while (list.left > 0) {
-                list.next(1).stream().mapToLong(Merchant::account).filter(account -> account != 0).forEach(accounts);
-            }
-        }
+        forEach(plan, rows -> rows.stream().mapToLong(Merchant::account).filter(account -> account != 0).forEach(accounts));
     }
 
     /** Reads the valid rows that meet a condition. */
     public static List<Merchant> find(final Plan plan, final Predicate<Merchant> condition) throws IOException {
         final List<Merchant> found = new ArrayList<>();
-        try (MerchantList list = read(plan)) {
-            list.rewind();
-            while (list.left > 0) {
-                list.next(1).stream().filter(row -> row.fault() == null && condition.test(row)).forEach(found::add);
-            }
-        }
+        forEach(plan, rows -> rows.stream().filter(row -> row.fault() == null && condition.test(row)).forEach(found::add));
         return found;
+    }
+
+    /** Passes on the rows from the first on, some thousand at a time. */
+    public void forEach(final Workers.Taker<List<Merchant>> reader) throws IOException {
+        rewind();
+        while (left > 0) {
+            reader.take(next(BATCH));
+        }
     }
 
     public long count() {

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -45,6 +45,12 @@ public final class Books implements Records {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(25);
 
     private final SuanpanClient client;
+
+    /** Receiver of the rows of a statement. */
+    @FunctionalInterface
+    public interface RowReader<E extends Exception> {
+        void onRow(StatementRow row) throws E;
+    }
 
     /** Creates the books. The client stays open. */
     public Books(final SuanpanClient client) {
@@ -74,8 +80,7 @@ public final class Books implements Records {
                 return client.execute(request);
             } catch (final UnansweredException e) {
                 if (tries == MOST_TRIES || !e.getMessage().contains(Reason.PAGES_EXHAUSTED.text())) {
-                    throw new SettleException("the node does not answer a read: " + e.getMessage() + fix(e.getMessage()) + REPEAT, null,
-                        e);
+                    throw new SettleException("the node does not answer a read: " + e.getMessage() + fix(e.getMessage()) + REPEAT, e);
                 }
                 LockSupport.parkNanos(PAUSE_NS);
             }
@@ -149,42 +154,42 @@ public final class Books implements Records {
     }
 
     /** Passes on the rows of a statement. Returns whether the node still has all of them. */
-    boolean walk(final Statement first, final Consumer<StatementRow> reader) {
+    <E extends Exception> boolean walk(final Statement first, final RowReader<E> reader) throws E {
         boolean isWhole = true;
         for (Statement next = first; next != null;) {
             final Statement.Page page = pages(List.of(next)).get(0);
             if (page == null) {
                 return false;
             }
-            page.rows().forEach(reader);
+            for (final StatementRow row : page.rows()) {
+                reader.onRow(row);
+            }
             isWhole &= page.truncatedAtNs() == 0;
             next = page.next();
         }
         return isWhole;
     }
 
-    /** Whether a book date is over. */
-    public boolean isClosed(final long account, final LocalDate date) {
+    /** Reads figures of the close of a book date. If the node has none, the result follows from its message. */
+    public <T> T readClosed(final Supplier<T> read, final Function<String, T> otherwise) {
         try {
-            return read(Balances.at(account, date)) != null;
+            return read.get();
         } catch (final SettleException e) {
             if (!e.getMessage().contains("book_date_")) {
                 throw e;
             }
-            return e.getMessage().contains(Reason.BOOK_DATE_FORGOTTEN.text());
+            return otherwise.apply(e.getMessage());
         }
+    }
+
+    /** Whether a book date is over. */
+    public boolean isClosed(final long account, final LocalDate date) {
+        return readClosed(() -> read(Balances.at(account, date)) != null, why -> why.contains(Reason.BOOK_DATE_FORGOTTEN.text()));
     }
 
     /** Balances at the close of a book date; null = the node does not know them. */
     public Balances closing(final long account, final LocalDate date) {
-        try {
-            return read(Balances.at(account, date));
-        } catch (final SettleException e) {
-            if (!e.getMessage().contains("book_date_")) {
-                throw e;
-            }
-            return null;
-        }
+        return readClosed(() -> read(Balances.at(account, date)), _ -> null);
     }
 
     /** Returns true if an account has moved no money from the beginning of a book date until a time. Needs no row before that. */

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.settle.stored;
 
+import io.suanpan.backoffice.parts.Workers;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.client.Account;
 import io.suanpan.client.Chain;
@@ -9,7 +10,6 @@ import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -30,12 +30,6 @@ public final class PayoutBook {
     private final Plan plan;
     private final PayoutReader stored;
 
-    /** Receiver of some payouts of a run. */
-    @FunctionalInterface
-    public interface Reader {
-        void onPayouts(List<Payout> payouts) throws IOException;
-    }
-
     public PayoutBook(final Books books, final Plan plan) {
         this.books = books;
         this.plan = plan;
@@ -43,30 +37,16 @@ public final class PayoutBook {
     }
 
     /** Passes on all payouts of a run. */
-    public void walk(final Runs runs, final Run run, final Reader reader) throws IOException {
+    public void walk(final Runs runs, final Run run, final Workers.Taker<List<Payout>> reader) throws IOException {
         final List<Payout> batch = new ArrayList<>();
-        try {
-            runs.payouts(run, hold -> {
-                batch.add(new Payout(new PayoutNumber(run.bookDate(), hold.debitAccountId(), false), hold));
-                if (batch.size() == Books.BATCH) {
-                    pass(batch, reader);
-                }
-            });
-            pass(batch, reader);
-        } catch (final UncheckedIOException e) {
-            throw e.getCause();
-        }
-    }
-
-    /** Returns true if no payout of a run has had any evidence. */
-    boolean areAllWritten(final Runs runs, final Run run) {
-        final boolean[] hasEvidence = new boolean[1];
-        try {
-            walk(runs, run, payouts -> hasEvidence[0] |= payouts.stream().anyMatch(payout -> payout.state() != PayoutState.WRITTEN));
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return !hasEvidence[0];
+        runs.payouts(run, hold -> {
+            batch.add(new Payout(new PayoutNumber(run.bookDate(), hold.debitAccountId(), false), hold));
+            if (batch.size() == Books.BATCH) {
+                reader.take(stored.complete(batch));
+                batch.clear();
+            }
+        });
+        reader.take(stored.complete(batch));
     }
 
     /** Notes the changes, and moves the money. Returns the effect on each payout. */
@@ -118,15 +98,6 @@ public final class PayoutBook {
     private static boolean hasFailed(final Runs runs, final Payout payout) {
         return payout.state() == PayoutState.RETURNED || (payout.state() == PayoutState.GIVEN_BACK
             && payout.reach() != Payout.Reach.WHOLE_FILE && payout.number.bookDate().isAfter(runs.sentBeforeRestore()));
-    }
-
-    private void pass(final List<Payout> batch, final Reader reader) {
-        try {
-            reader.onPayouts(stored.complete(batch));
-            batch.clear();
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private void endHolds(final List<Payout> payouts) {

@@ -34,6 +34,16 @@ public record PayoutRecord(long controlAccount, long nextStatementNs, long due, 
             record.userData32() & ~SETS_LIMIT, (record.userData32() & SETS_LIMIT) != 0);
     }
 
+    /** The record has no room left, so the transfer to the reserve has the amount that a later settlement is to keep. */
+    public static Command withDeferred(final Command keep, final long amount) {
+        return keep.userData64(amount);
+    }
+
+    /** Decodes that amount from a transfer to or from the reserve; 0 = it has none. */
+    public static long deferredOf(final Transfer move) {
+        return move.userData64();
+    }
+
     /** Returns true if {@link #payee} and {@link #setsLimit} are known. */
     public boolean hasPayee() {
         return payee != 0;

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -41,8 +40,8 @@ public final class PayoutView {
     private final JsonBytes json;
     private final PayoutReader reader;
     private final PublishedPlans notices;
-    /** Book dates of the runs that have not ended, by control account. */
-    private final Map<Long, Optional<LocalDate>> begun = new HashMap<>();
+    /** By control account. */
+    private final Map<Long, Runs> newestRuns = new HashMap<>();
 
     /**
      * Balances of an account.
@@ -124,9 +123,8 @@ public final class PayoutView {
             return;
         }
         final Terms terms = found.terms();
-        final LocalDate settled = books.credits(found.control(), 0, MARKS).stream()
-            .filter(mark -> Step.of(mark.id(), found.control()) == Step.TURN && mark.userData32() != 0).map(mark -> Step.date(mark.id()))
-            .findFirst().orElse(LocalDate.EPOCH);
+        final Run last = new Runs(books, found.control(), MARKS).lastEnded();
+        final LocalDate settled = last == null ? LocalDate.EPOCH : last.bookDate();
         json.name("terms").startObject().name("cycle").text(word(terms.cycle().kind())).name("number").plain(terms.cycle().number());
         amount("minimum", terms.minimum());
         json.name("reserve_ppm").plain(terms.reservePpm()).name("reserve_days").plain(terms.reserveDays());
@@ -215,11 +213,8 @@ public final class PayoutView {
 
     /** Returns true if the newest run of a plan is that of a date, and has not ended. It then has no bank file. */
     private boolean isBegun(final long control, final LocalDate date) {
-        return begun.computeIfAbsent(control, any -> books.credits(control, 0, NEWEST_MARKS).stream()
-            .filter(mark -> Step.of(mark.id()) == Step.BEGIN || Step.of(mark.id()) == Step.TURN).findFirst()
-            .filter(mark -> Step.of(mark.id()) == Step.BEGIN || mark.userData32() == 0)
-            .map(mark -> Step.of(mark.id()) == Step.BEGIN ? LocalDate.ofEpochDay(mark.userData32()) : Step.date(mark.id())))
-            .filter(date::equals).isPresent();
+        final Run run = newestRuns.computeIfAbsent(control, _ -> new Runs(books, control, NEWEST_MARKS)).of(date);
+        return run != null && run.state() == Run.State.BEGUN;
     }
 
     private void writeLines(final PayoutNumber number, final Transfer record, final PayoutRecord data) {

@@ -116,14 +116,13 @@ public final class PlanPublisher {
         }
         try (MerchantList list = MerchantList.read(plan); WholeFile file = new WholeFile(cache)) {
             Files.deleteIfExists(cache); // it is wrong from the first notice on
-            list.rewind();
-            for (List<Merchant> rows = list.next(Books.BATCH); !rows.isEmpty(); rows = list.next(Books.BATCH)) {
+            list.forEach(rows -> {
                 final List<Notice> notices = rows.stream().filter(row -> row.fault() == null).map(PlanPublisher::terms).toList();
                 final ByteBuffer hashes = ByteBuffer.allocate(notices.size() * Long.BYTES);
                 write(notices.stream().filter(notice -> !known.contains(hash(notice))).toList());
                 notices.forEach(notice -> hashes.putLong(hash(notice)));
                 file.stream().write(hashes.array());
-            }
+            });
             file.complete();
         }
     }

@@ -1,6 +1,6 @@
 package io.suanpan.backoffice.settle.stored;
 
-import io.suanpan.client.StatementRow;
+import io.suanpan.client.Transfer;
 import java.time.LocalDate;
 
 /**
@@ -10,7 +10,7 @@ import java.time.LocalDate;
  * @param turn      its newest mark that changed the plan or ended it; null = there is none
  * @param paidOutNs time at which the bank had answered all payouts; 0 = not yet
  */
-public record Run(StatementRow begin, StatementRow turn, long paidOutNs) {
+public record Run(Transfer begin, Transfer turn, long paidOutNs) {
     /** Progress of a run. */
     public enum State {
         /** Payouts are being reserved, or the run was interrupted. There is no bank file. */

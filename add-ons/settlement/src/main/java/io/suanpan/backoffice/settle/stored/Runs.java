@@ -9,8 +9,10 @@ import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.client.Transfer;
+import java.io.IOException;
 import java.time.LocalDate;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -33,12 +35,14 @@ public final class Runs {
     private final boolean areWhole;
     private final NavigableMap<LocalDate, Run> runs = new TreeMap<>();
     private final Set<LocalDate> delivered = new HashSet<>();
-    /** Newest value of each attribute; for {@link RunAttribute#WATCHED}, the count of its marks. */
-    private final Map<LocalDate, Map<RunAttribute, Long>> attributes = new HashMap<>();
+    /** Newest mark of each attribute, and the number of those of {@link RunAttribute#WATCHED}. */
+    private final Map<LocalDate, Map<RunAttribute, Transfer>> attributes = new HashMap<>();
+    private final Map<LocalDate, Long> watches = new HashMap<>();
+
     /** Newest mark of {@link RunAttribute#WITHHELD}; null = there is none. */
     private Transfer withholding;
     /** Newest mark of {@link Step#RESTORED}; null = there is none. */
-    private StatementRow restored;
+    private Transfer restored;
 
     public Runs(final Books books, final long control) {
         this.books = books;
@@ -48,6 +52,14 @@ public final class Runs {
             throw new SettleException("control-account " + control + ": does not exist, or the node has forgotten its postings. "
                 + "Open the account, and settle on a node with a history");
         }
+    }
+
+    /** Reads the runs that have begun within the newest marks, inside a node. They can neither read payouts nor be changed. */
+    Runs(final PayoutView.Source node, final long control, final int marks) {
+        this.books = null;
+        this.control = control;
+        areWhole = false;
+        node.credits(control, 0, marks).reversed().forEach(this::onRow);
     }
 
     /** Reads the settlements from the ledger. */
@@ -81,6 +93,11 @@ public final class Runs {
 
     public Run last() {
         return value(runs.lastEntry());
+    }
+
+    /** Newest run that has ended; null = there is none. */
+    public Run lastEnded() {
+        return runs.descendingMap().values().stream().filter(run -> run.state() != Run.State.BEGUN).findFirst().orElse(null);
     }
 
     /** Whether the ledger was restored, and can lack runs about which no operator has told it. */
@@ -168,19 +185,30 @@ public final class Runs {
     }
 
     /** Returns true if the bank should have executed the file of a run before a day, and has said nothing about it. */
-    public boolean isUnheard(final Plan plan, final Run run, final LocalDate today) {
+    public boolean isUnheard(final Plan plan, final Run run, final LocalDate today) throws IOException {
         return run.state() == Run.State.SETTLED && today.isAfter(plan.lastChance(plan.executionDate(run.begin().bookDate())).plusDays(1))
             && isUnanswered(plan, run);
     }
 
     /** Returns true if the bank has said nothing about the file of a run. */
-    public boolean isUnanswered(final Plan plan, final Run run) {
-        return attribute(run, RunAttribute.ACCEPTED) < 0 && new PayoutBook(books, plan).areAllWritten(this, run);
+    public boolean isUnanswered(final Plan plan, final Run run) throws IOException {
+        if (attribute(run, RunAttribute.ACCEPTED) >= 0) {
+            return false;
+        }
+        final Set<PayoutState> states = EnumSet.of(PayoutState.WRITTEN);
+        new PayoutBook(books, plan).walk(this, run, payouts -> payouts.forEach(payout -> states.add(payout.state())));
+        return states.size() == 1;
     }
 
     /** Value of an attribute; -1 = the run has none. */
     public long attribute(final Run run, final RunAttribute attribute) {
-        return attributes.getOrDefault(run.bookDate(), Map.of()).getOrDefault(attribute, -1L);
+        final Transfer mark = newest(run, attribute);
+        return mark == null ? -1 : attribute == RunAttribute.WATCHED ? watches.get(run.bookDate()) : mark.userData64();
+    }
+
+    /** Newest mark of an attribute; null = the run has none. */
+    Transfer newest(final Run run, final RunAttribute attribute) {
+        return attributes.getOrDefault(run.bookDate(), Map.of()).get(attribute);
     }
 
     /** Whether a payout of the run has left its usual way since the last review with an end. */
@@ -195,7 +223,7 @@ public final class Runs {
     /** First day whose statement decides payouts; null = no statement was booked. */
     public LocalDate firstStatement() {
         return attributes.values().stream().filter(ofRun -> ofRun.containsKey(RunAttribute.STATEMENTS))
-            .map(ofRun -> LocalDate.ofEpochDay(ofRun.get(RunAttribute.STATEMENTS))).min(LocalDate::compareTo).orElse(null);
+            .map(ofRun -> LocalDate.ofEpochDay(ofRun.get(RunAttribute.STATEMENTS).userData64())).min(LocalDate::compareTo).orElse(null);
     }
 
     public Command attributeMark(final Plan plan, final Run run, final RunAttribute attribute, final long number) {
@@ -210,32 +238,33 @@ public final class Runs {
     }
 
     /** Passes on the holds of a run's payouts, with their present status. */
-    public void payouts(final Run run, final Consumer<StatementRow> reader) {
+    public <E extends Exception> void payouts(final Run run, final Books.RowReader<E> reader) throws E {
         holds(run, run.begunNs(), run.settledNs(), reader);
     }
 
     /** Passes on the holds that a slower process has made after the run was settled. No bank file has them. */
     public void strays(final Run run, final Consumer<StatementRow> reader) {
-        holds(run, run.settledNs(), 0, reader);
+        holds(run, run.settledNs(), 0, reader::accept);
     }
 
     /** Counts the payouts of a run by the bank's answers. Reads each of them. */
     public Answers answers(final Run run) {
-        final long[] counts = new long[4];
+        final long[] counts = new long[3];
         payouts(run, hold -> {
-            counts[hold.isOpen() ? 0 : hold.status().equals("captured") ? 2 : 3]++;
-            counts[1] += hold.remaining();
+            counts[0]++;
+            counts[1] += hold.isOpen() ? 1 : 0;
+            counts[2] += hold.remaining();
         });
-        return new Answers(counts[0], counts[1], counts[2], counts[3]);
+        return new Answers(counts[0], counts[1], counts[2]);
     }
 
-    private void holds(final Run run, final long fromNs, final long toNs, final Consumer<StatementRow> reader) {
+    private <E extends Exception> void holds(final Run run, final long fromNs, final long toNs, final Books.RowReader<E> reader) throws E {
         final LocalDate date = run.bookDate();
         final Statement rows = Statement.of(run.bankAccount()).creditsOnly().fromNs(fromNs).toNs(toNs);
         final boolean isWhole = books.walk(rows, row -> {
             if (row.amount() > 0 && PayoutRecord.of(row).controlAccount() == control
                 && row.id().equals(Step.PAYOUT.id(date, row.debitAccountId()))) {
-                reader.accept(row);
+                reader.onRow(row);
             }
         });
         if (!isWhole) {
@@ -260,7 +289,7 @@ public final class Runs {
         return new Runs(books, control);
     }
 
-    private void onRow(final StatementRow row) {
+    private void onRow(final Transfer row) {
         final Step step = Step.of(row.id(), control);
         if (step == Step.BEGIN) {
             runs.put(LocalDate.ofEpochDay(row.userData32()), new Run(row, null, 0));
@@ -276,9 +305,8 @@ public final class Runs {
             withholding = row;
         } else if (Step.of(row.id()) == Step.ATTRIBUTE && RunAttribute.of(row.id()) != null) {
             final RunAttribute attribute = RunAttribute.of(row.id());
-            attributes.computeIfAbsent(Step.date(row.id()), date -> new EnumMap<>(RunAttribute.class))
-                .merge(attribute, attribute == RunAttribute.WATCHED ? 1 : row.userData64(),
-                    (old, own) -> attribute == RunAttribute.WATCHED ? old + own : own);
+            attributes.computeIfAbsent(Step.date(row.id()), _ -> new EnumMap<>(RunAttribute.class)).put(attribute, row);
+            watches.merge(Step.date(row.id()), attribute == RunAttribute.WATCHED ? 1L : 0L, Long::sum);
         }
     }
 
@@ -286,15 +314,6 @@ public final class Runs {
         return entry == null ? null : entry.getValue();
     }
 
-    /**
-     * Payouts of a run by their first final answer.
-     *
-     * @param open       payouts without one
-     * @param openAmount their sum
-     */
-    public record Answers(long open, long openAmount, long paid, long givenBack) {
-        public long all() {
-            return open + paid + givenBack;
-        }
-    }
+    /** Number of a run's payouts, and number and sum of those without a final answer. */
+    public record Answers(long all, long open, long openAmount) {}
 }

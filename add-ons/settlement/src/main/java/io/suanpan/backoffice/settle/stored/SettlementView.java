@@ -3,52 +3,12 @@ package io.suanpan.backoffice.settle.stored;
 import io.suanpan.client.Transfer;
 import io.suanpan.text.JsonBytes;
 import java.math.BigInteger;
-import java.time.LocalDate;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 
 /** Totals of the recent settlements as JSON, from the marks of their runs. For one request. */
-public final class SettlementView {
-    private final PayoutView.Source books;
-    private final JsonBytes json;
-
-    /** Newest marks of one run; null = it has none of that kind. */
-    private static final class Marks {
-        Transfer end;
-        Transfer sums;
-        Transfer failed;
-        boolean isAnswered;
-        boolean isWatched;
-
-        void add(final Step step, final Transfer mark) {
-            if (step == Step.TURN && mark.userData32() != 0) {
-                end = mark;
-            } else if (step == Step.PAID_OUT) {
-                isAnswered = true;
-            } else if (step == Step.ATTRIBUTE) {
-                add(RunAttribute.of(mark.id()), mark);
-            }
-        }
-
-        private void add(final RunAttribute attribute, final Transfer mark) {
-            if (attribute == RunAttribute.SUMS) {
-                sums = mark;
-            } else if (attribute == RunAttribute.FAILED) {
-                failed = mark;
-                isWatched = false;
-            } else if (attribute == RunAttribute.WATCHED || attribute == RunAttribute.CLOSED) {
-                isWatched = attribute == RunAttribute.WATCHED;
-            }
-        }
-    }
-
-    public SettlementView(final PayoutView.Source books, final JsonBytes json) {
-        this.books = books;
-        this.json = json;
-    }
-
+public record SettlementView(PayoutView.Source books, JsonBytes json) {
     /** Writes all plans of the end-of-day run, or none if the caller may not read the control account of one. */
     public void write(final LongPredicate mayRead) {
         final List<Long> plans = new PublishedPlans(books).plans();
@@ -60,33 +20,28 @@ public final class SettlementView {
     }
 
     private void writePlan(final long control) {
-        final List<Transfer> marks = books.credits(control, 0, PayoutView.MARKS);
-        final SortedMap<LocalDate, Marks> runs = new TreeMap<>();
-        for (int i = marks.size() - 1; i >= 0; i--) {
-            final Transfer mark = marks.get(i);
-            final Step step = Step.of(mark.id());
-            if (step != null) {
-                runs.computeIfAbsent(Step.date(mark.id()), date -> new Marks()).add(step, mark);
-            }
-        }
-        runs.values().removeIf(run -> run.end == null);
+        final Runs runs = new Runs(books, control, PayoutView.MARKS);
         json.startObject().name("control_account_id").unsigned(control).name("settlements").startArray();
-        runs.forEach(this::writeRun);
+        runs.all().stream().filter(run -> run.state() != Run.State.BEGUN).forEach(run -> writeRun(runs, run));
         json.endArray().endObject();
     }
 
-    private void writeRun(final LocalDate date, final Marks run) {
-        json.startObject().name("book_date").text(date.toString()).name("ledger").plain(run.end.ledger());
-        amount("total", run.end.userData64());
-        if (run.sums != null) {
-            amount("payments", run.sums.userData128().getMostSignificantBits());
-            amount("refunds", run.sums.userData128().getLeastSignificantBits());
-            amount("fees", run.sums.userData64());
+    private void writeRun(final Runs runs, final Run run) {
+        json.startObject().name("book_date").text(run.bookDate().toString()).name("ledger").plain(run.begin().ledger());
+        amount("total", run.total());
+        final Transfer sums = runs.newest(run, RunAttribute.SUMS);
+        if (sums != null) {
+            amount("payments", sums.userData128().getMostSignificantBits());
+            amount("refunds", sums.userData128().getLeastSignificantBits());
+            amount("fees", sums.userData64());
         }
-        if (run.failed != null) {
-            amount("failed", run.failed.userData64());
+        if (runs.attribute(run, RunAttribute.FAILED) >= 0) {
+            amount("failed", runs.attribute(run, RunAttribute.FAILED));
         }
-        json.name("answered").bool(run.isAnswered).name("in_doubt").bool(run.isWatched).endObject();
+        final Transfer watched = runs.newest(run, RunAttribute.WATCHED);
+        final boolean isInDoubt = watched != null && Stream.of(RunAttribute.FAILED, RunAttribute.CLOSED).map(end -> runs.newest(run, end))
+            .allMatch(end -> end == null || end.timestampNs() < watched.timestampNs());
+        json.name("answered").bool(run.paidOutNs() != 0).name("in_doubt").bool(isInDoubt).endObject();
     }
 
     private void amount(final String name, final long amount) {

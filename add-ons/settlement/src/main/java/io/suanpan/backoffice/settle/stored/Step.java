@@ -17,7 +17,7 @@ import java.util.UUID;
 public enum Step {
     /** Hold for the bank, or a transfer of 0 if nothing is paid. It is the record that the merchant was settled for the date. */
     PAYOUT,
-    /** Transfer to the merchant's reserve. Its {@code user_data_64} is the amount that a later one is to keep. */
+    /** Transfer to the merchant's reserve. */
     KEEP,
     /** Transfer from the merchant's reserve. */
     RELEASE,
