@@ -1,5 +1,6 @@
 package io.suanpan.benchmarks.reconcile;
 
+import io.suanpan.backoffice.reconcile.BillFile;
 import io.suanpan.backoffice.reconcile.MatchOutcome;
 import io.suanpan.backoffice.reconcile.ReconcileSettings;
 import io.suanpan.backoffice.reconcile.Reconciliation;
@@ -52,7 +53,8 @@ public final class ReconcileRun {
             orders.writeBill(bill);
             final ReconcileSettings context = new ReconcileSettings(LocalDate.parse(Orders.DATE), Orders.ACCOUNT, LEDGER, Set.of(),
                 CORRECTION_CODE, ReconcileSettings.Keys.USUAL, Files.createDirectory(files.path().resolve("work")),
-                ReconcileSettings.SORT_BYTES);
+                ReconcileSettings.SORT_BYTES,
+                ReconcileSettings.USUAL_KINDS);
             final long start = System.nanoTime();
             final Summary summary = reconcile(context, files.path(), export, bill);
             final long end = System.nanoTime();
@@ -70,7 +72,8 @@ public final class ReconcileRun {
             OutputStream corrections = Files.newOutputStream(files.resolve("corrections.ndjson"))) {
             return new Reconciliation(context, (task, done, part, whole) -> onProgress(task))
                 .differences(differences, SheetFormat.CSV)
-                .corrections(1, corrections).run(export, new WeChatBill("CNY", Bill.AmountChoice.SETTLED), bill);
+                .corrections(1, corrections)
+                .run(export, List.of(new BillFile(new WeChatBill("CNY", Bill.AmountChoice.SETTLED), bill, null)));
         }
     }
 

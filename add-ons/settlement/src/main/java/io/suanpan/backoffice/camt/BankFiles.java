@@ -57,7 +57,13 @@ public record BankFiles(StatedCharset charset, Map<String, String> balances) {
         return open(parts(file).get(0));
     }
 
-    /** As {@link CamtFile#read(Path, Consumer)}, for all formats and parts. */
+    /**
+     * Reads a file: plain, or in an archive.
+     *
+     * @param entries receives each movement. They are verified only when this method returns
+     * @return its statements, at least one
+     * @throws BadInputException if the file is not valid, or contradicts itself
+     */
     public List<BankStatement> read(final Path file, final Consumer<BankEntry> entries) throws IOException {
         try (InputFile first = open(file)) {
             return read(file, first, entries);

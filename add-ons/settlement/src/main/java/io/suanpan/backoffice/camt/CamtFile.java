@@ -8,7 +8,6 @@ import io.suanpan.backoffice.input.XmlElement;
 import io.suanpan.backoffice.input.XmlFile;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Reader of ISO 20022 {@code camt.053}, the bank's statement to its customer, and of {@code camt.054}, its
@@ -47,19 +47,6 @@ public final class CamtFile {
         this.ownCodes = ownCodes;
         this.xml = xml;
         this.listener = listener.andThen(entry -> newest = entry.date() == null ? newest : entry.date());
-    }
-
-    /**
-     * Reads a file: plain, or in an archive.
-     *
-     * @param entries receives each movement. They are verified only when this method returns
-     * @return its statements, at least one
-     * @throws BadInputException if the file is not valid, or contradicts itself
-     */
-    public static List<BankStatement> read(final Path file, final Consumer<BankEntry> entries) throws IOException {
-        try (InputFile text = InputFile.openXml(file)) {
-            return read(text, USUAL_BALANCES, entries);
-        }
     }
 
     /** Reads a file that was opened with {@link InputFile#openXml}. The bank's own codes of balances stand for OPBD or CLBD. */
@@ -95,16 +82,7 @@ public final class CamtFile {
     /** Only its entries must name the currency. */
     private BankStatement notification() {
         final long line = xml.line();
-        while (xml.nextChild()) {
-            switch (xml.name()) {
-                case "Id" -> id = xml.element().text();
-                case "NtfctnPgntn" -> requireOnePage(xml.element());
-                case "Acct" -> account = xml.element();
-                case "TxsSummry" -> summary = xml.element();
-                case "Ntry" -> onEntry(new CamtEntry(xml, this::money, listener).read());
-                default -> xml.skip();
-            }
-        }
+        readParts(this::money);
         if (money == null) {
             if (account == null || account.child("Ccy") == null) {
                 throw xml.bad("the notification has neither an entry (Ntry) nor the currency of its account");
@@ -117,18 +95,7 @@ public final class CamtFile {
 
     private BankStatement statement() {
         final long line = xml.line();
-        while (xml.nextChild()) {
-            switch (xml.name()) {
-                case "Id" -> id = xml.element().text();
-                case "StmtPgntn" -> requireOnePage(xml.element());
-                case "FrToDt" -> period = xml.element();
-                case "Acct" -> account = xml.element();
-                case "Bal" -> onBalance(xml.element());
-                case "TxsSummry" -> summary = xml.element();
-                case "Ntry" -> onEntry(new CamtEntry(xml, amount -> money(), listener).read());
-                default -> xml.skip();
-            }
-        }
+        readParts(_ -> money());
         final XmlElement last = closing();
         final XmlElement first = balances.getOrDefault("OPBD", balances.getOrDefault("PRCD", ownBalances.get("OPBD")));
         if (first == null) {
@@ -146,6 +113,21 @@ public final class CamtFile {
         final LocalDate firstDay = period != null ? CamtAccount.date(period.required("FrDtTm")) : CamtAccount.date(first.required("Dt"));
         return new BankStatement(id, money.id(), money.currency(), firstDay.isAfter(date) ? date : firstDay, date, opening, closing,
             all.credits + all.debits, line, true);
+    }
+
+    private void readParts(final Function<XmlElement, CamtAccount> accountOf) {
+        while (xml.nextChild()) {
+            switch (xml.name()) {
+                case "Id" -> id = xml.element().text();
+                case "StmtPgntn", "NtfctnPgntn" -> requireOnePage(xml.element());
+                case "FrToDt" -> period = xml.element();
+                case "Acct" -> account = xml.element();
+                case "Bal" -> onBalance(xml.element());
+                case "TxsSummry" -> summary = xml.element();
+                case "Ntry" -> onEntry(new CamtEntry(xml, accountOf, listener).read());
+                default -> xml.skip();
+            }
+        }
     }
 
     /** Banks differ in whether the summary counts pending entries. */

@@ -37,7 +37,7 @@ final class BillOptions {
 
     /** Files of the bill, whose rows are of the currency. The book date is null before the first day-cut. */
     List<BillFile> files(final String currency, final LocalDate bookDate) {
-        return files.stream().map(file -> new BillFile(new BillChoice(format, map, amount).bill(currency, date(bookDate)), file)).toList();
+        return files.stream().map(file -> new BillFile(new BillChoice(format, map, amount).bill(currency), file, date(bookDate))).toList();
     }
 
     private LocalDate date(final LocalDate bookDate) {

@@ -36,7 +36,10 @@ public final class NightVerb extends Verb {
         if (night.seconds < 1) {
             throw usage("--wait: must be at least 1, is " + night.seconds);
         }
-        final LocalDate last = date("--book-date", bookDate);
+        final LocalDate last = bookDate == null ? null : NightPlan.date(bookDate);
+        if (bookDate != null && last == null) {
+            throw usage("--book-date: must be a date such as 2026-11-24, is " + bookDate);
+        }
         final NightPlan plan = NightPlan.read(night.planFile);
         final NodeNights nights = night.nights(err());
         final NightReport report;
@@ -66,12 +69,5 @@ public final class NightVerb extends Verb {
             case BAD_INPUT -> ExitCode.USAGE;
             case FAILED -> ExitCode.FAILED;
         };
-    }
-
-    private LocalDate date(final String option, final String text) {
-        if (text != null && NightPlan.date(text) == null) {
-            throw usage(option + ": must be a date such as 2026-11-24, is " + text);
-        }
-        return text == null ? null : NightPlan.date(text);
     }
 }

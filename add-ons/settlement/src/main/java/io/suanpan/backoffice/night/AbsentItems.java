@@ -75,7 +75,7 @@ final class AbsentItems {
         // Without a merchant, a claim of nobody keeps the break in the ledger.
         final List<Claim> claims = (dues.isEmpty() ? Map.of(0L, 0L) : dues).entrySet().stream()
             .map(due -> new Claim(due.getKey(), due.getValue(),
-                Claim.Cause.SALE_NOT_CONFIRMED, since, Finding.NO_POSTING, review.reconciliation.channel().account(), item, 0, since))
+                Claim.Cause.SALE_NOT_CONFIRMED, since, Claim.NONE, review.reconciliation.channel().account(), item, 0, since))
             .toList();
         if (history.amount() != 0 || !dues.isEmpty()) {
             add(review, item, history, Break.State.DIFFERENCE, since, "decided break " + item + ", which the bills no longer have",
@@ -101,7 +101,7 @@ final class AbsentItems {
         final LocalDate since, final String subject, final long uncorrected, final Map<Long, Long> dues, final List<Claim> claims) {
         final Channel channel = review.reconciliation.channel();
         review.findings.add(new Finding(new Break(history.next(), channel.name(), state, since, subject, channel.money().ledger(),
-            uncorrected, dues, Finding.withheld(claims), review.decisions().has(Decisions.waiting(history.next(), uncorrected))), item,
+            uncorrected, dues, Claim.sum(claims), review.decisions().has(Decisions.waiting(history.next(), uncorrected))), item,
             null,
             uncorrected, claims, false));
     }

@@ -8,7 +8,6 @@ import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.client.Command;
 import io.suanpan.client.Reason;
 import io.suanpan.client.StatementRow;
-import io.suanpan.client.Transfer;
 import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -176,7 +175,7 @@ final class BankBookings {
             final long sum = sums.getOrDefault(channel.name(), 0L);
             final String source = " " + channel.account();
             // Without all bills, as after a lost directory, the run cannot know that a remittance was wrong.
-            if (hasBills(each, day) || sum < booked(series("remittance", source, day))) {
+            if (hasBills(each, day) || sum < BillRules.Booked.read(books, series("remittance", source, day), rules.mirror()).sum()) {
                 book("remittance", source, day, channel.account(), sum, channel.rules().code(Kind.REMITTANCE));
             }
         }
@@ -188,20 +187,6 @@ final class BankBookings {
         final LocalDate first = Collections
             .max(List.of(channel.channel().firstDate(), day.minusDays(BankReconciliation.patienceDays(bank))));
         return channel.dues(first, day).size() > ChronoUnit.DAYS.between(first, day);
-    }
-
-    /** Amount that the transfers of a series have taken from the mirror. */
-    private long booked(final String series) {
-        long sum = 0;
-        for (int attempt = 0;; attempt++) {
-            final Transfer transfer = books.record(BillRules.id(series + ' ' + attempt));
-            if (transfer.result() == Reason.NOT_FOUND) {
-                return sum;
-            }
-            if (transfer.result() == Reason.OK) {
-                sum += transfer.creditAccountId() == rules.mirror() ? transfer.amount() : -transfer.amount();
-            }
-        }
     }
 
     private String series(final String kind, final String source, final LocalDate day) {

@@ -116,7 +116,7 @@ final class BankReceivables {
         final String subject = date + " " + channel.name() + ": ";
         report.stop(Step.PROVED, date);
         report.add(NightReport.Outcome.STOPPED, subject + "no statement has the remittance of "
-            + bank.money().text(BigInteger.valueOf(amount)) + ", so no further money of this channel is confirmed");
+            + bank.money().text(amount) + ", so no further money of this channel is confirmed");
         report.task(subject + "ask the channel for its remittance. If another amount has come, book the bill's amount from account "
             + bank.rules().mirror() + " to " + channel.account() + ", and the difference from your costs to " + bank.rules().mirror(),
             report.command("night"));

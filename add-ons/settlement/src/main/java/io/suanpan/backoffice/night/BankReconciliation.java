@@ -230,7 +230,7 @@ final class BankReconciliation {
         }
         final long awaited = transit == null ? 0 : transit.awaited();
         if (awaited != 0) {
-            return waiting(date, "waits for remittances of " + bank.money().text(BigInteger.valueOf(awaited)) + lines);
+            return waiting(date, "waits for remittances of " + bank.money().text(awaited) + lines);
         }
         if (figures.left().signum() < 0) {
             return waiting(date, "your own money lacks " + bank.money().text(figures.left().negate())

@@ -81,17 +81,18 @@ final class BillComparison implements CarryOver.Earlier {
                 pending.onEarlier(item);
                 repeatedRows.onEarlier(item);
             });
-            final CarryOver carryOver = new CarryOver(matching, channel.rules().booked(date), () -> total.onEarlier(watched(earlier)),
-                item -> {
+            final CarryOver carryOver = new CarryOver(matching, channel.rules().booked(date), this, pending,
+                () -> total.onEarlier(watched(earlier)), item -> {
                     total.onOpen(item);
                     open.add(item);
-                }).knowing(this).ending(pending);
-            final List<BillFile> files = bill.distinct(origin.bill()).stream().map(file -> new BillFile(format(), file)).toList();
+                });
+            final List<BillFile> files = bill.distinct(origin.bill()).stream()
+                .map(file -> new BillFile(format(), file, channel.isDated() ? date : null)).toList();
             final int misses = reconciliation.orders().keyed().misses();
             final DuplicatePayments repeats = new DuplicatePayments(channel, books, date);
             final ChannelRows rows = new ChannelRows(books, channel, siblings, date, days, repeats, total, progress);
-            final Summary summary = new Reconciliation(matching, progress).carryOver(carryOver).controlledBy(total.orders)
-                .without(repeatedRows).only(channel.shops() == null ? BillShare.ALL : BillShare.read(channel.shops(), channel.cluster()))
+            final BillShare share = channel.shops() == null ? BillShare.ALL : BillShare.read(channel.shops(), channel.cluster());
+            final Summary summary = new Reconciliation(matching, progress).carryOver(carryOver, total.orders, repeatedRows, share)
                 .run(rows, format(), files);
             requireWhole(files);
             total.require(summary.sums(), this);
@@ -126,7 +127,7 @@ final class BillComparison implements CarryOver.Earlier {
     }
 
     private Bill format() {
-        final Bill format = channel.format().bill(channel.money().currency(), channel.isDated() ? date : null);
+        final Bill format = channel.format().bill(channel.money().currency());
         format.askAboutOtherCurrencies((order, hasOurAmount) -> {
             final boolean isOurs = !reconciliation.orders().payments(KeyParts.NONE, order).isEmpty();
             if (isOurs && !hasOurAmount) {

@@ -72,7 +72,7 @@ final class BillOrders {
 
     BillOrders(final Books books, final Channel channel, final Merchants merchants) {
         this(books, channel, channel.account(), merchants, true, new KeyedPostings(books, channel),
-            channel.format().bill(channel.money().currency(), null).hasUniqueNumbers());
+            channel.format().bill(channel.money().currency()).hasUniqueNumbers());
     }
 
     private BillOrders(final Books books, final Channel channel, final long payer, final Merchants merchants, final boolean needsCapture,

@@ -7,7 +7,6 @@ import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.Command;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
-import io.suanpan.engine.command.Id128;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +26,22 @@ import java.util.function.LongFunction;
 record BillRules(LocalDate from, Map<Kind, Long> accounts, SortedMap<Integer, Kind> kinds) {
     /** {@code user_data_128} of these transfers. They belong to an earlier bill, so they are not compared. */
     static final UUID MARK = id("suanpan bill");
+
+    /** Amount with which the transfers of a series have credited an account, and the id for another one. */
+    record Booked(long sum, UUID next) {
+        static Booked read(final Books books, final String series, final long account) {
+            long sum = 0;
+            for (int attempt = 0;; attempt++) {
+                final Transfer earlier = books.record(id(series + ' ' + attempt));
+                if (earlier.result() == Reason.NOT_FOUND) {
+                    return new Booked(sum, id(series + ' ' + attempt));
+                }
+                if (earlier.result() == Reason.OK) {
+                    sum += earlier.creditAccountId() == account ? earlier.amount() : -earlier.amount();
+                }
+            }
+        }
+    }
 
     /** The settings that decide which rows match. */
     String essence() {
@@ -48,18 +63,8 @@ record BillRules(LocalDate from, Map<Kind, Long> accounts, SortedMap<Integer, Ki
     /** Lets the transfers of a series credit an account with an amount in all. */
     static void bookRest(final Books books, final String series, final String what, final long account, final long amount,
         final LongFunction<Command> transfer) {
-        long rest = amount;
-        for (int attempt = 0;; attempt++) {
-            final UUID id = id(series + ' ' + attempt);
-            final Transfer earlier = books.records(List.of(id)).get(0);
-            if (earlier.result() == Reason.NOT_FOUND) {
-                books.require(what, rest == 0 ? List.of() : List.of(transfer.apply(rest).id(id)));
-                return;
-            }
-            if (earlier.result() == Reason.OK) {
-                rest -= earlier.creditAccountId() == account ? earlier.amount() : -earlier.amount();
-            }
-        }
+        final Booked booked = Booked.read(books, series, account);
+        books.require(what, amount == booked.sum ? List.of() : List.of(transfer.apply(amount - booked.sum).id(booked.next)));
     }
 
     /** Transfer code that is booked for a kind. */
@@ -75,7 +80,6 @@ record BillRules(LocalDate from, Map<Kind, Long> accounts, SortedMap<Integer, Ki
     }
 
     static UUID id(final String text) {
-        final Id128 hash = OrderNumber.hash(text);
-        return new UUID(hash.hi(), hash.lo());
+        return Corrections.uuid(OrderNumber.hash(text));
     }
 }

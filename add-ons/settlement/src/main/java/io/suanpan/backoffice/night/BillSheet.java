@@ -1,13 +1,10 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.export.WholeFile;
 import io.suanpan.backoffice.input.CsvTable;
 import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.reconcile.MatchOutcome;
 import io.suanpan.backoffice.reconcile.Summary;
 import io.suanpan.backoffice.reconcile.bill.Kind;
-import io.suanpan.backoffice.sheet.Sheet;
-import io.suanpan.backoffice.sheet.SheetFormat;
 import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -66,8 +63,7 @@ record BillSheet(Channel channel, NightDirectory directory, LocalDate date) {
     }
 
     private void write(final List<List<String>> rows) throws IOException {
-        try (WholeFile file = new WholeFile(file())) {
-            final Sheet sheet = SheetFormat.CSV.open(file.stream(), "bill", COLUMNS);
+        NightDirectory.write(file(), COLUMNS, sheet -> {
             for (final List<String> row : rows) {
                 sheet.text(row.get(0));
                 for (final String figure : row.subList(1, row.size())) {
@@ -79,9 +75,7 @@ record BillSheet(Channel channel, NightDirectory directory, LocalDate date) {
                 }
                 sheet.endRow();
             }
-            sheet.finish();
-            file.complete();
-        }
+        });
     }
 
     private Path file() {

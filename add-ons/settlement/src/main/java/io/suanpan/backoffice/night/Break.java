@@ -1,6 +1,5 @@
 package io.suanpan.backoffice.night;
 
-import java.math.BigInteger;
 import java.time.LocalDate;
 import java.util.Locale;
 import java.util.Map;
@@ -36,9 +35,9 @@ public record Break(UUID id, String channel, State state, LocalDate since, Strin
     /** Line for people. */
     public String text() {
         final Money money = Money.parse(Integer.toString(ledger));
-        return since + " " + channel + ": " + subject + (owed == 0 ? "" : ", " + money.text(BigInteger.valueOf(owed))) + ", " + state.text()
+        return since + " " + channel + ": " + subject + (owed == 0 ? "" : ", " + money.text(owed)) + ", " + state.text()
             + (isWaiting ? ", waits" : "") + dues.entrySet().stream().map(due -> "; account " + due.getKey()
-                + (due.getValue() > 0 ? " would give " : " would get ") + money.text(BigInteger.valueOf(due.getValue()).abs()))
+                + (due.getValue() > 0 ? " would give " : " would get ") + money.text(Math.abs(due.getValue())))
                 .collect(Collectors.joining());
     }
 }

@@ -3,6 +3,7 @@ package io.suanpan.backoffice.night;
 import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
+import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.client.SuanpanClient;
@@ -65,7 +66,7 @@ public final class Breaks {
      */
     public String decide(final String id, final Choice choice) throws IOException {
         final UUID wanted = id.strip().matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}") ? UUID.fromString(id.strip())
-            : Finding.NO_POSTING;
+            : Claim.NONE;
         try (NightDirectory directory = NightDirectory.open(plan)) {
             final NightReport report = new NightReport(plan.firstDate(), today);
             final Channels channels = new Channels(books, plan, directory, report);
@@ -95,7 +96,7 @@ public final class Breaks {
             }
         }
         channels.abandoned().forEach(each -> require(!each.id().equals(id), each, each.subject()));
-        final boolean hasEnded = !id.equals(Finding.NO_POSTING) && (channels.reviews.stream().anyMatch(each -> each.judged.contains(id))
+        final boolean hasEnded = !id.equals(Claim.NONE) && (channels.reviews.stream().anyMatch(each -> each.judged.contains(id))
             || Corrections.choice(books.record(id)) != null);
         return hasEnded ? "this was decided or booked before; nothing is booked again" : null;
     }

@@ -80,7 +80,7 @@ record ChannelExceptions(Channel channel, Books books, NightDirectory directory)
             }
         }
         final List<Claim> claims = amounts.entrySet().stream().map(each -> new Claim(each.getKey(), each.getValue(),
-            Claim.Cause.SALE_NOT_CONFIRMED, date, Finding.NO_POSTING, channel.account(), id, 0, date)).toList();
+            Claim.Cause.SALE_NOT_CONFIRMED, date, Claim.NONE, channel.account(), id, 0, date)).toList();
         final String text = switch (kind) {
             case NO_TOTALS -> "the bill has no totals, so it can lack its last rows. Compare its sum with the channel's";
             case FOREIGN_FEES -> "the bill's fees in other currencies are left out. Book them yourself";
@@ -94,7 +94,7 @@ record ChannelExceptions(Channel channel, Books books, NightDirectory directory)
         };
         return Optional.of(new Finding(new Break(id, channel.name(), Break.State.EXCEPTION, date,
             text + ". If the answer is the same each day, add " + kind + " to channels." + channel.name() + ".ignore",
-            channel.money().ledger(), 0, Map.of(), Finding.withheld(claims), false), id, null, 0, claims,
+            channel.money().ledger(), 0, Map.of(), Claim.sum(claims), false), id, null, 0, claims,
             claims.isEmpty() && !kind.equals(FOREIGN_FEES)));
     }
 

@@ -1,13 +1,10 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.export.WholeFile;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.backoffice.sheet.Sheet;
-import io.suanpan.backoffice.sheet.SheetFormat;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
@@ -129,8 +126,7 @@ final class ChannelReview {
     void writeLists(final NightDirectory directory) throws IOException {
         final Map<UUID, Break> breaks = findings.stream().collect(Collectors.toMap(Finding::item, Finding::shown));
         final Map<LocalDate, Map<Kind, Long>> booked = new TreeMap<>();
-        try (WholeFile file = new WholeFile(directory.file("open-" + channel.name() + ".csv"))) {
-            final Sheet sheet = SheetFormat.CSV.open(file.stream(), channel.name(), OpenItem.COLUMNS);
+        NightDirectory.write(directory.file("open-" + channel.name() + ".csv"), OpenItem.COLUMNS, sheet -> {
             for (final Entry entry : entries.stream().filter(each -> !each.isDecided).toList()) {
                 entry.item.write(sheet, entry.history.next(), entry.isBooked ? "booked" : breaks.get(entry.id).state().text(),
                     ChronoUnit.DAYS.between(entry.item.since(), report.today()), channel.money().decimals());
@@ -139,9 +135,7 @@ final class ChannelReview {
                         .merge(entry.item.kind(), entry.item.owed(), Long::sum);
                 }
             }
-            sheet.finish();
-            file.complete();
-        }
+        });
         for (final Map.Entry<LocalDate, Map<Kind, Long>> date : booked.entrySet()) {
             new BillSheet(channel, directory, date.getKey()).noteBooked(date.getValue());
         }
@@ -238,7 +232,7 @@ final class ChannelReview {
         final String subject = item.describe() + (entry.history.records().isEmpty() ? "" : " after its correction")
             + (stops ? ", whose merchant is not known" : "");
         return new Finding(new Break(entry.history.next(), channel.name(), isCarried ? Break.State.CARRIED : Break.State.DIFFERENCE,
-            item.since(), subject, channel.money().ledger(), shownAmount(entry), entry.dues, Finding.withheld(claims),
+            item.since(), subject, channel.money().ledger(), shownAmount(entry), entry.dues, Claim.sum(claims),
             entry.isWaiting && !stops),
             entry.id, item, item.owed() - entry.history.amount(), claims, stops);
     }
@@ -262,7 +256,7 @@ final class ChannelReview {
 
     private Claim claim(final Entry entry, final boolean isCarried, final long account, final long amount, final long owed) {
         return new Claim(account, amount, cause(entry.item, isCarried), entry.shares == null ? entry.item.since() : entry.shares.date(),
-            entry.shares == null ? Finding.NO_POSTING : entry.shares.posting(), channel.account(), entry.id, owed, entry.item.since());
+            entry.shares == null ? Claim.NONE : entry.shares.posting(), channel.account(), entry.id, owed, entry.item.since());
     }
 
     /** Amounts that merchants have still to give of their shares; negative = to get. */

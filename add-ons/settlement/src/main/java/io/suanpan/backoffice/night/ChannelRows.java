@@ -32,6 +32,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Movements of a channel's account on one book date, each with its order number. For one use. */
 final class ChannelRows implements Movement.Source {
@@ -101,13 +102,9 @@ final class ChannelRows implements Movement.Source {
 
     @Override
     public Set<Id128> failedHolds(final List<Id128> ids) {
-        final Set<Id128> failed = new HashSet<>();
-        for (int first = 0; first < ids.size(); first += Books.BATCH) {
-            books.since(0).records(ids.stream().skip(first).limit(Books.BATCH).map(Corrections::uuid).toList()).stream()
-                .filter(hold -> hold.status().equals("expired") || hold.status().equals("released"))
-                .forEach(hold -> failed.add(Id128.of(hold.id())));
-        }
-        return failed;
+        return books.since(0).records(ids.stream().map(Corrections::uuid).toList()).stream()
+            .filter(hold -> hold.status().equals("expired") || hold.status().equals("released")).map(hold -> Id128.of(hold.id()))
+            .collect(Collectors.toSet());
     }
 
     /**
@@ -139,7 +136,7 @@ final class ChannelRows implements Movement.Source {
 
     private static Predicate<Movement> comparedBy(final Channel channel, final LocalDate date) {
         final ReconcileSettings settings = channel.settings(date, null);
-        final Bill bill = channel.format().bill(channel.money().currency(), null);
+        final Bill bill = channel.format().bill(channel.money().currency());
         return movement -> movement.isComparedMoney(settings, bill);
     }
 

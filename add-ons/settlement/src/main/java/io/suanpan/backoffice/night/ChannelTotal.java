@@ -9,7 +9,6 @@ import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.client.Balances;
 import io.suanpan.client.StatementRow;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.time.LocalDate;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -103,6 +102,6 @@ final class ChannelTotal {
     }
 
     private String text(final long amount) {
-        return channel.money().text(BigInteger.valueOf(amount));
+        return channel.money().text(amount);
     }
 }

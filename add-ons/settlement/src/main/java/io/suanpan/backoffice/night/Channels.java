@@ -14,7 +14,6 @@ import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.acts.NightNote.Step;
 import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -164,7 +163,7 @@ final class Channels {
                     claims.getFirst().changed(),
                     "break of a channel that the plan lacks. Put the channel back until its breaks are decided",
                     ledger, -claims.stream().mapToLong(Claim::amount).sum(), Map.of(),
-                    Finding.withheld(claims), false)));
+                    Claim.sum(claims), false)));
         }
         return found;
     }
@@ -212,7 +211,7 @@ final class Channels {
         if (!review.findings.isEmpty()) {
             report.add(NightReport.Outcome.DONE, String.format(Locale.ROOT, "%s: open breaks: %,d, carried over: %,d%s, withheld: %s",
                 channel.name(), review.findings.size() - carried, carried, review.isWhole() ? "" : " and more in our favour",
-                channel.money().text(BigInteger.valueOf(withheld))));
+                channel.money().text(withheld)));
         }
         if (review.next().isBefore(review.reconciliation.next())) {
             report.add(NightReport.Outcome.STOPPED,

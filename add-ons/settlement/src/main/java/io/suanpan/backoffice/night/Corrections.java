@@ -75,13 +75,8 @@ record Corrections(Books books, Channel channel) {
 
     /** Reads the corrections of some items. */
     List<History> of(final List<UUID> items) {
-        final List<History> all = new ArrayList<>();
-        while (all.size() < items.size()) {
-            final List<UUID> some = items.subList(all.size(), Math.min(items.size(), all.size() + Books.BATCH));
-            final Iterator<Transfer> firsts = books.records(some).iterator();
-            some.forEach(item -> all.add(follow(item, firsts.next())));
-        }
-        return all;
+        final Iterator<Transfer> firsts = books.records(items).iterator();
+        return items.stream().map(item -> follow(item, firsts.next())).toList();
     }
 
     History of(final UUID item) {

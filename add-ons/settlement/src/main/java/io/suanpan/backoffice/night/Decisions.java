@@ -172,15 +172,12 @@ final class Decisions {
 
     /** Release 0.7 has let a transfer by hand count for an item, and has noted that. */
     private void readAttributions(final List<StatementRow> rows, final long suspense) {
-        for (int first = 0; first < rows.size(); first += Books.BATCH) {
-            final List<StatementRow> some = rows.subList(first, Math.min(rows.size(), first + Books.BATCH));
-            final Iterator<Transfer> notes = books.records(some.stream().map(row -> BillRules.id("suanpan bearing " + row.id())).toList())
-                .iterator();
-            for (final StatementRow row : some) {
-                final Transfer note = notes.next();
-                if (note.result() == Reason.OK) {
-                    add(note.userData128(), row, suspense);
-                }
+        final Iterator<Transfer> notes = books.records(rows.stream().map(row -> BillRules.id("suanpan bearing " + row.id())).toList())
+            .iterator();
+        for (final StatementRow row : rows) {
+            final Transfer note = notes.next();
+            if (note.result() == Reason.OK) {
+                add(note.userData128(), row, suspense);
             }
         }
     }

@@ -14,15 +14,8 @@ import java.util.UUID;
  * @param stops       whether the channel confirms nothing from the break's date on
  */
 record Finding(Break shown, UUID item, OpenItem rows, long uncorrected, List<Claim> claims, boolean stops) {
-    static final UUID NO_POSTING = new UUID(0, 0);
-
     /** Returns true if nothing but an operator can end it, or if other money waits for it. */
     boolean needsPerson() {
         return !shown.isWaiting() && (stops || shown.state() != Break.State.CARRIED);
-    }
-
-    /** Sum that some claims withhold. */
-    static long withheld(final List<Claim> claims) {
-        return claims.stream().filter(claim -> claim.account() != 0).mapToLong(claim -> Math.max(0, claim.amount())).sum();
     }
 }

@@ -7,7 +7,6 @@ import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -117,7 +116,7 @@ record FormerDecisions(Books books, NightDirectory directory, NightReport report
                 decisions.book(history.next(), id, item.since(), Breaks.Choice.US, uncorrected, Map.of());
                 report.add(NightReport.Outcome.DONE, item.since() + " " + channel.name() + ": the cleared " + item.describe() + " is now "
                     + "booked on suspense account " + channel.suspense() + ", with "
-                    + channel.money().text(BigInteger.valueOf(item.owed())));
+                    + channel.money().text(item.owed()));
             } else if (history.decidedFormerly(item.owed(), hasTransfers) && channel.suspense() != 0) {
                 decisions.book(history.next(), id, item.since(), hasTransfers ? Breaks.Choice.MERCHANT : Breaks.Choice.US, 0, Map.of());
             } else if (lines.contains("waiting " + item.id() + ' ' + item.owed())

@@ -1,16 +1,15 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.camt.BankEntry;
-import io.suanpan.backoffice.export.WholeFile;
 import io.suanpan.backoffice.night.PayoutTrail.Fact;
+import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.reconcile.ReconcileSettings;
 import io.suanpan.backoffice.reconcile.WorkDirectory;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.backoffice.settle.stored.PayoutNote;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.StatementLineId;
-import io.suanpan.backoffice.sheet.Sheet;
-import io.suanpan.backoffice.sheet.SheetFormat;
 import io.suanpan.backoffice.sort.SortedLines;
 import io.suanpan.client.StatementRow;
 import io.suanpan.engine.file.DurableFiles;
@@ -77,8 +76,7 @@ final class ItemsInTransit {
             for (final long mirror : mirrors) {
                 new AccountRows(books, mirror).read(first, date.plusDays(NOTE_DAYS), row -> onRow(row, mirror, records));
             }
-            records.sort("sorting payouts", (task, rows, part, whole) -> {
-            });
+            records.sort("sorting payouts", ReconcileProgress.NONE);
             listPayouts(records, takeLines(records));
         }
         listOpenLines();
@@ -235,29 +233,25 @@ final class ItemsInTransit {
     /** A payout that the books have paid takes a line without a name, alone or with its whole run, unless a held payout has that amount. */
     private void listPayouts(final SortedLines records, final Map<LocalDate, Long> ahead) throws IOException {
         ahead.values().removeIf(sum -> sum == 0 || held.contains(sum) || !take(others, sum));
-        try (WholeFile file = new WholeFile(directory.file(date, "in-transit-" + bank.money().ledger() + ".csv"))) {
-            final Sheet sheet = SheetFormat.CSV.open(file.stream(), "in transit", List.of("payout_id", "amount"));
-            PayoutTrail.read(records, trail -> {
-                final long amount = trail.settle(date, ItemsInTransit::ignore);
-                final boolean isTaken = amount < 0
-                    && (ahead.containsKey(trail.number.bookDate()) || (!held.contains(amount) && take(others, amount)));
-                if (amount != 0 && !isTaken) {
-                    payouts = payouts.add(BigInteger.valueOf(amount));
-                    sheet.text(trail.number.toString()).amount(amount, bank.money().decimals()).endRow();
-                }
+        NightDirectory.write(directory.file(date, "in-transit-" + bank.money().ledger() + ".csv"), List.of("payout_id", "amount"),
+            sheet -> {
+                PayoutTrail.read(records, trail -> {
+                    final long amount = trail.settle(date, ItemsInTransit::ignore);
+                    final boolean isTaken = amount < 0
+                        && (ahead.containsKey(trail.number.bookDate()) || (!held.contains(amount) && take(others, amount)));
+                    if (amount != 0 && !isTaken) {
+                        payouts = payouts.add(BigInteger.valueOf(amount));
+                        sheet.text(trail.number.toString()).amount(amount, bank.money().decimals()).endRow();
+                    }
+                });
             });
-            sheet.finish();
-            file.complete();
-        }
     }
 
     /** Lists the lines whose amounts neither a payout nor a posting has taken. Of equal amounts, those are the last. */
     private void listOpenLines() throws IOException {
         final Map<Long, Integer> open = new HashMap<>(others);
         postings.forEach((amount, count) -> open.computeIfPresent(amount, (same, lines) -> lines > count ? lines - count : null));
-        try (WholeFile file = new WholeFile(openLines())) {
-            final Sheet sheet = SheetFormat.CSV.open(file.stream(), "open lines",
-                List.of("day", "line", "amount", "end_to_end_id", "text"));
+        NightDirectory.write(openLines(), List.of("day", "line", "amount", "end_to_end_id", "text"), sheet -> {
             for (LocalDate day = date; !day.isBefore(first) && !open.isEmpty(); day = day.minusDays(1)) {
                 final List<BankEntry> lines = new ArrayList<>();
                 new BankDays(bank, books).read(day, line -> {
@@ -269,14 +263,12 @@ final class ItemsInTransit {
                     sheet.text(day.toString()).number(line.line()).amount(line.amount(), bank.money().decimals()).text(line.endToEndId())
                         .text(line.reference()).endRow();
                     if (held.contains(line.amount())) {
-                        suspect = "no payout matches the debit of " + bank.money().text(BigInteger.valueOf(-line.amount())) + " on " + day
+                        suspect = "no payout matches the debit of " + bank.money().text(-line.amount()) + " on " + day
                             + ", but one that is still open has this amount. Ask the bank, and decide that payout. See " + openLines();
                     }
                 }
             }
-            sheet.finish();
-            file.complete();
-        }
+        });
     }
 
     private static void ignore(final long place, final long amount) {
@@ -302,7 +294,6 @@ final class ItemsInTransit {
 
     /** Amount by which a row raises the money in the bank. */
     static long posted(final StatementRow row, final long mirror) {
-        final boolean posts = List.of("transfer", "capture", "refund").contains(row.kind()) || row.reversed().equals("posting");
-        return !posts ? 0 : row.debitAccountId() == mirror ? row.amount() : -row.amount();
+        return !PastBalances.isPosting(row) ? 0 : row.debitAccountId() == mirror ? row.amount() : -row.amount();
     }
 }

@@ -24,6 +24,10 @@ record Money(int ledger, String currency) {
         return AmountForm.decimalsOf(currency);
     }
 
+    String text(final long minor) {
+        return text(BigInteger.valueOf(minor));
+    }
+
     /** Writes minor units for people, such as {@code 12.50 CNY}. */
     String text(final BigInteger minor) {
         return String.format(Locale.ROOT, "%,." + decimals() + "f %s", new BigDecimal(minor, decimals()), currency);

@@ -1,6 +1,10 @@
 package io.suanpan.backoffice.night;
 
+import io.suanpan.backoffice.export.WholeFile;
 import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.parts.Workers;
+import io.suanpan.backoffice.sheet.Sheet;
+import io.suanpan.backoffice.sheet.SheetFormat;
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.FileTree;
@@ -87,6 +91,16 @@ final class NightDirectory implements Closeable {
     static void write(final Path file, final String text) throws IOException {
         DurableFiles.createDirectories(file.getParent());
         DurableFiles.write(file, text);
+    }
+
+    /** Replaces a table for people. */
+    static void write(final Path path, final List<String> columns, final Workers.Taker<Sheet> rows) throws IOException {
+        try (WholeFile file = new WholeFile(path)) {
+            final Sheet sheet = SheetFormat.CSV.open(file.stream(), "", columns);
+            rows.take(sheet);
+            sheet.finish();
+            file.complete();
+        }
     }
 
     @Override

@@ -145,7 +145,7 @@ public final class NightPlan {
             given.has("map") ? given.value("map", null, this::path, PATH) : null,
             choice(given, "amount", "settled", Bill.AmountChoice.values()));
         try {
-            format.bill(money.currency(), null);
+            format.bill(money.currency());
         } catch (final BadInputException e) {
             given.require(false, "format", e.getMessage().replaceAll("(^| )--(?=[a-z])", "$1"));
         }

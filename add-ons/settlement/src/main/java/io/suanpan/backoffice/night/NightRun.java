@@ -13,7 +13,6 @@ import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.acts.NightNote.Step;
 import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -145,7 +144,7 @@ public final class NightRun {
         }
         for (final Unreconciled each : confirmations.unreconciled()) {
             report.stop(Step.SETTLED, Collections.max(List.of(plan.firstDate(), each.since())));
-            report.task(each.text(Money.parse(Integer.toString(ledger)).text(BigInteger.valueOf(each.amount()))),
+            report.task(each.text(Money.parse(Integer.toString(ledger)).text(each.amount())),
                 report.settleCommand(null) + each.options());
         }
     }

@@ -3,6 +3,7 @@ package io.suanpan.backoffice.night;
 import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.reconcile.bill.Kind;
+import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.confirm.Origins;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.OrderSteps;
@@ -216,7 +217,7 @@ record Owners(Books books, BillOrders orders, long channel) {
     }
 
     private static Stream<OrderEvent> returns(final BillOrders.Found found) {
-        return RETURNS.stream().flatMap(found::done).filter(step -> !step.id().equals(Finding.NO_POSTING));
+        return RETURNS.stream().flatMap(found::done).filter(step -> !step.id().equals(Claim.NONE));
     }
 
     /** Moves the fees of the payees' parts to their receivers, in proportion. */

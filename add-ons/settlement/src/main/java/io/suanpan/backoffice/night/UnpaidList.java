@@ -1,12 +1,10 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.export.WholeFile;
 import io.suanpan.backoffice.settle.UnpaidItems;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.sheet.Sheet;
-import io.suanpan.backoffice.sheet.SheetFormat;
 import io.suanpan.engine.acts.NightNote;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,12 +32,7 @@ final class UnpaidList {
     }
 
     void write(final Books books, final Path path) throws IOException {
-        try (WholeFile file = new WholeFile(path)) {
-            final Sheet sheet = SheetFormat.CSV.open(file.stream(), "unpaid", COLUMNS);
-            new UnpaidItems(books, plan, item -> add(sheet, item)).list();
-            sheet.finish();
-            file.complete();
-        }
+        NightDirectory.write(path, COLUMNS, sheet -> new UnpaidItems(books, plan, item -> add(sheet, item)).list());
         if (!states.isEmpty()) {
             report.add(NightReport.Outcome.DONE, states.entrySet().stream()
                 .map(state -> state.getValue().getCount() + " " + state.getKey() + " (" + plan.money(state.getValue().getSum()) + ")")

@@ -16,11 +16,7 @@ final class BilledMovements {
     /** Rows of this date's bill that have moved money back. */
     private final List<Row> undone = new ArrayList<>();
 
-    /**
-     * Begins with the items that were open before the date.
-     *
-     * @param books null = nothing else is known
-     */
+    /** Begins with the items that were open before the date. */
     BilledMovements(final CarryOver.Earlier books, final List<OpenItem> open) {
         this.books = books;
         this.open = List.copyOf(open);
@@ -32,7 +28,7 @@ final class BilledMovements {
 
     /** Returns true if the bills have the movement that a row fails. */
     boolean has(final Row row) {
-        final int booked = books == null ? 0 : books.standing(row.kind(), row.parts(), row.number(), row.carried(), row.amount());
+        final int booked = books.standing(row.kind(), row.parts(), row.number(), row.carried(), row.amount());
         return booked + items(row).mapToInt(item -> theirs(item.theirs(), row) - ours(item.ours(), row)).sum() + undone(row) > 0;
     }
 

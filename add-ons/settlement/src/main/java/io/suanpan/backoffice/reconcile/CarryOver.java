@@ -27,9 +27,8 @@ public final class CarryOver implements Match.Listener {
     private final Set<Kind> booked;
     /** Items of the kinds whose sums are compared, oldest first: at most one for each date and kind. */
     private final List<OpenItem> summed = new ArrayList<>();
-    /** Null = only the open items are known. */
-    private Earlier books;
-    private PendingRows pending = new PendingRows();
+    private final Earlier books;
+    private final PendingRows pending;
     private BillSums sums;
     private OrderControls controls;
     private OpenItem next;
@@ -55,26 +54,22 @@ public final class CarryOver implements Match.Listener {
         void onItem(OpenItem item) throws IOException;
     }
 
-    /** Begins with the items that were open before this book date. The sums of the booked kinds leave no item. */
-    public CarryOver(final ReconcileSettings context, final Set<Kind> booked, final Source earlier, final Listener open)
-        throws IOException {
+    /**
+     * Begins with the items that were open before this book date.
+     *
+     * @param booked  kinds whose sums leave no item
+     * @param books   lets a failure count, although an earlier bill has confirmed its sale or refund
+     * @param pending rows of earlier dates that those of the bill can end
+     */
+    public CarryOver(final ReconcileSettings context, final Set<Kind> booked, final Earlier books, final PendingRows pending,
+        final Source earlier, final Listener open) throws IOException {
         this.context = context;
+        this.booked = booked;
+        this.books = books;
+        this.pending = pending;
         this.earlier = earlier;
         this.open = open;
-        this.booked = booked;
         next = advance();
-    }
-
-    /** Lets a failure count, although an earlier bill has confirmed its sale or refund. */
-    public CarryOver knowing(final Earlier movements) {
-        books = movements;
-        return this;
-    }
-
-    /** Lets the bill's rows end the pending ones of earlier dates. */
-    public CarryOver ending(final PendingRows rows) {
-        pending = rows;
-        return this;
     }
 
     /** Number of earlier items that this date has ended. */

@@ -67,17 +67,18 @@ public record Movement(Id128 id, String kind, boolean isDebit, int code, long am
         return step == OrderEvent.Kind.REFUND_FAILED ? FAILED_REFUND : operation;
     }
 
-    /** Number by which a bill knows a posting. */
-    static String number(final String kind, final String reference, final String step, final Bill bill) {
-        return kind.equals(DISPUTE) && bill.numbersDisputes() ? step : reference;
-    }
-
-    /** Parts of the key of a posting, which has a number to compare. */
-    static KeyParts parts(final ReconcileSettings.Keys keys, final Kind kind, final String number, final OrderName order) {
-        if (order == null || !keys.comparesReferences()) {
-            return KeyParts.NONE;
-        }
-        return new KeyParts(kind == Kind.REFUND && !order.number().equals(number) ? order.number() : "", order.scope(), false);
+    /** Status of a movement of this kind and side; null = no bill contains such movements. */
+    static Status status(final String kind, final boolean debit) {
+        return switch (kind) {
+            case "transfer", "capture" -> debit ? Status.SUCCESS : null;
+            case "hold" -> debit ? Status.PENDING : null;
+            case "release", "expiry" -> debit ? Status.FAILED : null;
+            case "reverse" -> debit ? Status.FAILED : Status.SUCCESS;
+            case "refund" -> debit ? null : Status.SUCCESS;
+            case Movement.FAILED_REFUND -> debit ? Status.UNDONE : null;
+            case Movement.UNDONE_SALE -> Status.UNDONE;
+            default -> null;
+        };
     }
 
     /** Value by which it matches; zero = none. */
@@ -92,12 +93,12 @@ public record Movement(Id128 id, String kind, boolean isDebit, int code, long am
     /** Returns true if it is compared with the rows of a bill as money that has moved. */
     public boolean isComparedMoney(final ReconcileSettings context, final Bill bill) {
         final Kind compared = context.compared(kind, isDebit, code, bill);
-        final Status status = OurExport.status(kind, isDebit);
+        final Status status = status(kind, isDebit);
         return compared != null && (compared.isDispute() || status == Status.SUCCESS || status == Status.UNDONE);
     }
 
-    /** Null = no bill contains it. */
-    Row row(final ReconcileSettings context, final Bill bill) {
+    /** Null = no bill contains it. A posting without a number has its place as its key, from which the id of its correction follows. */
+    Row row(final ReconcileSettings context, final Bill bill, final long place) {
         final Kind compared = context.compared(kind, isDebit, code, bill);
         if (compared == null) {
             return null;
@@ -106,12 +107,13 @@ public record Movement(Id128 id, String kind, boolean isDebit, int code, long am
             return new Row(Kind.PAYMENT.letter() + context.keys().keyOf(order.number()), Status.UNDONE, amount, order.number(),
                 id.toString(), Long.toString(timestampNs), sequence, new KeyParts("", order.scope(), false), true);
         }
-        final String number = number(kind, reference, step, bill);
+        final String number = kind.equals(DISPUTE) && bill.numbersDisputes() ? step : reference;
         final Id128 carried = step.equals(DOUBTFUL_CAPTURE) ? Id128.ZERO : carried(context.keys(), number);
+        final KeyParts parts = order == null || !context.keys().comparesReferences() ? KeyParts.NONE
+            : new KeyParts(compared == Kind.REFUND && !order.number().equals(number) ? order.number() : "", order.scope(), false);
         return new Row(
-            compared.letter() + (carried.equals(Id128.ZERO) ? Row.noKey(sequence) : OrderNumber.hex(carried)),
-            compared.isDispute() ? Status.SUCCESS : OurExport.status(kind, isDebit), amount,
-            context.keys().comparesReferences() ? number : "", id.toString(), Long.toString(timestampNs), sequence,
-            parts(context.keys(), compared, number, order), order != null);
+            compared.letter() + (carried.equals(Id128.ZERO) ? Row.noKey(place) : OrderNumber.hex(carried)),
+            compared.isDispute() ? Status.SUCCESS : status(kind, isDebit), amount,
+            context.keys().comparesReferences() ? number : "", id.toString(), Long.toString(timestampNs), sequence, parts, order != null);
     }
 }

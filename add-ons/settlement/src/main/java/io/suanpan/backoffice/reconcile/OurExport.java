@@ -10,7 +10,6 @@ import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.reconcile.bill.Bill;
 import io.suanpan.backoffice.reconcile.bill.Kind;
-import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.ledger.books.PostingRole;
@@ -52,7 +51,7 @@ final class OurExport {
     private final Listener listener;
     private final Cells cells;
     private final InputFile text;
-    private final boolean usesReferences;
+    private final boolean hasReferences;
     /** -1 = the export is of a release without orders. */
     private final int stepNumber;
     private final int orderCall;
@@ -73,7 +72,7 @@ final class OurExport {
         this.listener = listener;
         this.text = text;
         this.cells = new Cells(text.name(), PostingLine.columns(header.size()));
-        this.usesReferences = context.keys().comparesReferences() && REFERENCE < header.size();
+        this.hasReferences = REFERENCE < header.size();
         this.stepNumber = header.indexOf("step_number");
         this.orderCall = header.indexOf("order_call");
         this.orderStep = header.indexOf("order_step");
@@ -114,49 +113,18 @@ final class OurExport {
         if (cells.amount(LEDGER, 0) != context.ledger()) {
             throw cells.bad(LEDGER, "account " + context.account() + " must be in ledger " + context.ledger());
         }
-        final int code = (int) cells.amount(CODE, 0);
-        final boolean debit = cells.text(SIDE).equals(DEBIT);
-        final Kind kind = context.compared(kind(), debit, code, bill);
-        if (kind == null) {
-            notCompared++;
-            return;
-        }
-        final Status status = kind.isDispute() ? Status.SUCCESS : status(kind(), debit);
-        final Id128 carried = carried();
-        final String key = carried.equals(Id128.ZERO) ? Row.noKey(cells.amount(VERSION, 0)) : OrderNumber.hex(carried);
-        final String transferId = cells.text(TRANSFER_ID);
         final OrderName order = orderCall < 0 || cells.text(ORDER_NUMBER).isEmpty() ? null
             : new OrderName(cells.text(SCOPE), cells.text(ORDER_NUMBER));
-        listener.onRow(carried, new Row(kind.letter() + key, status, cells.amount(AMOUNT, 0), reference(),
-            transferId.isEmpty() ? cells.text(REFERENCE_ID) : transferId, cells.text(TIMESTAMP), cells.amount(SEQUENCE, 0),
-            Movement.parts(context.keys(), kind, reference(), order), order != null));
-    }
-
-    /** Status of a movement of this kind and side; null = no bill contains such movements. */
-    static Status status(final String kind, final boolean debit) {
-        return switch (kind) {
-            case "transfer", "capture" -> debit ? Status.SUCCESS : null;
-            case "hold" -> debit ? Status.PENDING : null;
-            case "release", "expiry" -> debit ? Status.FAILED : null;
-            case "reverse" -> debit ? Status.FAILED : Status.SUCCESS;
-            case "refund" -> debit ? null : Status.SUCCESS;
-            case Movement.FAILED_REFUND -> debit ? Status.UNDONE : null;
-            case Movement.UNDONE_SALE -> Status.UNDONE;
-            default -> null;
-        };
-    }
-
-    private Id128 carried() {
-        return switch (context.keys().field()) {
-            case USER_DATA_128 -> reference().isEmpty() ? id(USER_DATA_128) : OrderNumber.hash(reference());
-            case USER_DATA_64 -> id(USER_DATA_64);
-            case TRANSFER_ID, REGISTRY -> cells.text(TRANSFER_ID).isEmpty() ? id(REFERENCE_ID) : id(TRANSFER_ID);
-        };
-    }
-
-    /** The number as the posting's reference has it; empty = the posting has none, or another number is compared. */
-    private String reference() {
-        return usesReferences ? Movement.number(kind(), cells.text(REFERENCE), stepNumber < 0 ? "" : cells.text(stepNumber), bill) : "";
+        final Id128 id = id(cells.text(TRANSFER_ID).isEmpty() ? REFERENCE_ID : TRANSFER_ID);
+        final Row row = new Movement(id, kind(), cells.text(SIDE).equals(DEBIT), (int) cells.amount(CODE, 0), cells.amount(AMOUNT, 0),
+            id(USER_DATA_128), id(USER_DATA_64).lo(), hasReferences ? cells.text(REFERENCE) : "",
+            stepNumber < 0 ? "" : cells.text(stepNumber), cells.amount(TIMESTAMP, 0), cells.amount(SEQUENCE, 0), order)
+            .row(context, bill, cells.amount(VERSION, 0));
+        if (row == null) {
+            notCompared++;
+        } else {
+            listener.onRow(id, row);
+        }
     }
 
     private String kind() {

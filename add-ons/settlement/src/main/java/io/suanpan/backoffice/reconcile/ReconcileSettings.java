@@ -61,13 +61,6 @@ public record ReconcileSettings(
         }
     }
 
-    /** Settings with the usual codes. */
-    public ReconcileSettings(final LocalDate bookDate, final long account, final long ledger, final Set<Integer> codes,
-        final int correctionCode, final Keys keys, final Path work,
-        final long sortBytes) {
-        this(bookDate, account, ledger, codes, correctionCode, keys, work, sortBytes, USUAL_KINDS);
-    }
-
     /** Kind of a movement that posts money with a code of {@link #kinds}; null = it is none. */
     Kind kind(final String movement, final boolean isDebit, final int code) {
         final Kind kind = movement.equals(Movement.DISPUTE) ? Kind.CHARGEBACK
@@ -83,7 +76,7 @@ public record ReconcileSettings(
         if (kind != null && kind.isDispute() && bill.covers(kind)) {
             return kind;
         }
-        final Status status = OurExport.status(movement, isDebit);
+        final Status status = Movement.status(movement, isDebit);
         if (status == null || !compares(code)) {
             return null;
         }

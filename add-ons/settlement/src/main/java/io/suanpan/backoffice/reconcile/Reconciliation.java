@@ -7,6 +7,7 @@ import io.suanpan.backoffice.parts.Workers;
 import io.suanpan.backoffice.reconcile.bill.Bill;
 import io.suanpan.backoffice.reconcile.bill.BillRow;
 import io.suanpan.backoffice.reconcile.bill.BillTotals;
+import io.suanpan.backoffice.reconcile.bill.DateCheck;
 import io.suanpan.backoffice.reconcile.bill.KeyParts;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.sheet.SheetFormat;
@@ -69,46 +70,28 @@ public final class Reconciliation {
         return this;
     }
 
-    /** Also compares the differences with those of earlier dates. */
-    public Reconciliation carryOver(final CarryOver carryOver) {
+    /**
+     * Also compares the differences with those of earlier dates.
+     *
+     * @param ofOrders sees all rows
+     * @param earlier  keeps repeats of earlier rows from matching
+     * @param own      rows of the bill that no other cluster reconciles
+     */
+    public Reconciliation carryOver(final CarryOver carryOver, final OrderControls ofOrders, final RepeatedRows earlier,
+        final BillShare own) {
         listeners.add(carryOver);
         openItems = carryOver;
-        return this;
-    }
-
-    /** Lets controls see the rows. */
-    public Reconciliation controlledBy(final OrderControls value) {
-        controls = value;
-        return this;
-    }
-
-    /** Keeps repeats of earlier rows from matching. */
-    public Reconciliation without(final RepeatedRows value) {
-        repeats = value;
-        return this;
-    }
-
-    /** Leaves out the rows of the bill that other clusters reconcile. */
-    public Reconciliation only(final BillShare own) {
+        controls = ofOrders;
+        repeats = earlier;
         share = own;
         return this;
     }
 
     /**
-     * Compares an export with a bill.
+     * Compares the CSV export of a book date with the files of a bill.
      *
-     * @param export   CSV export of the book date
-     * @param bill     format of the bill
-     * @param billFile file of the bill
-     * @return result of the reconciliation
-     * @throws IOException       if a file cannot be read or written
      * @throws BadInputException if the export, the bill or the registry cannot be parsed
      */
-    public Summary run(final Path export, final Bill bill, final Path billFile) throws IOException {
-        return run(export, List.of(new BillFile(bill, billFile)));
-    }
-
-    /** The same for a bill in one or more files. */
     public Summary run(final Path export, final List<BillFile> files) throws IOException {
         final ExportFooter footer = ExportFooter.read(export);
         requireBookDate(export, footer);
@@ -126,7 +109,7 @@ public final class Reconciliation {
         try (Partitions rows = new Partitions(context, statement)) {
             final LongAdder leftOut = new LongAdder();
             statement.read(movement -> {
-                final Row row = movement.row(context, bill);
+                final Row row = movement.row(context, bill, movement.sequence());
                 if (row == null) {
                     leftOut.increment();
                     final Kind kind = context.kind(movement.kind(), movement.isDebit(), movement.code());
@@ -226,7 +209,7 @@ public final class Reconciliation {
         FileRows read(final BillFile file) throws IOException {
             expectedBytes = file.path().toFile().length();
             try (InputFile text = file.format().open(file.path())) {
-                final BillTotals all = file.format().read(text, row -> onRow(row, text));
+                final BillTotals all = DateCheck.read(file.format(), file.date(), text, row -> onRow(row, text));
                 ownTotals = new BillTotals(all.rows() - ofOthers, share.isFirst() ? all.fees() : null, all.ignored() + ofOthers);
             }
             return this;

@@ -75,6 +75,6 @@ class CamtFileTest {
     }
 
     private List<BankStatement> read(final String xml) throws IOException {
-        return CamtFile.read(Files.writeString(home.resolve("statement.xml"), xml), entries::add);
+        return BankFiles.USUAL.read(Files.writeString(home.resolve("statement.xml"), xml), entries::add);
     }
 }

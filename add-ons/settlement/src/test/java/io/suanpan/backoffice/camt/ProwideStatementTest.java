@@ -62,7 +62,7 @@ class ProwideStatementTest {
                 .setBkToCstmrStmt(new BankToCustomerStatementV08().setGrpHdr(new GroupHeader81().setMsgId("M-1")).addStmt(statement))
                 .message());
             final List<String> read = new ArrayList<>();
-            final BankStatement found = CamtFile.read(file, entry -> read.add(entry.endToEndId() + ' ' + entry.amount())).get(0);
+            final BankStatement found = BankFiles.USUAL.read(file, entry -> read.add(entry.endToEndId() + ' ' + entry.amount())).get(0);
             assertEquals(written, read);
             assertEquals(new BankStatement("S-1", "DE02120300000000202051", code, DAY, DAY, opening, closing, 50, found.line(), true),
                 found);

@@ -38,7 +38,7 @@ class ChannelTotalTest {
         PlainPairs ; other.bytes[otherCells[STATUS]] == Status.SUCCESS.digit() ; true ; A,600,no     ;       ; 0
         Match      ; outcome != MatchOutcome.EQUAL || duplicate       ; duplicate     ; A,600,later  ;       ; 0
         Side       ; compared.test(Kind.ofLetter(line.charAt(0)))     ; !ours         ;              ;       ; 0
-        Movement   ; OurExport.status(kind, isDebit), amount          ; Status.SUCCESS, 500 ; A,500  ;       ; 500
+        Movement   ; status(kind, isDebit), amount          ; Status.SUCCESS, 500 ; A,500  ;       ; 500
         CarryOver  ; item.match().hasMoved() || item.atRisk() < 0     ; false         ; A,500        ;       ; 500
         CarryOver  ; item.with(match, context.bookDate()).match().outcome() == MatchOutcome.EQUAL ; true ; ; A,500 ; 500
         CarryOver  ; 'for (; next != null; next'                      ; 'for (; next != null && next.owed() > 0; next' ; ; ; 0

@@ -27,7 +27,8 @@ class PartitionsTest {
     @ParameterizedTest
     @ValueSource(longs = {100_000, 1_000_000_000})
     void shouldMatchAsOneSortedPassDoes(final long sortBytes, @TempDir final Path work) throws IOException {
-        final ReconcileSettings settings = new ReconcileSettings(null, 1, 156, Set.of(), 70, ReconcileSettings.Keys.USUAL, work, sortBytes);
+        final ReconcileSettings settings = new ReconcileSettings(null, 1, 156, Set.of(), 70, ReconcileSettings.Keys.USUAL, work, sortBytes,
+            ReconcileSettings.USUAL_KINDS);
         final Predicate<Kind> compared = kind -> kind != Kind.CHARGEBACK;
         final Movement.Source holds = new Movement.Source() {
             @Override

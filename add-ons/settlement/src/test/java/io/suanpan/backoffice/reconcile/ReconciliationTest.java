@@ -59,7 +59,8 @@ class ReconciliationTest {
     }
 
     private ReconcileSettings settings() {
-        return new ReconcileSettings(bookDate, WrittenExport.ACCOUNT, ledger, codes, 70, keys, directory.resolve("work"), sortBytes);
+        return new ReconcileSettings(bookDate, WrittenExport.ACCOUNT, ledger, codes, 70, keys, directory.resolve("work"), sortBytes,
+            ReconcileSettings.USUAL_KINDS);
     }
 
     private void register(final Path registry) {
@@ -176,7 +177,7 @@ class ReconciliationTest {
         final ColumnMap map = ColumnMap.read(Files.writeString(directory.resolve("map.conf"), MAP));
         final Summary summary = new Reconciliation(settings(), (task, done, part, whole) -> {})
             .differences(differences, SheetFormat.PLAIN)
-            .corrections(SUSPENSE, corrections).run(export, new MappedBill(map, "CNY"), bill);
+            .corrections(SUSPENSE, corrections).run(export, List.of(new BillFile(new MappedBill(map, "CNY"), bill, null)));
         equalCount = summary.tally(MatchOutcome.EQUAL, Kind.PAYMENT).count() + summary.tally(MatchOutcome.EQUAL, Kind.REFUND).count();
         return summary;
     }

@@ -4,7 +4,6 @@ import com.typesafe.config.ConfigFactory;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.MapSettings;
 import java.nio.file.Path;
-import java.time.LocalDate;
 
 /**
  * A user's description of a channel's bills, from which their readers are made.
@@ -16,10 +15,9 @@ public record BillChoice(BillFormat format, Path map, Bill.AmountChoice amount) 
      * Creates the reader of one bill.
      *
      * @param currency letters of ISO 4217 that every payment must have
-     * @param date     day of which the bill must be; null = any
      * @throws BadInputException if the choice contradicts itself, or the map is not valid
      */
-    public Bill bill(final String currency, final LocalDate date) {
+    public Bill bill(final String currency) {
         if (format == BillFormat.CSV && map == null) {
             throw new BadInputException("--format csv needs --map");
         }
@@ -27,13 +25,12 @@ public record BillChoice(BillFormat format, Path map, Bill.AmountChoice amount) 
         if (format == BillFormat.ALIPAY && !currency.equals(AlipayBill.CURRENCY)) {
             throw new BadInputException("--ledger: bills of Alipay are in " + AlipayBill.CURRENCY + ", not in " + currency);
         }
-        final Bill bill = switch (format) {
+        return switch (format) {
             case WECHAT -> MapSettings.read(map, ConfigFactory.empty(), new WeChatBill(currency, amount)::with);
             case ALIPAY -> MapSettings.read(map, ConfigFactory.empty(), new AlipayBill(amount)::with);
             case CAMT053, CAMT054, MT940 -> MapSettings.read(map, ConfigFactory.empty(), settings -> new CamtBill(settings, currency));
             case UNIONPAY -> new UnionPayBill(ColumnMap.read(map, format), currency);
             case STRIPE, ADYEN, PAYPAL, CSV -> new MappedBill(ColumnMap.read(map, format), currency, format == BillFormat.PAYPAL);
         };
-        return date == null ? bill : new DatedBill(bill, date);
     }
 }

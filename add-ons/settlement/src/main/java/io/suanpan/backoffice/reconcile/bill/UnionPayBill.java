@@ -4,13 +4,10 @@ import io.suanpan.backoffice.input.AmountForm;
 import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.input.MapSettings;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** UnionPay's download for online merchants: its files of transactions (ZM) and of corrections (ZME), or one file of transactions. */
 final class UnionPayBill implements Bill {
@@ -47,10 +44,7 @@ final class UnionPayBill implements Bill {
         openEnded = !first.hasChecksum();
         for (final InputFile.Part part : parts.stream().skip(1).toList()) {
             try (InputFile text = map(part).table.open(part)) {
-                final BillTotals more = read(part, text, rows, counts, sums);
-                all = new BillTotals(all.rows() + more.rows(),
-                    Stream.of(all.fees(), more.fees()).filter(Objects::nonNull).reduce(BigDecimal::add).orElse(null),
-                    all.ignored() + more.ignored());
+                all = all.plus(read(part, text, rows, counts, sums));
             }
         }
         for (final InputFile.Part summary : summaries) {

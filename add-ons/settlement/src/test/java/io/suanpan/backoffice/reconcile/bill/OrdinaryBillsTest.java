@@ -233,7 +233,7 @@ class OrdinaryBillsTest {
     }
 
     private static String kinds(final BillFormat format, final String currency, final Path file) throws IOException {
-        final Bill bill = new BillChoice(format, null, Bill.AmountChoice.SETTLED).bill(currency, Sample.DAY);
+        final Bill bill = Sample.dated(new BillChoice(format, null, Bill.AmountChoice.SETTLED).bill(currency), Sample.DAY);
         final List<String> rows = new ArrayList<>();
         try (InputFile text = bill.open(file)) {
             bill.read(text, row -> rows.add(row.kind().text() + ' ' + row.orderNo() + ' ' + row.amount()));
@@ -252,8 +252,9 @@ class OrdinaryBillsTest {
 
     private String read(final BillFormat format, final String map, final String currency, final Path bill) throws IOException {
         final List<BillRow> rows = new ArrayList<>();
-        final BillTotals totals = BillContract.read(new BillChoice(format, map == null ? null : Files.writeString(home.resolve("map"), map),
-            Bill.AmountChoice.SETTLED).bill(currency, Sample.DAY), bill, rows);
+        final Bill reader = new BillChoice(format, map == null ? null : Files.writeString(home.resolve("map"), map),
+            Bill.AmountChoice.SETTLED).bill(currency);
+        final BillTotals totals = BillContract.read(Sample.dated(reader, Sample.DAY), bill, rows);
         return rows.stream().map(row -> row.merchantNo() + ' ' + row.kind().sign() * row.amount())
             .collect(Collectors.joining(", ")) + "; " + totals.fees() + "; " + totals.ignored();
     }

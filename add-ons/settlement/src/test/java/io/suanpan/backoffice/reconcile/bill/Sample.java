@@ -15,6 +15,7 @@ import java.time.LocalDate;
 import java.util.Iterator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -172,7 +173,27 @@ enum Sample {
             Files.writeString(map,
                 "columns { merchant-no = order, amount = amount, time = day }, refunds = negative, footers.Total = total");
         }
-        return new BillChoice(format, format == BillFormat.CSV ? map : null, Bill.AmountChoice.SETTLED).bill("CNY", day);
+        return dated(new BillChoice(format, format == BillFormat.CSV ? map : null, Bill.AmountChoice.SETTLED).bill("CNY"), day);
+    }
+
+    /** Reads as a reconciliation does. */
+    static Bill dated(final Bill bill, final LocalDate day) {
+        return new Bill() {
+            @Override
+            public InputFile open(final Path file) throws IOException {
+                return bill.open(file);
+            }
+
+            @Override
+            public BillTotals read(final InputFile text, final Consumer<BillRow> rows) throws IOException {
+                return DateCheck.read(bill, day, text, rows);
+            }
+
+            @Override
+            public boolean covers(final Kind kind) {
+                return bill.covers(kind);
+            }
+        };
     }
 
     /** Writes the rows of {@link #MAPPED} as a spreadsheet keeps them: shared texts, dates as numbers, amounts with binary errors. */

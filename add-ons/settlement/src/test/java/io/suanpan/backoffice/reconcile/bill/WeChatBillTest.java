@@ -137,7 +137,7 @@ class WeChatBillTest extends BillContract {
         Files.write(file, whole().wechat().substring(1).getBytes(BillWriter.GBK));
         assertRefused(file, "line 1: contains bytes that are not UTF-8; state its charset with the setting charset of its map");
         final Bill stated = new BillChoice(BillFormat.WECHAT, Files.writeString(directory.resolve("map"), "charset = GBK"),
-            Bill.AmountChoice.SETTLED).bill("CNY", null);
+            Bill.AmountChoice.SETTLED).bill("CNY");
         try (InputFile text = stated.open(file)) {
             assertEquals(6, stated.read(text, row -> {}).rows());
         }

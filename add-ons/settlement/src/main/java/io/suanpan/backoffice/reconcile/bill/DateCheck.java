@@ -3,7 +3,6 @@ package io.suanpan.backoffice.reconcile.bill;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.input.InputFile;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.function.Consumer;
@@ -13,12 +12,11 @@ import java.util.regex.Pattern;
  * Refuses the bill of another day. If the bill does not state its day, at least half of its rows must be of the day; the others
  * can be those of another time zone.
  */
-final class DatedBill implements Bill {
+public final class DateCheck {
     private static final String CURE = ". Use the bill of that day; if this is the right one, say so with bill-date";
 
     private static final Pattern WITHOUT_YEAR = Pattern.compile("(0[1-9]|1[0-2])\\d{8}");
 
-    private final Bill bill;
     private final LocalDate date;
     private String time = "";
     private List<LocalDate> readings = List.of();
@@ -26,18 +24,17 @@ final class DatedBill implements Bill {
     private long others;
     private BillRow other;
 
-    DatedBill(final Bill bill, final LocalDate date) {
-        this.bill = bill;
+    private DateCheck(final LocalDate date) {
         this.date = date;
     }
 
-    @Override
-    public InputFile open(final Path file) throws IOException {
-        return bill.open(file);
+    /** As {@link Bill#read}, for the bill of a date; null = of any. */
+    public static BillTotals read(final Bill bill, final LocalDate date, final InputFile text, final Consumer<BillRow> rows)
+        throws IOException {
+        return date == null ? bill.read(text, rows) : new DateCheck(date).read(bill, text, rows);
     }
 
-    @Override
-    public BillTotals read(final InputFile text, final Consumer<BillRow> rows) throws IOException {
+    private BillTotals read(final Bill bill, final InputFile text, final Consumer<BillRow> rows) throws IOException {
         final BillTotals totals = bill.read(text, rows.andThen(this::onRow));
         final BillDays days = bill.days();
         if (days != null && !(days.first().equals(date) && days.last().equals(date))) {
@@ -48,41 +45,6 @@ final class DatedBill implements Bill {
                 + " of " + (others + ofTheDay) + " rows are not of " + date + CURE);
         }
         return totals;
-    }
-
-    @Override
-    public void askAboutOtherCurrencies(final OtherCurrencies orders) {
-        bill.askAboutOtherCurrencies(orders);
-    }
-
-    @Override
-    public int decimals(final int ofCurrency) {
-        return bill.decimals(ofCurrency);
-    }
-
-    @Override
-    public boolean isOpenEnded() {
-        return bill.isOpenEnded();
-    }
-
-    @Override
-    public boolean hasForeignFees() {
-        return bill.hasForeignFees();
-    }
-
-    @Override
-    public boolean hasUniqueNumbers() {
-        return bill.hasUniqueNumbers();
-    }
-
-    @Override
-    public boolean numbersDisputes() {
-        return bill.numbersDisputes();
-    }
-
-    @Override
-    public boolean covers(final Kind kind) {
-        return bill.covers(kind);
     }
 
     private void onRow(final BillRow row) {
