@@ -5,6 +5,7 @@ import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.Reversed;
 import io.suanpan.engine.command.RowMemory;
+import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import io.suanpan.engine.wire.FrameMemory;
@@ -111,6 +112,11 @@ public final class PostingRow {
             case REVERSE -> (byte) (words[KIND] >>> Byte.SIZE) == Reversed.POSTING.number() ? words[AMOUNT] : 0;
             default -> words[AMOUNT];
         };
+    }
+
+    /** Returns true if a chain has gone on after its command. */
+    public boolean isLinked() {
+        return (words[TERMS] >>> (Integer.SIZE + Character.SIZE) & TransferFlags.LINKED) != 0;
     }
 
     /** Returns true for a confirm or unconfirm, which moves no money. */

@@ -185,6 +185,12 @@ public class Transfer {
         return flag.template == Layout.OF_TRANSFER && (frame.getChar(126) & flag.bit) != 0;
     }
 
+    /** Returns true if a chain has gone on after its command. */
+    @Internal
+    public boolean isLinked() {
+        return (frame.getChar(126) & Layout.LINKED) != 0;
+    }
+
     /** Whether it is a capture that has left a rest reserved, or one of several holds of a call. */
     @Internal
     public boolean isOneOfSeveral() {

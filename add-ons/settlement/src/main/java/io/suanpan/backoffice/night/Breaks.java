@@ -24,6 +24,7 @@ public final class Breaks {
     private final NightPlan plan;
     private final LocalDate today;
     private final ReconcileProgress progress;
+    private final DayPostings days;
 
     /** Decision on a break. */
     public enum Choice {
@@ -45,6 +46,7 @@ public final class Breaks {
         this.plan = plan;
         this.today = today;
         this.progress = progress;
+        days = new DayPostings(plan.directory().resolve("postings"), progress);
     }
 
     /** Lists the breaks of the bills that the end-of-day run has compared, oldest first. Changes nothing. */
@@ -71,7 +73,7 @@ public final class Breaks {
             final NightReport report = new NightReport(plan.firstDate(), today);
             final Channels channels = new Channels(books, plan, directory, report);
             // A decision must rest on all bills that have come.
-            channels.reconcile(report.newest(), new DayPostings(plan.directory().resolve("postings"), progress), progress);
+            channels.reconcile(report.newest(), days, progress);
             channels.review(true);
             final String done = decide(channels, wanted, choice);
             if (done == null) {
@@ -87,11 +89,11 @@ public final class Breaks {
     }
 
     /** Null = no break has had the id. */
-    private String decide(final Channels channels, final UUID id, final Choice choice) {
+    private String decide(final Channels channels, final UUID id, final Choice choice) throws IOException {
         for (final ChannelReview review : channels.reviews) {
             for (final Finding each : review.findings) {
                 if (each.shown().id().equals(id)) {
-                    return each.shown().text() + System.lineSeparator() + decide(review, each, choice);
+                    return each.shown().text() + System.lineSeparator() + decide(channels, review, each, choice);
                 }
             }
         }
@@ -101,7 +103,8 @@ public final class Breaks {
         return hasEnded ? "this was decided or booked before; nothing is booked again" : null;
     }
 
-    private static String decide(final ChannelReview review, final Finding found, final Choice choice) {
+    private String decide(final Channels channels, final ChannelReview review, final Finding found, final Choice choice)
+        throws IOException {
         final Break shown = found.shown();
         if (shown.state() == Break.State.EXCEPTION) {
             require(choice == Choice.US, shown, "an exception has no amount. Check it, and accept it with --as us");
@@ -119,6 +122,7 @@ public final class Breaks {
             require(found.rows() == null || !found.rows().isPending(), shown, "one side is still pending");
             require(!shown.dues().isEmpty() || (shown.withheld() == 0 && !shown.id().equals(found.item())), shown,
                 "no merchant is known for it. Book its counterpart yourself, or put back its bill, or decide it --as us");
+            channels.withholdGains(review, found, days);
         }
         review.decisions().book(shown.id(), found.item(), shown.since(), choice, found.uncorrected(),
             choice == Choice.MERCHANT ? shown.dues() : Map.of());

@@ -14,6 +14,7 @@ import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.acts.NightNote.Step;
 import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -48,6 +49,7 @@ final class Channels {
     private final Map<Integer, Confirmations> confirmations = new LinkedHashMap<>();
     /** Channels can share an account. */
     private final Map<Long, List<ChannelReconciliation>> byAccount = new LinkedHashMap<>();
+    private final Set<ChannelReconciliation> failed = new HashSet<>();
     /** Items whose earlier claims end, by account. */
     private final Map<Long, Set<UUID>> ended = new HashMap<>();
 
@@ -84,9 +86,11 @@ final class Channels {
         new FormerDecisions(books, directory, report).carryOver(all);
         for (final ChannelReconciliation each : all) {
             final Channel channel = each.channel();
-            report.attempt(channel.name(), Step.RECONCILED, () -> Collections.min(List.of(each.next(), report.newest())),
+            if (!report.attempt(channel.name(), Step.RECONCILED, () -> Collections.min(List.of(each.next(), report.newest())),
                 () -> each.reconcile(last, unconfirmed(channel),
-                    byAccount.get(channel.account()).stream().map(ChannelReconciliation::channel).toList(), days, progress));
+                    byAccount.get(channel.account()).stream().map(ChannelReconciliation::channel).toList(), days, progress))) {
+                failed.add(each);
+            }
             for (final LocalDate date : report.dates().stream().filter(date -> !date.isBefore(channel.firstDate())).toList()) {
                 final boolean isDone = date.isBefore(each.next());
                 report.note(date, Step.RECONCILED, isDone ? State.DONE : State.WAITING, isDone ? 0 : 1);
@@ -126,7 +130,7 @@ final class Channels {
     }
 
     /**
-     * Tells the ledger which dates are reconciled, and what the breaks withhold.
+     * Tells the ledger which dates are reconciled, which are no longer, and what the breaks withhold.
      *
      * @param halted accounts of the channels that must confirm no further date
      */
@@ -139,9 +143,37 @@ final class Channels {
                 : own.stream().map(ChannelReview::next).min(LocalDate::compareTo).orElse(first);
             final List<Claim> claims = own.stream().flatMap(each -> each.findings.stream()).flatMap(each -> each.claims().stream())
                 .toList();
-            report.attempt(channel.name(), Step.RECONCILED, report::newest, () -> confirmations(channel.money().ledger()).report(account,
-                first, next, claims, claim -> ended.getOrDefault(account, Set.of()).contains(claim.item())));
+            // A bill that is read and not reviewed can deny any date. One that is only gone denies none.
+            final boolean isUnreviewed = own.isEmpty()
+                && siblings.stream().anyMatch(each -> failed.contains(each) || each.next().isAfter(each.channel().firstDate()));
+            final LocalDate doubted = isUnreviewed ? first
+                : own.stream().flatMap(each -> each.findings.stream()).filter(Finding::stops).map(each -> each.shown().since())
+                    .min(LocalDate::compareTo).orElse(LocalDate.MAX);
+            report.attempt(channel.name(), Step.RECONCILED, report::newest, () -> {
+                final Confirmations evidence = confirmations(channel.money().ledger());
+                evidence.retract(account, doubted);
+                evidence.report(account, first, next, claims, claim -> ended.getOrDefault(account, Set.of()).contains(claim.item()));
+            });
         });
+    }
+
+    /**
+     * Withholds what a decision is about to give to merchants. The end of one break can raise what another withholds, so only a later
+     * review may release it.
+     */
+    void withholdGains(final ChannelReview review, final Finding found, final DayPostings days) throws IOException {
+        final Break shown = found.shown();
+        final long account = review.reconciliation.channel().account();
+        final List<Claim> claims = new ArrayList<>(found.claims());
+        shown.dues().entrySet().stream().filter(due -> due.getValue() < 0).forEach(due -> claims.add(new Claim(due.getKey(),
+            -due.getValue(), Claim.Cause.REFUND, shown.since(), Claim.NONE, account, found.item(), 0, shown.since())));
+        if (claims.size() > found.claims().size()) {
+            final LocalDate first = review.reconciliation.channel().firstDate();
+            publish(_ -> true);
+            confirmations(shown.ledger()).report(account, first, first, claims, _ -> false);
+            Files.deleteIfExists(directory.confirmed(shown.ledger())); // this visits only the accounts with claims
+            confirmations(shown.ledger()).confirm(_ -> {}, days);
+        }
     }
 
     /** All that an operator can decide, oldest first. */

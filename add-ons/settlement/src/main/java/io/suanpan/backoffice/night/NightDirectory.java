@@ -70,6 +70,11 @@ final class NightDirectory implements Closeable {
         return path.resolve(date.toString()).resolve(name);
     }
 
+    /** Mark that saves a run from confirming a currency's accounts again on the same evidence. */
+    Path confirmed(final int ledger) {
+        return file("confirmed-" + ledger + ".txt");
+    }
+
     Path proof(final int ledger, final LocalDate date) {
         return file(date, "proof-" + ledger + ".txt");
     }

@@ -136,7 +136,7 @@ public final class NightRun {
     /** Confirms for the accounts that no settlement has, and names the money that no channel reconciles. The mark only saves time. */
     private void confirm(final int ledger, final NightDirectory directory) throws IOException {
         final Confirmations confirmations = channels.confirmations(ledger);
-        final Path mark = directory.file("confirmed-" + ledger + ".txt");
+        final Path mark = directory.confirmed(ledger);
         if (!FileLookup.exists(mark) || !Files.readString(mark).equals(confirmations.version() + '@' + client.epochNs())) {
             final String stamp = confirmations.version() + '@' + client.epochNs();
             confirmations.confirm(withUnconfirmed.apply(ledger), days);

@@ -88,6 +88,23 @@ class ChainsTest {
         assertEquals(paid, MERCHANTS.stream().map(account -> paid(account) - 5_000 + "").collect(Collectors.joining(" ")));
     }
 
+    /** The usual merchant gets its flag only with its first settlement, as all do in books of release 0.7. */
+    @ParameterizedTest
+    @CsvSource({"L, false", "P, false", "L, true", "P, true"})
+    void shouldFollowAChainFromBeforeTheFlag(final char payer, final boolean hasFee) throws IOException {
+        shop.send(Command.setRule("fee", Fee.to(Shop.COSTS, 30).fixed(10)));
+        shop.move(Shop.WALLET, Shop.MERCHANT, 70, 1);
+        shop.move(Shop.MERCHANT, MERCHANTS.get(2), 70, 1);
+        shop.send(Chain.of(List.of(
+            shop.posting(hasFee ? Command.pay("fee") : Command.transfer(), PAYERS.get(payer), Shop.MERCHANT, 1_000, 1).reference("S"),
+            shop.posting(Command.transfer(), Shop.MERCHANT, MERCHANTS.get(0), 500, 1),
+            shop.posting(Command.transfer(), Shop.MERCHANT, MERCHANTS.get(1), 400, 1))));
+        shop.end();
+        shop.night();
+
+        assertEquals(List.of(70L, 70L), List.of(shop.held(), paid(MERCHANTS.get(2))));
+    }
+
     /** The second run reads statements, as one whose key may not read whole dates. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

@@ -154,7 +154,7 @@ class ChannelTotalTest {
 
     @Test
     void shouldNotProveADateWhoseMerchantDoesNotAddUp(@TempDir final Path home) throws Exception {
-        final Mutant mutant = new Mutant(home, "settle/MerchantChunk", "- proceeds.balance()", "- (proceeds.balance() - 1)");
+        final Mutant mutant = new Mutant(home, "settle/Proceeds", "? change(row) : 0;", "? change(row) + 1 : 0;");
 
         assertEquals(List.of("done", "done", 600L, false), provedNight(home.resolve("right")));
         assertEquals(List.of("stopped", "stopped", 0L, true), mutant.call(getClass(), "provedNight", home.resolve(FAULT)));

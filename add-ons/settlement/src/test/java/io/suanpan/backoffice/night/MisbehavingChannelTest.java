@@ -194,8 +194,7 @@ class MisbehavingChannelTest {
 
     /** The marketplace's tenth is a transfer of its own. A coupon, which needs no bill, can stand anywhere before it. */
     private void sellInChain() {
-        final boolean hasFlag = shop.client.execute(Account.read(Shop.MERCHANT)).has(Flag.NEEDS_CONFIRMATION);
-        final long seller = hasFlag && random.nextBoolean() ? Shop.MERCHANT : SLOW; // any other account may give its money away
+        final long seller = MERCHANTS.get(random.nextInt(2));
         final Sale sale = new Sale("N" + sales.size(), List.of(seller), true, today, PRICE);
         final Trouble trouble = CHAIN_TROUBLES.get(random.nextInt(CHAIN_TROUBLES.size()));
         final List<Command> chain = new ArrayList<>(List.of(

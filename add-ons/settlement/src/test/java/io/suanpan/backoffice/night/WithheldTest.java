@@ -230,6 +230,49 @@ class WithheldTest {
         assertEquals(600, paid(Shop.MERCHANT));
     }
 
+    /** The sale is reconciled, and not due. Then its bill is replaced. */
+    @ParameterizedTest
+    @ValueSource(strings = {"a later bill is gone", "it stops the channel", "it is not valid"})
+    void shouldPayNothingOnTheEvidenceOfAReplacedBill(final String trouble) throws IOException {
+        shop.terms("terms.default.cycle = \"T+3\"");
+        night(sale("A", 1_000));
+        night("");
+        final Path first = shop.home.resolve("bill-" + Shop.FIRST + ".csv");
+        final Path second = shop.home.resolve("bill-" + Shop.day(1) + ".csv");
+        final List<String> right = List.of(Files.readString(first), Files.readString(second));
+        switch (trouble) {
+            case "it stops the channel" -> Files.writeString(first, right.getFirst() + "C,case,C,-1000,ok\n");
+            case "it is not valid" -> Files.writeString(first, right.getFirst() + "C,A,C,all,ok\n");
+            default -> {
+                Files.writeString(first, right.getFirst().replace(",ok", ",no") + '\n');
+                Files.delete(second);
+            }
+        }
+        night("");
+        night("");
+        shop.settlement().run(Shop.day(2));
+        assertEquals(0, shop.held());
+
+        Files.writeString(first, right.getFirst());
+        Files.writeString(second, right.getLast());
+        assertEquals(List.of(NightReport.Outcome.DONE, 1_000L), List.of(night("").outcome(), shop.held()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {300, 1_000})
+    void shouldLetNoDecisionFreeMoneyThatAnotherBreakWithholds(final long refund) throws IOException {
+        sale("A", 1_000);
+        shop.send(OrderCommand.refund("A", "R").amount(refund));
+        night("");
+        night("");
+        shop.breaks().decide(shop.breaks().list().stream().filter(each -> each.owed() > 0).findAny().orElseThrow().id().toString(),
+            Choice.MERCHANT);
+
+        shop.ledger.assertAvailable(Shop.MERCHANT, 0);
+        night("");
+        assertEquals(List.of(0L, 1_000L), List.of(shop.held(), shop.client.execute(Account.read(Shop.MERCHANT)).unconfirmed()));
+    }
+
     @Test
     void shouldWithholdFromAMerchantThatIsListedAfterTheReview() throws IOException {
         shop.write("merchants.csv", "account,name,bank_account\n" + MARKET + ",Market,2\n");

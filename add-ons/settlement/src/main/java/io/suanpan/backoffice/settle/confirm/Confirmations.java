@@ -100,10 +100,10 @@ public final class Confirmations {
         return sources().claims().stream().filter(claim -> isOf(channel, claim)).toList();
     }
 
-    /** First date after the newest one that a channel has reconciled; null = it has none. */
+    /** First date after the newest one that a channel has ever reconciled; null = it has none. */
     public LocalDate next(final long channel) {
-        return sources().channels().filter(range -> range.source() == channel && range.first().isBefore(range.next()))
-            .map(Sources.Range::next).max(LocalDate::compareTo).orElse(null);
+        return sources().channels().filter(range -> range.source() == channel && range.reached().isAfter(LocalDate.EPOCH))
+            .map(Sources.Range::reached).max(LocalDate::compareTo).orElse(null);
     }
 
     /**
@@ -118,6 +118,11 @@ public final class Confirmations {
         change(old -> old.with(new Sources.Range(channel, first, Collections.max(List.of(first, next)), today))
             .with(claim -> isOf(channel, claim) && (items.contains(claim.item()) || hasEnded.test(claim)), open));
         return claims(channel).stream().filter(claim -> !items.contains(claim.item())).toList();
+    }
+
+    /** Takes back the dates of a channel from one on. Their money that is still unconfirmed waits until a report has them again. */
+    public void retract(final long channel, final LocalDate from) {
+        change(old -> old.without(channel, from));
     }
 
     /** Text that changes when {@link #confirm} has new work. */

@@ -3,6 +3,8 @@ package io.suanpan.backoffice.settle.confirm;
 import io.suanpan.backoffice.settle.plan.Codes;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.PastBalances;
+import io.suanpan.client.Account;
+import io.suanpan.client.Flag;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import io.suanpan.client.Transfer;
@@ -29,6 +31,9 @@ import java.util.stream.Gatherers;
  * earlier commands of its chain, back to those that cover what it has taken from the chain. So a commission belongs to the channel of its
  * sale. Confirmations follow this rule backwards, to a credit's source, and the end-of-day run forwards, to a sale's receivers.
  *
+ * <p>Rows from before an account's flag do not say what a debit has taken from its chain. All of it counts then, as far as the rows before
+ * it are linked and of its batch.
+ *
  * <p>An instance takes the postings of a bulk read in their order, and remembers the newest. One thread.
  */
 public final class Origins {
@@ -54,6 +59,7 @@ public final class Origins {
         long creditChange;
         long source;
         boolean isPosting;
+        boolean isLinked;
     }
 
     /** The rule, for the rows of an account from a debit backwards. Rows do not show where a chain begins, but their amounts do. */
@@ -91,6 +97,7 @@ public final class Origins {
             return row.debitAccountId();
         }
         final long source = isPosting ? sourceOf(row) : row.debitAccountId();
+        final Kept last = kept[Math.floorMod(count - 1, KEPT)];
         final Kept newest = kept[(int) (count++ % KEPT)];
         newest.sequence = row.sequence();
         newest.debit = row.debitAccountId();
@@ -99,6 +106,7 @@ public final class Origins {
         newest.creditChange = row.unconfirmedChange(newest.credit);
         newest.source = source;
         newest.isPosting = isPosting;
+        newest.isLinked = row.isLinked() || (last.isLinked && last.sequence == newest.sequence);
         return source;
     }
 
@@ -127,7 +135,7 @@ public final class Origins {
             for (int i = 0; i < rows.size(); i++) {
                 final StatementRow row = rows.get(i);
                 final List<StatementRow> drawn = row.debitAccountId() == credit.creditAccountId() && movesMoney(row)
-                    ? drawn(rows.subList(0, i + 1).reversed(), _ -> true) : List.of();
+                    ? drawn(rows.subList(0, i + 1).reversed(), true, _ -> true) : List.of();
                 if (drawn.stream().anyMatch(each -> each.id().equals(credit.id()))) {
                     drawn.forEach(each -> all.putIfAbsent(each.id(), each));
                     all.putIfAbsent(row.id(), row);
@@ -150,16 +158,17 @@ public final class Origins {
         long source = UNKNOWN;
         for (long i = count - 1; i >= Math.max(0, count - KEPT); i--) {
             final Kept earlier = kept[(int) (i % KEPT)];
-            if (!reach.has(earlier.sequence)) {
+            final boolean isReached = reach.has(earlier.sequence);
+            if (!isReached && (!earlier.isLinked || row.unconfirmedChange(account) != 0)) {
                 return source == UNKNOWN ? account : source;
             }
             if (earlier.credit == account && earlier.isPosting) {
-                if (earlier.source == UNKNOWN || (source != UNKNOWN && source != earlier.source)) {
+                if (!isReached || earlier.source == UNKNOWN || (source != UNKNOWN && source != earlier.source)) {
                     return UNKNOWN;
                 }
                 source = earlier.source;
             }
-            if (earlier.credit == account || earlier.debit == account) {
+            if (isReached && (earlier.credit == account || earlier.debit == account)) {
                 reach.pass(earlier.sequence, earlier.credit == account ? earlier.creditChange : earlier.debitChange, earlier.isPosting);
             }
         }
@@ -175,8 +184,10 @@ public final class Origins {
         for (final List<StatementRow> some : credits.stream().filter(credit -> !isSale(credit) && !kinds.isChannel(credit.debitAccountId()))
             .gather(Gatherers.windowFixed(MerchantRows.CHUNK)).toList()) {
             final List<Statement.Page> pages = books.pages(some.stream().map(credit -> upTo(credit, FIRST_ROWS)).toList());
+            final List<Account> accounts = books.accounts(some.stream().map(StatementRow::debitAccountId).toList());
             for (int i = 0; i < some.size(); i++) {
-                final List<StatementRow> drawn = drawn(books, some.get(i), pages.get(i));
+                // Any other account may give its money away, and can have thousands of linked debits in a batch.
+                final List<StatementRow> drawn = drawn(books, some.get(i), pages.get(i), accounts.get(i).has(Flag.NEEDS_CONFIRMATION));
                 if (drawn == null) {
                     payers.put(some.get(i).id(), Set.of(kinds.forgotten));
                 } else if (!drawn.isEmpty()) {
@@ -192,32 +203,47 @@ public final class Origins {
     }
 
     /** Credits on which a posting draws, given the first page of its debit account's rows; null = the node does not show them all. */
-    private static List<StatementRow> drawn(final Books books, final StatementRow posting, final Statement.Page page) {
+    private static List<StatementRow> drawn(final Books books, final StatementRow posting, final Statement.Page page,
+        final boolean followsLinks) {
         if (page.rows().isEmpty() || page.hasLostRows()) {
             return null;
         }
-        final List<StatementRow> drawn = drawn(page.rows(), rest -> page.next() == null && rest.uncovered <= 0);
+        final List<StatementRow> drawn = drawn(page.rows(), followsLinks,
+            rest -> page.next() == null && (rest.uncovered <= 0 || page.rows().getFirst().unconfirmedChange() == 0));
         return drawn != null || page.rows().size() != FIRST_ROWS || page.next() == null ? drawn
-            : drawn(books, posting, books.read(upTo(posting, Books.ROWS)));
+            : drawn(books, posting, books.read(upTo(posting, Books.ROWS)), followsLinks);
     }
 
     /** The same for rows that begin with the debit, and go backwards. Null = they end too early, unless a condition accepts that. */
-    private static List<StatementRow> drawn(final List<StatementRow> rows, final Predicate<Reach> mayEnd) {
+    private static List<StatementRow> drawn(final List<StatementRow> rows, final boolean followsLinks, final Predicate<Reach> mayEnd) {
         final StatementRow debit = rows.getFirst();
-        final Reach reach = new Reach().from(debit.sequence(), debit.unconfirmedChange());
+        final boolean isByLinks = followsLinks && hasNoUnconfirmed(debit);
+        final Reach reach = new Reach().from(debit.sequence(), isByLinks ? -debit.amount() : debit.unconfirmedChange());
         final List<StatementRow> drawn = new ArrayList<>();
         for (final StatementRow row : rows.subList(1, rows.size())) {
-            if (!reach.has(row.sequence())) {
+            if (!reach.has(row.sequence()) || (isByLinks && row.sequence() != debit.sequence() && !isLinkedBefore(row, rows))) {
                 return drawn;
             }
-            if (row.creditAccountId() == debit.debitAccountId() && movesMoney(row)) {
+            final boolean isCredit = row.creditAccountId() == debit.debitAccountId();
+            if (isCredit && movesMoney(row)) {
                 drawn.add(row);
             }
             if (movesMoney(row) || row.isConfirmation()) {
-                reach.pass(row.sequence(), row.unconfirmedChange(), !row.isConfirmation());
+                reach.pass(row.sequence(), !isByLinks ? row.unconfirmedChange() : isCredit ? row.amount() : -row.amount(),
+                    !row.isConfirmation());
             }
         }
         return mayEnd.test(reach) ? drawn : null;
+    }
+
+    /** Returns true if a row can be from before the flag, and in the chain of the first of some rows. */
+    private static boolean isLinkedBefore(final StatementRow row, final List<StatementRow> rows) {
+        return hasNoUnconfirmed(row) && rows.getFirst().timestampNs() - row.timestampNs() <= CHAIN_NS
+            && (row.isLinked() || rows.stream().anyMatch(leg -> leg.sequence() == row.sequence() && leg.isLinked()));
+    }
+
+    private static boolean hasNoUnconfirmed(final StatementRow row) {
+        return row.unconfirmed() == 0 && row.unconfirmedChange() == 0;
     }
 
     /** Rows of a credit's account that can be of its chain, oldest first. */

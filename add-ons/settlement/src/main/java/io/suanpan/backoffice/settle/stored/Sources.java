@@ -44,8 +44,13 @@ public record Sources(long version, List<Range> ranges, List<Claim> claims, List
      *
      * @param next     first date after them
      * @param reported book date on which an end-of-day run last had the channel; 1970 = an operator has confirmed the dates
+     * @param reached  latest {@code next} that it has ever had; 1970 = it has had no date
      */
-    public record Range(long source, LocalDate first, LocalDate next, LocalDate reported) {
+    public record Range(long source, LocalDate first, LocalDate next, LocalDate reported, LocalDate reached) {
+        public Range(final long source, final LocalDate first, final LocalDate next, final LocalDate reported) {
+            this(source, first, next, reported, first.isBefore(next) ? next : LocalDate.EPOCH);
+        }
+
         public boolean isOfChannel() {
             return reported.isAfter(LocalDate.EPOCH);
         }
@@ -56,7 +61,7 @@ public record Sources(long version, List<Range> ranges, List<Claim> claims, List
 
         private Range join(final Range other) {
             return new Range(source, Collections.min(List.of(first, other.first)), Collections.max(List.of(next, other.next)),
-                Collections.max(List.of(reported, other.reported)));
+                Collections.max(List.of(reported, other.reported)), Collections.max(List.of(reached, other.reached)));
         }
     }
 
@@ -127,7 +132,14 @@ public record Sources(long version, List<Range> ranges, List<Claim> claims, List
             && channels().anyMatch(range -> range.source == source && !date.isBefore(range.first) && !range.reported.isBefore(since));
     }
 
-    /** The same with more dates. Dates never leave it. */
+    /** The same without the dates of a source from one on. */
+    public Sources without(final long source, final LocalDate from) {
+        return new Sources(version, ranges.stream().map(range -> range.source != source || !from.isBefore(range.next) ? range
+            : new Range(source, range.first, Collections.max(List.of(range.first, from)), range.reported, range.reached)).toList(), claims,
+            adopted);
+    }
+
+    /** The same with more dates. */
     public Sources with(final Range added) {
         final Range joined = ranges.stream().filter(added::touches).reduce(added, Range::join);
         return new Sources(version, Stream.concat(ranges.stream().filter(range -> !added.touches(range)), Stream.of(joined))
@@ -183,7 +195,9 @@ public record Sources(long version, List<Range> ranges, List<Claim> claims, List
         final long ranges = in.get();
         final long adopted = in.get();
         return new Sources(mark.timestampNs(),
-            LongStream.range(0, ranges).mapToObj(_ -> new Range(in.get(), date(in.get()), date(in.get()), date(in.get()))).toList(), claims,
+            LongStream.range(0, ranges).mapToObj(_ -> new Range(in.get(), date(in.get()), date(in.get()), date(in.get()), date(in.get())))
+                .toList(),
+            claims,
             LongStream.range(0, adopted).mapToObj(_ -> in.get()).toList());
     }
 
@@ -208,7 +222,8 @@ public record Sources(long version, List<Range> ranges, List<Claim> claims, List
             .add(claim.item().getMostSignificantBits()).add(claim.item().getLeastSignificantBits()).add(claim.owed()));
         out.add(ranges.size()).add(adopted.size());
         ranges.forEach(
-            range -> out.add(range.source).add(range.first.toEpochDay()).add(range.next.toEpochDay()).add(range.reported.toEpochDay()));
+            range -> out.add(range.source).add(range.first.toEpochDay()).add(range.next.toEpochDay()).add(range.reported.toEpochDay())
+                .add(range.reached.toEpochDay()));
         adopted.forEach(out::add);
         final long series = UUID.randomUUID().getLeastSignificantBits();
         NoteAccount.open(books, ledger);
