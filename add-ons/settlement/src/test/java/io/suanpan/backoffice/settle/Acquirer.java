@@ -114,9 +114,11 @@ final class Acquirer {
         return List.copyOf(rows);
     }
 
+    /** Each acquirer has a bank of its own, because a closed bank account is closed for the whole ledger. */
     void list(final List<String> merchants) throws IOException {
         Files.writeString(home.resolve("merchants.csv"),
-            "account,name,bank_account,terms,reserve_account\n" + String.join("\n", merchants) + "\n");
+            "account,bank,name,bank_account,terms,reserve_account\n"
+                + merchants.stream().map(row -> row.replaceFirst(",", "," + base + ",") + "\n").collect(Collectors.joining()));
     }
 
     Outcome send(final Request<Outcome> command) {

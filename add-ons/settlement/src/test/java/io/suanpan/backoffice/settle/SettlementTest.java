@@ -519,6 +519,22 @@ class SettlementTest extends OnLedger {
         assertEquals(Map.of(1, 5L), books.night());
     }
 
+    @Test
+    void shouldStopEachMerchantThatHasAClosedBankAccount() throws IOException {
+        final Acquirer books = acquirer(Acquirer.DAILY).merchants(3);
+        final Books node = new Books(books.client);
+        books.list(books.rows().stream().map(row -> row.replace(",002,", ",001,")).toList());
+        books.settlement().confirmPayee(books.account(2), "001");
+        books.pay(1, 100);
+        books.night();
+        Payees.close(node, node.record(Step.PAYOUT.id(books.today.minusDays(1), books.account(1))));
+        Stream.of(1, 2, 3).forEach(merchant -> books.pay(merchant, 5));
+
+        assertEquals(List.of(Map.of(3, 5L), 2), List.of(books.night(), tasks(books).size()));
+        books.settlement().confirmPayee(books.account(2), "001");
+        assertEquals(Map.of(2, 5L), books.night());
+    }
+
     private static List<String> tasks(final Acquirer books) throws IOException {
         final List<String> options = new ArrayList<>();
         new UnpaidItems(new Books(books.client), books.plan(), item -> {
