@@ -166,7 +166,8 @@ final class MerchantSettlement {
      * evidence has come after an interrupted run had booked the payout.
      */
     boolean waits() {
-        return !waiting().isEmpty() || (lacking < 0 && confirmation != null && confirmation.change < 0);
+        return confirmation != null && (!waiting().isEmpty() || (lacking < 0 && confirmation.change < 0)
+            || (lacking != 0 && confirmation.awaitsGivenBack));
     }
 
     /** Returns true if the statements of the run include the merchant. */

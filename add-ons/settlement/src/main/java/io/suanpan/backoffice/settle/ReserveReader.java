@@ -3,7 +3,6 @@ package io.suanpan.backoffice.settle;
 import static io.suanpan.backoffice.settle.MerchantSettlement.ask;
 import static io.suanpan.backoffice.settle.MerchantSettlement.select;
 
-import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.backoffice.settle.stored.Run;
@@ -11,13 +10,13 @@ import io.suanpan.backoffice.settle.stored.Step;
 import io.suanpan.backoffice.settle.stored.UnpaidReason;
 import io.suanpan.client.Account;
 import io.suanpan.client.Flag;
-import io.suanpan.client.Reason;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
-import io.suanpan.client.Transfer;
 import java.time.LocalDate;
-import java.util.Iterator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 
 /** Step of a {@link MerchantChunk}: reads the rolling reserves, and the part of each that is due for release. */
 record ReserveReader(Books books, Schedule schedule) {
@@ -45,20 +44,17 @@ record ReserveReader(Books books, Schedule schedule) {
             });
     }
 
-    /** Sales that are due and stay unconfirmed. A claim is net of fees and a reserve is not, so the sale's posting gives the amount. */
+    /** Sales that are due and that no bill has confirmed, whatever fees and refunds have left of them to withhold. */
     long unconfirmedSales(final MerchantSettlement each) {
-        if (each.confirmation == null || each.merchant.terms().reservePpm() == 0) {
+        if (each.merchant.terms().reservePpm() == 0 || each.confirmation == null) {
             return 0;
         }
-        final List<Claim> claims = each.waiting().stream().filter(claim -> claim.cause().isSale()).toList();
-        final Iterator<Transfer> sales = books.records(claims.stream().map(Claim::posting).toList()).iterator();
-        long sum = each.confirmation.openSales;
-        for (final Claim claim : claims) {
-            final Transfer sale = sales.next();
-            final boolean isOwn = sale.result() == Reason.OK && sale.creditAccountId() == each.id();
-            sum += Math.max(claim.amount(), isOwn ? Math.min(-claim.owed(), sale.amount()) : 0);
-        }
-        return sum;
+        final Map<UUID, Long> byBreak = new HashMap<>();
+        each.waiting().stream().filter(claim -> claim.cause().isSale())
+            .forEach(claim -> byBreak.merge(claim.item(), claim.amount(), Math::addExact));
+        schedule.unbilledSales.of(books, each.id()).stream().filter(each.confirmation::isConfirmedButFor)
+            .forEach(sale -> byBreak.merge(sale.item(), sale.amount(), Math::max));
+        return byBreak.values().stream().reduce(each.confirmation.openSales, Math::addExact);
     }
 
     private String fault(final Account reserve) {

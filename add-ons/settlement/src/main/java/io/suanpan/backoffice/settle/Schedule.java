@@ -17,7 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Dates and moments of one run, which all its merchants share. Immutable. */
+/** Dates and moments of one run, which all its merchants share. Thread-safe. */
 final class Schedule {
     /** Dates before its cutoff that the first run of a plan expects to settle. */
     private static final int FIRST_RUN_DAYS = 31;
@@ -33,6 +33,7 @@ final class Schedule {
     /** Earlier payouts that need an operator, by the accounts of their merchants. */
     final Map<Long, List<Payout>> unclear;
     final Confirmer.Rules rules;
+    final UnbilledSales unbilledSales;
 
     private final Map<String, LocalDate> cutoffs = new HashMap<>();
     private final Map<String, Long> settledNs = new HashMap<>();
@@ -40,6 +41,7 @@ final class Schedule {
 
     Schedule(final Plan plan, final Runs runs, final LocalDate date, final Sources sources, final Map<Long, List<Payout>> unclear) {
         rules = Confirmer.Rules.of(plan, sources, date);
+        unbilledSales = new UnbilledSales(sources.claims());
         this.unclear = unclear;
         this.plan = plan;
         this.runs = runs;

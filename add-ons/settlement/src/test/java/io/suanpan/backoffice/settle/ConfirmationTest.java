@@ -205,21 +205,32 @@ class ConfirmationTest {
 
     /** The sale has a fee, so its claim and its sum are less than the base of its reserve. */
     @ParameterizedTest
-    @ValueSource(strings = {"late", "claimed", "failed", "decided"})
+    @ValueSource(strings = {"late", "claimed", "failed", "decided", "cancelled", "refunded in part"})
     void shouldKeepNoReserveOfASaleThatNoBillHasConfirmed(final String fate) throws IOException {
         shop.plan(BY_BILLS + ", terms.default.reserve { percent = 10, days = 90 }");
         shop.merchant("default", true);
         night();
         final long payer = fate.equals("late") ? source(1, 1001) : shop.channel;
         final long suspense = source(2, 2901);
-        shop.send(Command.setRule("fee", Fee.to(shop.control, 2).ratePpm(fate.equals("decided") ? 0 : 10_000)));
+        shop.send(
+            Command.setRule("fee", Fee.to(shop.control, 2).ratePpm(List.of("late", "claimed", "failed").contains(fate) ? 10_000 : 0)));
         shop.pay(1, 1_000);
         final UUID sale = shop.send(OrderCommand.pay("B", payer, shop.account(1), 10_000).rule("fee")).id();
         final LocalDate date = shop.cut();
         final Claim claim = new Claim(shop.account(1), 9_900, Claim.Cause.SALE_NOT_CONFIRMED, date, sale, payer, sale, -10_000, date);
-        final Claim[] claims = fate.equals("claimed") ? new Claim[] {claim} : new Claim[0];
+        // Refunds that no bill has lower the claim. Only a claim on no account then has the amount of the break.
+        final Claim whole = new Claim(0, 0, claim.cause(), date, sale, payer, sale, -10_000, date);
+        final Claim[] claims = switch (fate) {
+            case "claimed" -> new Claim[] {claim};
+            case "cancelled" -> new Claim[] {whole};
+            case "refunded in part" ->
+                new Claim[] {whole, new Claim(shop.account(1), 1_000, claim.cause(), date, sale, payer, sale, 0, date)};
+            default -> new Claim[0];
+        };
         if (fate.equals("failed")) {
             shop.send(OrderCommand.reverse("B", "V"));
+        } else if (fate.equals("cancelled") || fate.equals("refunded in part")) {
+            shop.send(OrderCommand.refund("B", "V").amount(10_000 - Claim.sum(List.of(claims))));
         } else if (fate.equals("decided")) {
             final Command transfer = move(shop.account(1), suspense, 10_000).code(90).userData64(0x5E7724L << 40 | 1);
             shop.send(Chain.of(OwnCredits.charge(books, sale, transfer, shop.account(1), suspense, 10_000, 90)));
@@ -229,6 +240,33 @@ class ConfirmationTest {
         shop.pay(1, 2_000);
         assertEquals(List.of(Map.of(1, 900L), Map.of(1, 1_800L), 300L),
             List.of(shop.payouts(date), night(claims), shop.free(shop.reserve(1))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"refunded", "failed", "plain"})
+    void shouldPayWhatALaterSaleHasGivenBackAsSoonAsItsBillIsThere(final String fate) throws IOException {
+        shop.plan("missing-bill = wait, terms.default.cycle = \"weekly wednesday\"");
+        shop.merchants(1);
+        night();
+        shop.pay(1, 1_000);
+        final LocalDate date = shop.cut();
+        report(shop.channel);
+        shop.pay(1, 70);
+        if (fate.equals("plain")) {
+            shop.send(shop.refund(shop.pay(1, 800), 800));
+        } else {
+            shop.send(OrderCommand.pay("B", shop.channel, shop.account(1), 800));
+            shop.send(fate.equals("failed") ? OrderCommand.reverse("B", "V") : OrderCommand.refund("B", "V").amount(800));
+        }
+        shop.settlement().run(date);
+        final LocalDate unbilled = shop.cut();
+        confirmations().report(source(1, 1001), unbilled, shop.today, List.of(), _ -> false);
+        shop.settlement().run(unbilled);
+
+        assertEquals(List.of(Map.of(1, 200L), Map.of()), List.of(shop.payouts(date), shop.payouts(unbilled)));
+        assertEquals(List.of(Map.of(1, 800L), Map.of(), 70L), List.of(night(), night(), unconfirmed(1)));
+        assertEquals(List.of(Map.of(), Map.of(), Map.of(), Map.of(1, 70L), 0L),
+            List.of(night(), night(), night(), night(), unconfirmed(1)));
     }
 
     @Test

@@ -39,6 +39,9 @@ public final class Confirmation {
     /** Sum of the {@link Gains#sales} whose sums stay unconfirmed. */
     public long openSales;
 
+    /** True if a sale that is not due has gone back, and makes up for that once it is reconciled. */
+    public boolean awaitsGivenBack;
+
     /** Reason why the commands must not be sent; null = there is none. */
     public String problem;
 
@@ -73,6 +76,7 @@ public final class Confirmation {
         withheld = last.withheld();
         explain(gains.newest == null ? account.unconfirmed() : gains.newest.unconfirmed());
         confirm();
+        confirmGivenBack();
         withhold(claims);
         write(number);
         // Forgotten money can be of sales.
@@ -145,7 +149,34 @@ public final class Confirmation {
     }
 
     private boolean isConfirmed(final Gains.Key key) {
-        return !key.date().isAfter(gains.cutoff) && (key.source() == kinds.unbilled || sources.covers(key.source(), key.date()));
+        return !key.date().isAfter(gains.cutoff) && isReconciled(key);
+    }
+
+    private boolean isReconciled(final Gains.Key key) {
+        return key.source() == kinds.unbilled || sources.covers(key.source(), key.date());
+    }
+
+    /** A refund counts at once, so the part of its own sale that it has taken back needs evidence, and no payday. */
+    private void confirmGivenBack() {
+        for (final Gains.Key key : gains.cutoff.equals(LocalDate.MIN) ? List.<Gains.Key>of() : List.copyOf(open.keySet())) {
+            final long back = gains.givenBack.getOrDefault(key, 0L);
+            final long part = Math.min(back, open.get(key) - (gains.notDue.getOrDefault(key, 0L) - back));
+            if (part > 0 && isReconciled(key) && !key.date().isAfter(closed) && rows.size() < Checkpoint.MOST_ROWS - 1) {
+                rows.add(new Row(key.source(), key.date(), -part));
+                open.compute(key, (_, amount) -> amount == part ? null : amount - part);
+            } else {
+                awaitsGivenBack |= part > 0;
+            }
+        }
+    }
+
+    /** Returns true if the sum that has the sale of a claim is due and reconciled. Only the claim then stands against that sale. */
+    public boolean isConfirmedButFor(final Claim claim) {
+        return isConfirmed(keyOf(claim));
+    }
+
+    private Gains.Key keyOf(final Claim claim) {
+        return new Gains.Key(claim.since(), kinds.hasBills() ? claim.source() : kinds.unbilled);
     }
 
     /** A claim on a sale needs nothing as far as the sum of that sale stays unconfirmed. */
@@ -153,7 +184,7 @@ public final class Confirmation {
         final Map<Gains.Key, Long> unclaimed = new HashMap<>(open);
         long target = 0;
         for (final Claim claim : claims) {
-            final Gains.Key key = new Gains.Key(claim.since(), kinds.hasBills() ? claim.source() : kinds.unbilled);
+            final Gains.Key key = keyOf(claim);
             final long covered = claim.cause().isSale() ? Math.min(claim.amount(), unclaimed.getOrDefault(key, 0L)) : 0;
             unclaimed.merge(key, -covered, Long::sum);
             target = Math.addExact(target, claim.amount() - covered);

@@ -46,6 +46,9 @@ public final class Gains {
 
     /** Sales that a reserve is kept of, before their fees. */
     Map<Key, Long> sales = new HashMap<>();
+    /** Gains that are not due, and the part of them that has gone back, out of money that was available. */
+    Map<Key, Long> notDue = new HashMap<>();
+    Map<Key, Long> givenBack = new HashMap<>();
     /** Newest row of a chain; null = there is none. */
     StatementRow chainRow;
     /** Null = the node has no row. */
@@ -61,6 +64,8 @@ public final class Gains {
     private final List<Credit> command = new ArrayList<>();
     /** Amounts that refunds and reversals have taken back, by the id of their transfer. */
     private final Map<UUID, Long> undone = new HashMap<>();
+    /** Available money that has gone back after the cutoff, by the id of the credit that it undoes. */
+    private final Map<UUID, Long> advanced = new HashMap<>();
     private LocalDate firstOpen = LocalDate.EPOCH;
 
     /** Sequence and book date of the command that it is reading. */
@@ -179,7 +184,7 @@ public final class Gains {
     }
 
     Stream<Long> payers() {
-        return Stream.of(open, carried, sales).flatMap(sums -> sums.keySet().stream()).map(Key::source);
+        return Stream.of(open, carried, sales, notDue).flatMap(sums -> sums.keySet().stream()).map(Key::source);
     }
 
     /** Adds up the sums of the sources without bills. Their codes must be loaded. */
@@ -187,6 +192,8 @@ public final class Gains {
         open = fold(open);
         carried = fold(carried);
         sales = fold(sales);
+        notDue = fold(notDue);
+        givenBack = fold(givenBack);
         folded = open.size() + carried.size();
     }
 
@@ -247,6 +254,9 @@ public final class Gains {
             return;
         }
         debited += row.amount();
+        if (date.isAfter(cutoff) && (row.kind().equals("reverse") || row.kind().equals("refund"))) {
+            advanced.merge(row.otherId(), row.amount() + Math.min(0, row.unconfirmedChange()), Math::addExact);
+        }
         if (row.step() == null && (row.kind().equals("reverse") || row.kind().equals("refund"))
             && !kinds.isChannel(row.creditAccountId())) {
             undone.merge(row.otherId(), row.amount(), Math::addExact);
@@ -291,6 +301,13 @@ public final class Gains {
         add(sums, new Key(date, credit.source), amount - back);
         if (back > 0) {
             add(sums, new Key(date, kinds.unbilled), back);
+        }
+        if (date.isAfter(cutoff)) {
+            final long gone = advanced.isEmpty() ? 0 : Math.min(amount, Objects.requireNonNullElse(advanced.remove(credit.row.id()), 0L));
+            add(notDue, new Key(date, credit.source), amount - back);
+            add(notDue, new Key(date, kinds.unbilled), back);
+            add(givenBack, new Key(date, credit.source), Math.max(0, gone - back));
+            add(givenBack, new Key(date, kinds.unbilled), Math.min(gone, back));
         }
     }
 
