@@ -248,7 +248,8 @@ final class ChannelReview {
             claims.add(claim(entry, isCarried, account, amount - due, 0));
         });
         claims.removeIf(claim -> claim.amount() == 0 || (claim.amount() < 0 && isCarried));
-        if (claims.stream().allMatch(claim -> claim.owed() == 0) && !(isCarried && claims.isEmpty())) {
+        if (claims.stream().allMatch(claim -> claim.owed() == 0)
+            && !(isCarried && claims.isEmpty() && (entry.loss <= 0 || !entry.hasOwner))) {
             claims.add(claim(entry, isCarried, 0, 0, entry.item.owed()));
         }
         return claims;

@@ -9,7 +9,6 @@ import io.suanpan.backoffice.input.CsvRecords;
 import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.reconcile.bill.Bill;
-import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.ledger.books.PostingRole;

@@ -223,7 +223,7 @@ final class MerchantChunk {
             each.gains = each.gains.again();
             each.confirmation = null;
         });
-        return overtaken;
+        return List.copyOf(overtaken);
     }
 
     private static void onDeclined(final MerchantSettlement each, final Reason reason) {

@@ -79,6 +79,22 @@ class FailedSalesTest {
         }
     }
 
+    @Test
+    void shouldKeepNoReserveOfACancelledSaleThatNoBillHas(@TempDir final Path home) throws IOException {
+        try (Shop shop = new Shop(home, Shop.SETTLES + "channels.pay.key = user_data_128\n")) {
+            shop.account(2003);
+            shop.write("merchants.csv", "account,name,bank_account,reserve_account\n" + Shop.MERCHANT + ",Shop,001,2003\n");
+            shop.terms("terms.default.reserve { percent = 10, days = 90 }");
+            shop.send(OrderCommand.pay("7", Shop.CHANNEL, Shop.MERCHANT, 1_000));
+            shop.send(OrderCommand.pay("8", Shop.CHANNEL, Shop.MERCHANT, 10_000));
+            shop.send(OrderCommand.cancel("8"));
+            shop.end("7,1000");
+            shop.night();
+
+            assertEquals(900, shop.held());
+        }
+    }
+
     /** The capture can still come, so its row is no break yet. */
     @Test
     void shouldKeepAPartlyReversedAuthorizationPending(@TempDir final Path home) throws IOException {
