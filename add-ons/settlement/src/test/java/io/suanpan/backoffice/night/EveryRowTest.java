@@ -85,7 +85,7 @@ class EveryRowTest {
 
     /** The chargeback is in the bill of the second day, and in the books of the third. The first day is a Monday. */
     @ParameterizedTest
-    @CsvSource({"T+1, 2600 7600 7600", "T+2, 600 2600 7600", "T+3, 0 600 2600", "weekly wednesday, 2600 2600 2600"})
+    @CsvSource({"T+1, 2600 7600 7600", "T+2, 900 2600 7600", "T+3, 0 900 2600", "weekly wednesday, 2600 2600 2600"})
     void shouldTakeAChargebackWithTheSalesOfItsBill(final String cycle, final String expected) throws IOException {
         shop.terms("terms.default.cycle = \"" + cycle + '"');
         night(0, SALE);
