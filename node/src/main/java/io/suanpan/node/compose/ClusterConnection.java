@@ -1,9 +1,11 @@
 package io.suanpan.node.compose;
 
 import io.suanpan.node.config.NodeSettings;
+import io.suanpan.replication.client.AeronSessionContext;
 import io.suanpan.replication.client.AeronSessions;
 import io.suanpan.replication.client.ClusterClient;
 import io.suanpan.replication.member.MemberAddress;
+import io.suanpan.replication.seal.MissingSecretException;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.standalone.compose.OpeningException;
 import java.net.DatagramSocket;
@@ -24,10 +26,15 @@ public final class ClusterConnection implements AutoCloseable {
      *
      * @param settings settings of the client
      * @param members  addresses of the members
-     * @throws OpeningException if the members' names cannot be resolved, or there is no leader
+     * @throws OpeningException if the members' names cannot be resolved, the secret is missing, or there is no leader
      */
     public ClusterConnection(final NodeSettings settings, final List<MemberAddress> members) {
-        sessions = new AeronSessions(settings.cluster().sessions(members, ownHost(members.get(0))).egressStream(EgressMessage.TOOL_STREAM));
+        final AeronSessionContext context = settings.cluster().sessions(members, ownHost(members.get(0)));
+        try {
+            sessions = new AeronSessions(context.egressStream(EgressMessage.TOOL_STREAM));
+        } catch (final MissingSecretException e) {
+            throw new OpeningException(e.getMessage(), e);
+        }
         client = new ClusterClient(settings.cluster().client(), sessions);
     }
 

@@ -15,6 +15,7 @@ import picocli.CommandLine.Option;
 @Command(name = "cluster", description = "Starts a Raft cluster on this machine, or operates any cluster.",
     subcommands = {
         ClusterStartVerb.class,
+        ClusterSecretVerb.class,
         ClusterStatusVerb.class,
         ClusterSnapshotVerb.class,
         ClusterPurgeVerb.class,
@@ -26,7 +27,7 @@ import picocli.CommandLine.Option;
         ClusterConvertVerb.class,
         ClusterVerb.DescribeVerb.class,
     },
-    footer = {"", "To run members on several machines, start each with suanpan serve and set cluster.members."})
+    footer = {"", "To run members on several machines, start each with suanpan serve and set cluster.members and cluster.secret."})
 public final class ClusterVerb extends Verb {
     /** {@code suanpan cluster describe}: describes a member's directory. */
     @Command(name = "describe", description = "Prints the cluster data in a member's directory: terms, snapshots, mark files.",
