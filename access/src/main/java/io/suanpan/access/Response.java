@@ -7,7 +7,6 @@ import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.TransferFlags;
-import io.suanpan.engine.host.Resend;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import io.suanpan.engine.wire.OrderFrames;
@@ -82,8 +81,7 @@ public abstract class Response implements Entrance.Caller {
         switch (reason) {
             case OVERLOADED -> refuse(Wire.OVERLOADED, "the node has too many open commands or reads");
             case STOPPED -> refuse(Wire.STOPPED, "the node shuts down or has failed");
-            case READ_ONLY -> refuse(Wire.READ_ONLY,
-                node.host().lineage().isClosed() ? Resend.CLOSED : "the node is read-only, because a disk is almost full");
+            case READ_ONLY -> refuse(Wire.READ_ONLY, node.readOnlyCause());
             case ACCEPTED, MALFORMED -> {
                 if (node.mayHaveOldRules() && node.host().refusal(batch) != null) {
                     refuse(Wire.NOT_LEADER, Node.REPLAYING);

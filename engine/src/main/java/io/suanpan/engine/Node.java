@@ -4,6 +4,7 @@ import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.host.HistoryReader;
 import io.suanpan.engine.host.LedgerHost;
+import io.suanpan.engine.host.Resend;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.ring.OperatorLists;
@@ -124,6 +125,11 @@ public class Node implements Submitter {
     /** Whether the node may still replay commands of earlier rules. Then a refusal by its rules can pass. */
     public boolean mayHaveOldRules() {
         return false;
+    }
+
+    /** Reason why this node has refused a batch as read-only. */
+    public String readOnlyCause() {
+        return host().lineage().isClosed() ? Resend.CLOSED : "the node is read-only, because a disk is almost full";
     }
 
     /** Reason why clients should not use this node now; null = commands need not wait, and its state is fresh enough. */

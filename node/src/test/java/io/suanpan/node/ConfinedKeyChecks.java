@@ -198,7 +198,8 @@ abstract class ConfinedKeyChecks {
             assertEquals(403, each.http(texts.get("rival"), "/v1/orders/O1?scope=a", null).statusCode());
         }
         others.removeIf(route -> route.equals("/v1/commands") || route.startsWith("/v1/orders")); // bounds.table has their commands
-        others.addAll(List.of("/v1/cluster/history", "/v1/cluster/history/files", "/v1/cluster/backup"));
+        others.addAll(List.of("/v1/cluster/history", "/v1/cluster/history/files", "/v1/cluster/backup", "/v1/cluster/books",
+            "/v1/cluster/books/journal/1/9/0", "/v1/cluster/site"));
         for (final String route : others) {
             assertEquals(!NEUTRAL.matcher(route).matches(),
                 ports.get(0).http(texts.get("yuan"), route, null).body().contains("suanpan:out_of_bounds"), route);

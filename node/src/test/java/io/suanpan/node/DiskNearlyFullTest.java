@@ -81,24 +81,29 @@ class DiskNearlyFullTest {
     }
 
     @Test
-    void shouldLetTheFullestMemberDecide() throws IOException {
-        try (SmallDisk disk = SmallDisk.mount(Files.createDirectory(home.resolve("member-2")), 256 * MIB, 0);
+    void shouldPayWhileAMajorityHasRoom() throws IOException {
+        try (SmallDisk second = SmallDisk.mount(Files.createDirectory(home.resolve("member-1")), 256 * MIB, 0);
+            SmallDisk third = SmallDisk.mount(Files.createDirectory(home.resolve("member-2")), 256 * MIB, 0);
             ThreeMembers cluster = new ThreeMembers(home, RESERVE + "cluster.timeouts = patient")) {
             final ServingNode other = cluster.nodes().get(0);
+            final ServingNode full = cluster.nodes().get(2);
             send(other, NightShift.ACCOUNTS);
             send(other, payment(1));
-            disk.leave(16 * MIB);
-            for (final ServingNode node : cluster.nodes()) {
-                requireReadOnly(node, "member 2");
-            }
+            third.leave(16 * MIB);
+            until("it has left", () -> full.err().contains("does not vote yet: its disk is almost full"));
+            assertEquals(503, full.get("/health/ready").statusCode());
+            send(other, payment(PAYMENTS));
+            second.leave(16 * MIB);
+            requireReadOnly(other, "member 1");
+            requireReadOnly(cluster.nodes().get(1), "member 1");
             requireNewSessionsToKnow(cluster);
-            disk.makeRoom();
+            third.makeRoom();
+            until("the other one has left", () -> cluster.nodes().get(1).err().contains("does not vote yet: its disk is almost full"));
             send(other, payment(2));
-            disk.leave(16 * MIB);
-            until("it is read-only again", () -> other.metric(READ_ONLY) == 1);
-            assertEquals(0, cluster.nodes().get(2).terminate());
-            send(other, payment(3));
-            assertEquals("3", FlatJson.of(other.get("/v1/accounts/1?consistency=linearizable").body()).get("debits_posted"));
+            second.makeRoom();
+            until("it is back", () -> cluster.nodes().get(1).out().split("ready at", -1).length == 3);
+            assertEquals("3",
+                FlatJson.of(cluster.nodes().get(1).get("/v1/accounts/1?consistency=linearizable").body()).get("debits_posted"));
         }
     }
 
@@ -107,7 +112,7 @@ class DiskNearlyFullTest {
         final Program.Ended script = new Program(home).input(("{'op':'lookup_account','id':1}\n" + payment(9)).replace('\'', '"'))
             .run("exec", "--cluster", cluster.addresses(), "--wait", wait);
         assertTrue(script.err().contains("line 2: refused, because the cluster is read-only"), script::toString);
-        assertEquals("1", FlatJson.of(script.out()).get("debits_posted"));
+        assertEquals("2", FlatJson.of(script.out()).get("debits_posted"));
         final Program.Ended backup = new Program(home).run("cluster", "backup", "--once", "--from", cluster.addresses(), "--at",
             cluster.address(3), "--nodes", cluster.urls(), "--to", home.resolve("backup").toString(), "--wait", wait);
         assertEquals(0, backup.exitCode(), backup::err);

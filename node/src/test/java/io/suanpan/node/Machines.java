@@ -16,11 +16,13 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
@@ -36,6 +38,9 @@ final class Machines implements AutoCloseable {
     /** No other test uses these ports. */
     private static final int BASE_PORT = 27_700;
     private static final int LAST_LINES = 20;
+    private static final int BATCH = 1_000;
+    /** Batches with long references that fill a file of the log. */
+    private static final int MORE_THAN_A_LOG_FILE = 160;
 
     private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Process[] processes = new Process[COUNT];
@@ -43,6 +48,8 @@ final class Machines implements AutoCloseable {
     private final Path home;
     private final int basePort;
     private final String moreSettings;
+
+    private long filled;
 
     Machines(final Path home) {
         this(home, BASE_PORT, "");
@@ -92,6 +99,30 @@ final class Machines implements AutoCloseable {
         exitCode(machine);
     }
 
+    boolean runs(final int machine) {
+        return processes[machine] != null && processes[machine].isAlive();
+    }
+
+    void set(final int machine, final String setting) throws IOException {
+        Files.writeString(config(machine), '\n' + setting, StandardOpenOption.APPEND);
+    }
+
+    /** Fills a file of the log with transfers of 1 to account 4, and lets running members purge it. Returns the sum so far. */
+    long purge(final List<Integer> members) {
+        final int to = members.getFirst();
+        send(to, "[{'op':'open_account','id':3,'ledger':156,'code':1},{'op':'open_account','id':4,'ledger':156,'code':1}]");
+        for (int batch = 0; batch < MORE_THAN_A_LOG_FILE; batch++) {
+            send(to, LongStream.range(filled, filled + BATCH)
+                .mapToObj(id -> "{'op':'transfer','id':" + (50_000_000 + id) + ",'debit_account_id':3,'credit_account_id':4,'amount':1,"
+                    + "'ledger':156,'code':1,'reference':'" + Character.toString('a' + (int) (id % 26)).repeat(100) + "'}")
+                .collect(Collectors.joining(",", "[", "]")));
+            filled += BATCH;
+        }
+        NightShift.until("they have a snapshot", () -> Program.ask("cluster", "snapshot", "--nodes", urls(members)).exitCode() == 0);
+        NightShift.until("the log is purged", () -> Program.ask("cluster", "purge", "--force", "--nodes", urls(members)).exitCode() == 0);
+        return filled;
+    }
+
     int exitCode(final int machine) {
         Await.until(machine + " has ended", () -> !processes[machine].isAlive());
         return processes[machine].exitValue();
@@ -128,10 +159,20 @@ final class Machines implements AutoCloseable {
             .exceptionally(failure -> "").join();
     }
 
+    /** Body of the answer to commands, with any status; empty = there is none. */
+    String answer(final int machine, final String commands) {
+        return client.sendAsync(commands(machine, commands).build(), BodyHandlers.ofString()).thenApply(HttpResponse::body)
+            .exceptionally(failure -> "").join();
+    }
+
+    private HttpRequest.Builder commands(final int machine, final String commands) {
+        return request(machine, "/v1/commands").header("Content-Type", "application/json")
+            .POST(BodyPublishers.ofString(commands.replace('\'', '"')));
+    }
+
     /** Answer to commands, whose JSON may have single quotes; null = there is none. */
     Map<String, String> post(final int machine, final String commands) {
-        final HttpResponse<String> answer = exchange(request(machine, "/v1/commands").header("Content-Type", "application/json")
-            .POST(BodyPublishers.ofString(commands.replace('\'', '"'))));
+        final HttpResponse<String> answer = exchange(commands(machine, commands));
         return answer == null ? null : FlatJson.of(answer.body());
     }
 

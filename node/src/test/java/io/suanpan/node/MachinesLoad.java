@@ -95,6 +95,24 @@ final class MachinesLoad implements AutoCloseable {
         System.out.println(sequences.size() + " answered payments; leaders by term: " + leaders);
     }
 
+    /** Ends the load. A copy must have each answered payment up to its last sequence, and none after it. */
+    void requireKept(final int machine, final long keptSequence) {
+        close();
+        assertEquals(List.of(), List.copyOf(faults));
+        for (long id = firstId; id < nextId.get(); id += CHECKED_AT_ONCE) {
+            final long count = Math.min(CHECKED_AT_ONCE, nextId.get() - id);
+            final Map<String, String> again = machines.send(machine, payments(id, count));
+            for (int i = 0; i < count; i++) {
+                final String sequence = sequences.get(id + i);
+                if (sequence != null && Long.parseLong(sequence) <= keptSequence) {
+                    assertEquals("exists " + sequence, again.get(i + ".result") + ' ' + again.get(i + ".sequence"));
+                } else if (sequence != null) {
+                    assertEquals("ok", again.get(i + ".result"));
+                }
+            }
+        }
+    }
+
     @Override
     public void close() {
         isOver = true;

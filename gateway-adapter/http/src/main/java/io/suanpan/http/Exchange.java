@@ -12,6 +12,7 @@ import io.suanpan.engine.command.RowMemory;
 import io.suanpan.text.JsonBytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -184,6 +185,11 @@ final class Exchange {
     }
 
     void problem(final Problem problem) {
+        problem(problem, json -> {});
+    }
+
+    /** Answers with a problem that has further fields. */
+    void problem(final Problem problem, final Consumer<JsonBytes> more) {
         if (problem.retryAfter() > 0) {
             header("Retry-After", Integer.toString(problem.retryAfter()));
         }
@@ -200,7 +206,7 @@ final class Exchange {
             appliedSequence(problem.reached());
         }
         final JsonBytes body = new JsonBytes(PROBLEM_BYTES);
-        problem.write(body);
+        problem.write(body, more);
         answer(problem.status(), problem.isOverload(), Problem.CONTENT_TYPE, ByteBuffer.wrap(body.bytes(), 0, body.length()));
     }
 

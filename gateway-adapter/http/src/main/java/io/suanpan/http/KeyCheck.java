@@ -27,6 +27,7 @@ final class KeyCheck {
         SearchPath.ATTEMPTS, SearchPath.OWNERS);
     private static final String SNAPSHOTS = "/v1/snapshots";
     private static final String HISTORY = "/v1/cluster/history";
+    private static final String BOOKS = "/v1/cluster/books";
 
     /** Paths that keep a key within its bounds, or that show no account, payment or count. Other paths refuse a key with bounds. */
     private static final Set<String> FOR_BOUNDS = Set.of(Router.COMMANDS, ListPath.ACCOUNTS, ListPath.HOLDS, Summaries.LEDGERS,
@@ -75,7 +76,7 @@ final class KeyCheck {
         if (!method.equals("GET") && !method.equals("HEAD")) {
             return path.equals(SNAPSHOTS) ? Role.SCHEDULE : Role.OPERATE;
         }
-        return LISTS.contains(path) || path.startsWith(HISTORY) ? Role.AUDIT : Role.READ;
+        return LISTS.contains(path) || path.startsWith(HISTORY) || path.startsWith(BOOKS) ? Role.AUDIT : Role.READ;
     }
 
     /** Returns why a key may not send a batch; null = it may. */

@@ -1,6 +1,5 @@
 package io.suanpan.http;
 
-import io.suanpan.engine.keys.Bound;
 import io.suanpan.access.Entrance;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.command.CommandBatch;
@@ -8,6 +7,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.keys.Bound;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import io.suanpan.text.JsonBytes;
@@ -91,7 +91,7 @@ final class PendingReply implements Entrance.Caller {
                 Problem.overloaded(isLocal ? "the member has too many open reads (cluster.local-reads)"
                     : Objects.requireNonNullElse(node.obstacle(), "the ring is full"));
             case STOPPED -> Problem.stopped(node.status().fault());
-            case READ_ONLY -> node.host().lineage().isClosed() ? Problem.closed() : Problem.readOnly();
+            case READ_ONLY -> Problem.readOnly(node.readOnlyCause());
             case ACCEPTED, MALFORMED ->
                 node.mayHaveOldRules() || hasNewerRules() ? Problem.replaying() : malformed(node.host().refusal(batch));
         });

@@ -4,10 +4,10 @@ import io.suanpan.access.AccessKey;
 import io.suanpan.access.Refusal;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.host.BooksVerdict;
-import io.suanpan.engine.host.Resend;
 import io.suanpan.engine.keys.Bound;
 import io.suanpan.text.JsonBytes;
 import io.suanpan.text.TextFault;
+import java.util.function.Consumer;
 
 /**
  * Problem that a request met, in the form of RFC 9457.
@@ -88,17 +88,10 @@ record Problem(
             what + "; nothing of this request was applied, send it again later", Applied.NO, null, 1, null);
     }
 
-    static Problem readOnly() {
+    static Problem readOnly(final String cause) {
         return new Problem(503, "read_only", "The node accepts no payments",
-            "the node is read-only, because a disk is almost full; this request was not applied, but an earlier one with the same ids"
-                + " may have been; send it again later",
-            Applied.NO, null, 1, null);
-    }
-
-    static Problem closed() {
-        return new Problem(503, "read_only", "The node accepts no payments",
-            Resend.CLOSED + "; this request was not applied, but an earlier one with the same ids may have been", Applied.NO, null, 1,
-            null);
+            cause + "; this request was not applied, but an earlier one with the same ids may have been; send it again later", Applied.NO,
+            null, 1, null);
     }
 
     /** Of a request whose client has seen a state that the node does not have. */
@@ -238,7 +231,7 @@ record Problem(
             Applied.NO, null, 0, null);
     }
 
-    void write(final JsonBytes out) {
+    void write(final JsonBytes out, final Consumer<JsonBytes> more) {
         out.startObject()
             .name("type").text("urn:problem:suanpan:" + name)
             .name("title").text(title)
@@ -262,6 +255,7 @@ record Problem(
         if (applied != null) {
             out.name("applied").text(applied.text);
         }
+        more.accept(out);
         out.endObject().newLine();
     }
 }

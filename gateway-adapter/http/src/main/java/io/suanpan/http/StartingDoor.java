@@ -3,6 +3,7 @@ package io.suanpan.http;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.suanpan.text.JsonBytes;
 import java.io.IOException;
+import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
@@ -16,6 +17,7 @@ public final class StartingDoor implements AutoCloseable {
 
     private final Listener listener;
     private final Supplier<String> activity;
+    private final Consumer<JsonBytes> fields;
     private final PrometheusRegistry metrics = new PrometheusRegistry();
 
     /**
@@ -25,13 +27,16 @@ public final class StartingDoor implements AutoCloseable {
      * @param progress part of the journal that the node has read, from 0 to 1; called by many threads
      */
     public StartingDoor(final HttpContext context, final DoubleSupplier progress) {
-        this(context, progress, () -> "it is recovering: it has read " + (int) (100 * progress.getAsDouble()) + " % of its journal");
+        this(context, progress, () -> "it is recovering: it has read " + (int) (100 * progress.getAsDouble()) + " % of its journal",
+            json -> {});
     }
 
-    /** As {@link #StartingDoor(HttpContext, DoubleSupplier)}, with another text for what the node does. Anybody can read it. */
-    public StartingDoor(final HttpContext context, final DoubleSupplier progress, final Supplier<String> activity) {
+    /** As {@link #StartingDoor(HttpContext, DoubleSupplier)}, with another text and further fields. Anybody can read them. */
+    public StartingDoor(final HttpContext context, final DoubleSupplier progress, final Supplier<String> activity,
+        final Consumer<JsonBytes> fields) {
         this.listener = new Listener(context);
         this.activity = activity;
+        this.fields = fields;
         metrics.register(meter(progress).collector);
         metrics.register(HttpMetrics.ready(() -> false).collector);
     }
@@ -67,7 +72,8 @@ public final class StartingDoor implements AutoCloseable {
             exchange.send(new JsonBytes(BODY_BYTES).startObject().name("status").text("live").endObject());
         } else if (!ConsoleFiles.send(exchange)) {
             final String detail = activity.get();
-            exchange.problem(new Problem(503, "not_ready", "The node accepts no commands", detail, Problem.Applied.NO, null, 1, null));
+            exchange.problem(new Problem(503, "not_ready", "The node accepts no commands", detail, Problem.Applied.NO, null, 1, null),
+                fields);
         }
     }
 }

@@ -49,7 +49,7 @@ class HttpKeysTest {
         engine = Suanpan.open(new SuanpanContext().ledger(new LedgerContext().accounts(10).transfers(100).holds(10)));
         final HttpResource resource = () -> new HttpAnswer(200, new byte[] {'{', '}'});
         door = new HttpDoor(new HttpContext().port(0).keys(keys).resource("/v1/snapshots", resource)
-            .resource("/v1/cluster/history", resource), new Node(engine, Durability.MEMORY));
+            .resource("/v1/cluster/history", resource).resource("/v1/cluster/books", resource), new Node(engine, Durability.MEMORY));
         door.open();
         client = new DoorClient(door.port());
     }
@@ -87,6 +87,7 @@ class HttpKeysTest {
         "GET  /v1/trial-balance    | -                                                        | 401 | 403 | 200 | 403 | 200",
         "GET  /v1/holds            | -                                                        | 401 | 403 | 200 | 403 | 200",
         "GET  /v1/accounts?code=1  | -                                                        | 401 | 403 | 200 | 403 | 200",
+        "GET  /v1/cluster/books    | -                                                        | 401 | 403 | 200 | 403 | 200",
         "GET  /v1/cluster/history  | -                                                        | 401 | 403 | 200 | 403 | 200",
         "GET  /v1/ledgers          | -                                                        | 401 | 403 | 200 | 403 | 200",
         "GET  /v1/hot-accounts     | -                                                        | 401 | 403 | 200 | 403 | 200",

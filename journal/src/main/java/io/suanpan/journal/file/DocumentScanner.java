@@ -140,6 +140,12 @@ public final class DocumentScanner implements AutoCloseable {
         stop = Stop.NONE;
     }
 
+    /** Continues at a position of a stored file. Documents are no longer counted correctly. */
+    void seek(final long next) {
+        position = next;
+        stop = Stop.NONE;
+    }
+
     /** Whether the scan has stopped at a document that its writer has begun, but not published. */
     boolean isUnfinished() {
         return stop == Stop.NONSENSE && (window.memory.getInt((int) (position - windowStart)) & INCOMPLETE) != 0;

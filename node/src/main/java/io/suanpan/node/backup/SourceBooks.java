@@ -44,6 +44,22 @@ public final class SourceBooks {
         final Lineage own = LineageNote.ofData(directory);
         final Lineage soon = ask(LIMIT);
         final Lineage cluster = soon.identity() == 0 && own.identity() != 0 ? ask(SECOND_LIMIT) : soon;
+        require(cluster);
+        return cluster;
+    }
+
+    /** As {@link #require()}, for a node that is about to replace its books by those with a lineage. */
+    public void requireSame(final Lineage cluster) {
+        require(cluster);
+        final Lineage own = LineageNote.ofData(directory);
+        if (own.epoch() > cluster.epoch()) {
+            throw new StateException(directory + " has " + own.describe() + ", but the members have the books from before that restore."
+                + " Correct --from and --nodes");
+        }
+    }
+
+    private void require(final Lineage cluster) {
+        final Lineage own = LineageNote.ofData(directory);
         final String foreign = own.foreignTo(directory.toString(), cluster);
         if (foreign != null) {
             throw new StateException(foreign + ". Correct --from and --nodes, or name another directory");
@@ -52,7 +68,6 @@ public final class SourceBooks {
             throw new StateException(directory + " is from before the restore of " + cluster.describe()
                 + ". Keep it, because it can have payments that the cluster has lost. Name another directory");
         }
-        return cluster;
     }
 
     private Lineage ask(final Duration limit) {

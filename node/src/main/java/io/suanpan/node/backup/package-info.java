@@ -1,5 +1,5 @@
 /**
- * Copies of a cluster's books: a backup, the history of a new standby, and the fetch of a member that lacks purged log. They run on the
+ * Copies of a cluster's books: a backup, and the fetch by which members, standbys and backups get past a purged log. They run on the
  * calling thread.
  */
 @Internal

@@ -1,6 +1,7 @@
 package io.suanpan.node.cli;
 
 import io.suanpan.engine.file.FileLookup;
+import io.suanpan.node.backup.FetchDirectory;
 import io.suanpan.node.cluster.NodeClient;
 import io.suanpan.node.compose.ArchiveReplay;
 import io.suanpan.node.compose.ProgressReport;
@@ -31,6 +32,7 @@ public final class RestoreVerb extends RestoringVerb {
         if (backup == null) {
             throw usage("name a backup with --from, or one of: " + String.join(", ", spec.subcommands().keySet()));
         }
+        new FetchDirectory(backup).install();
         return report(prepare().from(backup));
     }
 

@@ -4,6 +4,7 @@ import io.suanpan.backoffice.restore.LostPart;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.journal.archive.ArchiveEnd;
+import io.suanpan.node.backup.FetchDirectory;
 import io.suanpan.node.cluster.NodeClient;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.restore.Restore;
@@ -40,7 +41,8 @@ abstract class RestoringVerb extends Verb {
     private List<Path> requests = new ArrayList<>();
 
     @Option(names = "--nodes", paramLabel = "URL", split = ",",
-        description = "HTTP addresses of the lost nodes. The restore refuses to run if one of them still answers.")
+        description = "HTTP addresses of the lost nodes. The restore refuses to run if one of them still answers. "
+            + "A restored cluster keeps calling them, so that they refuse payments if they come back.")
     private List<URI> nodes = new ArrayList<>();
 
     @Option(names = "--before", order = Verb.RARE, paramLabel = "T", description = "Skip the events and requests from this time on.")
@@ -70,7 +72,9 @@ abstract class RestoringVerb extends Verb {
                 throw VerbException.failed(node + " still runs, and two sets of books would pay the same money. Stop it for good", null);
             }
         }
-        return new Restore(settings, data == null ? settings.data() : data, archived, lost, this::progress);
+        final Path directory = data == null ? settings.data() : data;
+        new FetchDirectory(directory).install();
+        return new Restore(settings, directory, archived, lost, nodes, this::progress);
     }
 
     final boolean namesNodes() {
@@ -106,6 +110,10 @@ abstract class RestoringVerb extends Verb {
         if (result.lostRecords() > 0) {
             steps.add("NOT COMPLETE: the backup lacks records 1 to " + result.lostRecords() + ", so commands that need them answer "
                 + "recall_needed. Run suanpan history rebuild with the archive, or restore an older backup.");
+        }
+        if (result.first() > 1) {
+            steps.add("The journal begins at sequence " + result.first() + ". Keep an archive or journal with the earlier commands: export,"
+                + " statement and audit need it.");
         }
         if (!closes) {
             steps.add("STOP ALL CLIENTS FIRST: these rules have no read-only state, so the node takes payments as soon as it starts.");

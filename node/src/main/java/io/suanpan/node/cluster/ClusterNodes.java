@@ -124,6 +124,11 @@ public final class ClusterNodes {
         return post(leader, MemberActs.STEP_DOWN, deadline, "agree to step down");
     }
 
+    /** Asks for a snapshot, without waiting for it. Only the leader takes one. */
+    public void requestSnapshot() {
+        nodes.forEach(node -> client.post(node, SnapshotResource.PATH, ATTEMPT));
+    }
+
     /** Tells all nodes that a backup is complete. A node that does not answer goes on showing the backup before. */
     public void reportBackup() {
         nodes.stream().map(node -> client.post(node, MemberActs.BACKUP, REPORT).exceptionally(failure -> null)).toList()

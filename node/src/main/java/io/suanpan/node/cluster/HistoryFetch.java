@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies the history of a cluster over HTTP, for a backup or a new standby, in small steps. It fetches only missing
+ * Copies the history of a cluster over HTTP, in small steps. It fetches only missing
  * files. If a member renews its history meanwhile, it continues with the new one. It checks what arrives, and turns to
  * another member if that is damaged. Single thread.
  */
@@ -276,11 +276,6 @@ public final class HistoryFetch {
     /** Reason why nothing has arrived for some time; null = no reason is known. */
     public String obstacle() {
         return obstacle != null && System.nanoTime() - stuckNs >= patienceNs / TOLD_AFTER ? obstacle : null;
-    }
-
-    /** Whether this fetch has written no file. A history that exists nevertheless was copied by other means. */
-    public boolean isUnbegun() {
-        return member < 0;
     }
 
     /** Description of the last copy that this process has completed; null = none. */

@@ -86,7 +86,8 @@ public final class NodeClient {
         return send(HttpRequest.newBuilder(node.resolve(path)), limit, BodyHandlers.ofByteArray());
     }
 
-    CompletableFuture<HttpResponse<String>> post(final URI node, final String path, final Duration limit) {
+    /** Sends a POST, and does not wait. */
+    public CompletableFuture<HttpResponse<String>> post(final URI node, final String path, final Duration limit) {
         return send(HttpRequest.newBuilder(node.resolve(path)).POST(BodyPublishers.noBody()), limit, BodyHandlers.ofString());
     }
 

@@ -1,12 +1,10 @@
 package io.suanpan.node.compose;
 
-import io.suanpan.replication.member.ClusterFiles;
-import java.util.function.LongSupplier;
-import io.suanpan.replication.member.SnapshotRange;
 import io.suanpan.access.AccessKey;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Role;
 import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.host.CommandSource;
 import io.suanpan.engine.host.Resend;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -19,14 +17,18 @@ import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.journal.file.LineageNote;
 import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.roster.Peers;
 import io.suanpan.replication.client.AeronSessions;
 import io.suanpan.replication.client.ClientState;
 import io.suanpan.replication.client.ClusterClient;
+import io.suanpan.replication.member.ClusterFiles;
 import io.suanpan.replication.member.ClusterMember;
 import io.suanpan.replication.member.ClusterMemberContext;
 import io.suanpan.replication.member.MemberParts;
 import io.suanpan.replication.member.NetworkContext;
+import io.suanpan.replication.member.SnapshotRange;
 import io.suanpan.replication.service.FaultHandler;
+import io.suanpan.replication.wire.DiskNotice;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.settings.SettingsException;
 import io.suanpan.standalone.compose.EngineOpening;
@@ -40,9 +42,10 @@ import io.suanpan.standalone.watch.WatchedNode;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
@@ -59,6 +62,7 @@ public final class MemberNode extends WatchedNode {
 
     private final ClusterMemberContext context;
     private final ClusterMember member;
+    private final Peers peers;
     private final AeronSessions sessions;
     private final ClusterClient client;
     private final boolean forwards;
@@ -68,18 +72,19 @@ public final class MemberNode extends WatchedNode {
     /** Null = the books are new, so they have the newest rules. */
     private volatile RulesSwitch rulesSwitch;
 
-    private MemberNode(
-        final NodeSettings settings, final ClusterMemberContext context, final ClusterMember member, final AeronSessions sessions) {
+    private MemberNode(final NodeSettings settings, final ClusterMemberContext context, final ClusterMember member,
+        final AeronSessions sessions, final Peers peers) {
         super(member.host(), context.durability().text(), context.service().ledger(), context.directory(), settings.disk());
         this.context = context;
         this.member = member;
         this.sessions = sessions;
+        this.peers = peers;
         member.host().maxDaysAhead(settings.engine()::maxDaysAhead);
         this.forwards = settings.cluster().forward();
         this.httpAddresses = settings.cluster().httpAddresses();
         this.readyLagBytes = settings.cluster().readyLagBytes();
         this.client = new ClusterClient(settings.cluster().client().among(member.threads()), sessions);
-        client.reportDisk(context.memberId(), disk().isBelowReserve());
+        client.report(notice());
         member.host().source(new WayToLeader());
         trim = trim(settings, context.directory(), "member " + context.memberId(), member::journaled);
     }
@@ -88,6 +93,9 @@ public final class MemberNode extends WatchedNode {
     private final class WayToLeader implements CommandSource {
         @Override
         public Submission submit(final CommandBatch batch, final ResultHandler handler) {
+            if (peers.siteRefusal() != null && (batch.operations() & Operation.BOOKINGS) != 0) {
+                return Submission.READ_ONLY;
+            }
             return holdsPayments() && Resend.areChanges(batch.operations()) ? Submission.OVERLOADED : client.submit(batch, handler);
         }
 
@@ -137,25 +145,25 @@ public final class MemberNode extends WatchedNode {
     /** As the other {@code open}, with a handler for the faults that must end the process unless the books are scratch. */
     public static MemberNode open(final NodeSettings settings, final Path directory, final Keys keys, final Consumer<Throwable> onFault,
         final FaultHandler onFatal) {
-        return open(settings, directory, keys, onFault, onFatal, null);
+        return open(settings, directory, keys, onFault, onFatal, Peers.NONE);
     }
 
-    /** As the other {@code open}, with a condition for {@link ClusterMemberContext#mayConnect(BooleanSupplier)}. */
+    /** As the other {@code open}, for a member that asks the others. */
     public static MemberNode open(final NodeSettings settings, final Path directory, final Keys keys, final Consumer<Throwable> onFault,
-        final FaultHandler onFatal, final BooleanSupplier mayConnect) {
+        final FaultHandler onFatal, final Peers peers) {
         requireOwnKey(keys);
         try {
             final LedgerContext ledger = ledger(settings, directory);
             final ClusterMemberContext context = settings.cluster().member().directory(directory)
                 .onTermination(() -> onFault.accept(new IllegalStateException("the cluster has ended this member")))
-                .onOutOfReach(onFault::accept).mayConnect(mayConnect)
+                .onOutOfReach(onFault::accept).mayConnect(peers::mayConnect).yieldsToOtherSite(() -> peers.siteRefusal() != null)
                 .journal(settings.journal().durability(Durability.PROCESS).closeAfterMs(settings.archiveAfterMs()));
             final long reserveBytes = settings.disk().reserveBytes();
             follow(settings.threads(), context.network());
             context.upkeep().roomBytes(() -> directory.resolve(MemberParts.ARCHIVE).toFile().getUsableSpace() - reserveBytes);
             context.service().ledger(ledger).keys(keys).faultHandler(onFatal).history(history(settings, ledger, directory))
                 .copiedBytes(settings.snapshot().copiedBytes()).obstacleToNewBooks(settings.obstacleToNewBooks());
-            return join(context, settings);
+            return join(context, settings, peers);
         } catch (final DirectoryInUseException e) {
             throw new OpeningException(e.getMessage(), e);
         } catch (final UncheckedIOException e) {
@@ -209,14 +217,14 @@ public final class MemberNode extends WatchedNode {
             : () -> OwnParts.own(new DiskHistory(EngineOpening.history(settings, ledger, directory)), directory);
     }
 
-    static MemberNode join(final ClusterMemberContext context, final NodeSettings settings) {
+    static MemberNode join(final ClusterMemberContext context, final NodeSettings settings, final Peers peers) {
         final ClusterMember member = ClusterMember.launch(context);
         AeronSessions sessions = null;
         try {
             sessions = new AeronSessions(settings.cluster().sessions(context.members(), context.members().get(context.memberId()).host())
                 .aeronDirectory(member.aeronDirectory()).driverClock(member.driverClock()).egressStream(EgressMessage.MEMBER_STREAM)
                 .ipcWhile(context.network().embeddedDriver() ? member::leads : () -> false));
-            return new MemberNode(settings, context, member, sessions);
+            return new MemberNode(settings, context, member, sessions, peers);
         } catch (final RuntimeException | Error e) {
             CloseHelper.quietCloseAll(sessions, member);
             throw e;
@@ -261,14 +269,31 @@ public final class MemberNode extends WatchedNode {
     @Override
     public void look(final long refusals) {
         super.look(refusals);
-        client.reportDisk(context.memberId(), disk().isBelowReserve());
+        client.report(notice());
     }
 
-    /** The full disk of any member makes the whole cluster read-only. */
+    /** A full disk makes the cluster read-only only if the others cannot pay without this member. Otherwise it leaves. */
+    private int notice() {
+        if (disk().isBelowReserve() && !peers.canPayAlone()) {
+            return context.memberId();
+        }
+        return peers.siteRefusal() == null ? DiskNotice.NONE : DiskNotice.OTHER_SITE;
+    }
+
     @Override
     public String fullDisk() {
-        final int full = client.fullMember();
-        return full < 0 ? null : "member " + full;
+        final int full = disk().isBelowReserve() ? context.memberId() : client.fullMember();
+        return full == DiskNotice.NONE || full == DiskNotice.OTHER_SITE ? null : "member " + full;
+    }
+
+    @Override
+    public boolean isReadOnly() {
+        return peers.siteRefusal() != null || super.isReadOnly();
+    }
+
+    @Override
+    public String readOnlyCause() {
+        return Objects.requireNonNullElseGet(peers.siteRefusal(), super::readOnlyCause);
     }
 
     @Override
@@ -311,10 +336,6 @@ public final class MemberNode extends WatchedNode {
 
     /** Reason why this member does not follow its cluster; null = it does. */
     String clusterObstacle() {
-        final String stranded = member.upkeep().stranded();
-        if (stranded != null) {
-            return stranded;
-        }
         return switch (client.status().state()) {
             case CONNECTED -> ownObstacle();
             case AWAITING_LEADER -> "an election is in progress, or the leader cannot be reached; commands wait";

@@ -13,7 +13,6 @@ import io.suanpan.standalone.config.DiskLimits;
 import io.suanpan.standalone.watch.WatchedNode;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongPredicate;
 import org.agrona.CloseHelper;
 
 /** Running standby without its ports. It answers reads, and takes no commands. A full disk only makes it warn. */
@@ -27,6 +26,7 @@ public final class StandbyNode extends WatchedNode {
     private final Standby standby;
     private final JournalTrim trim;
     private volatile Look last;
+    private volatile boolean isUnknown;
 
     /** Status of the backup at some time. */
     record Look(BackupStatus status, long atNs) {
@@ -52,23 +52,22 @@ public final class StandbyNode extends WatchedNode {
     /**
      * Starts a standby.
      *
-     * @param settings    settings of ledger and journal; those of the ledger must equal the members'
-     * @param backup      settings of the backup, with the directory
-     * @param historyCopy see {@link StandbyContext#historyCopy(LongPredicate)}
+     * @param settings settings of ledger and journal; those of the ledger must equal the members'
+     * @param backup   settings of the backup, with the directory
      * @throws OpeningException if the tables do not fit into memory
      */
-    public static StandbyNode open(final NodeSettings settings, final BackupContext backup, final LongPredicate historyCopy) {
+    public static StandbyNode open(final NodeSettings settings, final BackupContext backup) {
         MemberNode.follow(settings.standbyThreads(), backup.network());
-        return open(settings, new StandbyContext().backup(backup), historyCopy);
+        return open(settings, new StandbyContext().backup(backup));
     }
 
-    static StandbyNode open(final NodeSettings settings, final StandbyContext context, final LongPredicate historyCopy) {
+    static StandbyNode open(final NodeSettings settings, final StandbyContext context) {
         final Path directory = context.backup().directory();
         final LedgerContext ledger = MemberNode.ledger(settings, directory);
         context.ledger(ledger).journal(settings.journal().closeAfterMs(settings.archiveAfterMs()))
             .history(MemberNode.history(settings, ledger, directory))
             .localReads(Math.max(1, settings.http().requests() / 2));
-        return new StandbyNode(Standby.launch(ledger.remembersAll() ? context.historyCopy(historyCopy) : context), context, settings);
+        return new StandbyNode(Standby.launch(context), context, settings);
     }
 
     /** The standby, open until this is closed. */
@@ -84,6 +83,11 @@ public final class StandbyNode extends WatchedNode {
     /** Status of the backup at the last look. If that is too old, the backup is not live and its lag is unknown. Any thread. */
     public BackupStatus backup() {
         return last.at(System.nanoTime());
+    }
+
+    /** Notes whether too few members know this standby. They would pay again after its promotion, so it is not ready then. */
+    public void unknown(final boolean value) {
+        isUnknown = value;
     }
 
     @Override
@@ -104,8 +108,11 @@ public final class StandbyNode extends WatchedNode {
             return "it cannot measure its copy of the log. Check its disk and its network";
         }
         final BackupStatus status = look.status();
+        if (status.live() && isUnknown) {
+            return "too few members have noted it. Name all of them in --nodes, and set SUANPAN_KEY to a key with the role operate";
+        }
         if (status.live()) {
-            return standby.hasBegun() ? super.obstacle() : "it is still copying or loading a snapshot and the history";
+            return standby.hasBegun() ? super.obstacle() : "it is loading its books, or waits for the members in --nodes to send them";
         }
         return "it receives nothing from the cluster" + (status.lastFailure() == null ? "" : "; see the node's log for the cause");
     }

@@ -10,13 +10,16 @@ import io.suanpan.engine.host.BooksMark;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.ReplayException;
 import io.suanpan.history.HistoryException;
+import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.JournalReader;
 import io.suanpan.journal.JournaledParameters;
 import io.suanpan.journal.ParametersMismatchException;
 import io.suanpan.journal.file.DirectoryLock;
+import io.suanpan.journal.file.JournalPieces;
 import io.suanpan.journal.file.LineageNote;
 import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.journal.queue.JournalFullException;
+import io.suanpan.node.cluster.SiteCalls;
 import io.suanpan.node.compose.ArchiveReplay;
 import io.suanpan.node.compose.NodeBackup;
 import io.suanpan.node.compose.ProgressReport;
@@ -27,6 +30,7 @@ import io.suanpan.replication.seed.MemberSeed;
 import io.suanpan.snapshot.format.SnapshotException;
 import io.suanpan.standalone.compose.OpeningException;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -46,6 +50,7 @@ public final class Restore {
     private final Path data;
     private final Path archive;
     private final LostPart lost;
+    private final List<URI> lostNodes;
     private final Function<String, ProgressReport> progress;
 
     /**
@@ -54,22 +59,25 @@ public final class Restore {
      * @param archived    number of sequences that came from the archive
      * @param bookDate    epoch day; 0 = before the first day-cut
      * @param lostRecords number of the first records that the history has lost
+     * @param first       first sequence in the journal
      */
     public record Result(Path source, boolean isMember, long archived, LostPart.Replayed replayed, BooksMark end, long digest, int bookDate,
-        RulesVersion rules, long lostRecords) {}
+        RulesVersion rules, long lostRecords, long first) {}
 
     /**
      * Prepares the restore of a directory.
      *
-     * @param archive  null = none
-     * @param progress starts the report of a task with a name
+     * @param archive   null = none
+     * @param lostNodes HTTP addresses of the nodes that the restored ones replace
+     * @param progress  starts the report of a task with a name
      */
-    public Restore(final NodeSettings settings, final Path data, final Path archive, final LostPart lost,
+    public Restore(final NodeSettings settings, final Path data, final Path archive, final LostPart lost, final List<URI> lostNodes,
         final Function<String, ProgressReport> progress) throws IOException {
         this.settings = settings;
         this.data = FileTree.realPath(data);
         this.archive = archive;
         this.lost = lost;
+        this.lostNodes = lostNodes;
         this.progress = progress;
     }
 
@@ -124,6 +132,9 @@ public final class Restore {
         if (isMember) {
             MemberSeed.seed(source, copy, settings.journal());
             NodeBackup.copyKeys(source, copy);
+            if (!lostNodes.isEmpty()) {
+                SiteCalls.noteLost(copy, lostNodes);
+            }
         } else {
             NodeBackup.make(settings, source, copy, null);
             Files.delete(copy.resolve(BackupFiles.LIST));
@@ -148,7 +159,7 @@ public final class Restore {
             RestoreMark.putResult(copy, ledger.sequence());
             return new Result(source.equals(data) ? beside(STANDBY) : source, isMember, archived, replayed,
                 new BooksMark(ledger.lineage().identity(), ledger.sequence(), ledger.timestamp()), ledger.digest(), ledger.bookDate(),
-                ledger.rules(), books.lostRecords());
+                ledger.rules(), books.lostRecords(), new JournalPieces(copy.resolve(JournalContext.QUEUE_DIRECTORY)).firstSequence());
         }
     }
 

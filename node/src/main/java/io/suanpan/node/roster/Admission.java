@@ -97,19 +97,23 @@ final class Admission {
     }
 
     /**
-     * Ids of the members from which one may fetch the books, the leader last; empty = it must not fetch now.
+     * Ids of the members from which one may fetch the books; empty = it must not fetch now.
      *
-     * @param isBehind it has found that it lacks purged log. An empty member knows that from the leader's log
+     * @param isBehind it has found that it lacks purged log. An empty member knows that from the leader
+     * @param settings settings with which its own ledger would begin. It cannot replay a log that began with others
      */
-    static List<Integer> sources(final Standing self, final Map<Integer, Standing> others, final boolean isBehind) {
+    static List<Integer> sources(final Standing self, final Map<Integer, Standing> others, final boolean isBehind,
+        final Map<String, String> settings) {
         final boolean isEmpty = self.roster().state().compareTo(State.SEEDED) < 0;
-        final boolean isDue = others.values().stream()
-            .anyMatch(other -> other.place() == Standing.Place.LEADER && (isBehind || (isEmpty && other.logStart() > 0)));
-        if (!isDue || others.values().stream().anyMatch(other -> other.hasJoined() && other.hasOtherBooksThan(self))) {
+        final List<Standing> leaders = others.values().stream().filter(other -> other.place() == Standing.Place.LEADER).toList();
+        final boolean isDue = isBehind || (isEmpty && leaders.stream().anyMatch(
+            leader -> leader.logStart() > 0 || !(leader.build().settings().isEmpty() || leader.build().settings().equals(settings))));
+        if (!isDue || canCatchUp(self, others) || (isEmpty && leaders.isEmpty())
+            || others.values().stream().anyMatch(other -> other.hasJoined() && other.hasOtherBooksThan(self))) {
             return List.of();
         }
-        return others.keySet().stream().filter(id -> others.get(id).hasJoined())
-            .sorted(Comparator.comparing(id -> others.get(id).place())).toList();
+        return others.keySet().stream().filter(id -> others.get(id).votes()
+            && Stream.concat(Stream.of(self), leaders.stream()).noneMatch(others.get(id)::hasOtherBooksThan)).sorted().toList();
     }
 
     static boolean hasLeader(final Map<Integer, Standing> others) {

@@ -3,6 +3,8 @@ package io.suanpan.node.roster;
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.journal.file.MemberMark;
+import io.suanpan.journal.file.RestoreMark;
+import io.suanpan.replication.member.ClusterFiles;
 import io.suanpan.settings.SettingsException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.Objects;
+import java.util.function.BooleanSupplier;
 
 /** File {@code cluster/roster} of a member. Only the owner of the directory writes it. */
 public final class RosterFile {
@@ -28,11 +30,21 @@ public final class RosterFile {
         write(Roster.first(0, Roster.State.SEEDED, 0, List.of(), List.of()));
     }
 
-    /** Gives books that this member has fetched its list of members, unless they have one. Its settings may have an older list. */
-    public void passTo(final Path fetched) throws IOException {
+    /**
+     * Gives books that this member has fetched its list of members, unless they have one. Its settings may have an older list.
+     *
+     * @param isWhole tells whether they have all that this member can have acknowledged. Only then does it keep its votes
+     */
+    public void passTo(final Path fetched, final BooleanSupplier isWhole) throws IOException {
         final RosterFile next = new RosterFile(fetched);
-        if (next.read() == null) {
-            final Roster own = Objects.requireNonNullElse(read(), Roster.first(0, Roster.State.EMPTY, 0, List.of(), List.of()));
+        if (next.read() != null) {
+            return;
+        }
+        final Roster own = read();
+        if (own.votes() && isWhole.getAsBoolean() && new ClusterFiles(data).copyVotesTo(fetched)) {
+            RestoreMark.remove(fetched);
+            next.write(own);
+        } else {
             next.write(own.fetched(new SecureRandom().nextLong()));
         }
     }

@@ -1,5 +1,6 @@
 package io.suanpan.node.roster;
 
+import io.suanpan.node.site.SiteState;
 import io.suanpan.replication.member.MemberAddress;
 import java.util.List;
 
@@ -14,8 +15,11 @@ import java.util.List;
  * @param books    identity and epoch of its ledger; empty = unknown. It ends with the slash between them while the epoch is unknown
  * @param dayCuts  its schedule of day-cuts; empty = unknown
  * @param build    rules that it can follow
+ * @param isFull   its disk is below the reserve
+ * @param site     its knowledge about other sites
  */
-record Standing(Roster roster, Place place, long term, long position, long logStart, String books, String dayCuts, Build build) {
+record Standing(Roster roster, Place place, long term, long position, long logStart, String books, String dayCuts, Build build,
+    boolean isFull, SiteState site) {
     /** Place of a member in its cluster. */
     enum Place {
         /** It waits, starts, catches up, or takes part in an election. */
@@ -27,7 +31,7 @@ record Standing(Roster roster, Place place, long term, long position, long logSt
     }
 
     Standing(final Roster roster, final Place place, final long term, final long position, final long logStart, final String books) {
-        this(roster, place, term, position, logStart, books, "", Build.UNKNOWN);
+        this(roster, place, term, position, logStart, books, "", Build.UNKNOWN, false, SiteState.CLEAR);
     }
 
     /** Only the leader's schedule counts, so a failover would move the end of the book date. */

@@ -4,10 +4,12 @@ import io.suanpan.http.HttpContext;
 import io.suanpan.http.HttpDoor;
 import io.suanpan.http.StartingDoor;
 import io.suanpan.replication.member.MemberAddress;
+import io.suanpan.text.JsonBytes;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
@@ -42,8 +44,9 @@ final class ListeningAddress {
     }
 
     /** Occupies the port while the node waits, and tells what for. Null = the settings allow any port. */
-    StartingDoor hold(final DoubleSupplier progress, final Supplier<String> activity) throws IOException {
-        return http.port() == 0 ? null : hold(new StartingDoor(http, progress, activity));
+    StartingDoor hold(final DoubleSupplier progress, final Supplier<String> activity, final Consumer<JsonBytes> fields)
+        throws IOException {
+        return http.port() == 0 ? null : hold(new StartingDoor(http, progress, activity, fields));
     }
 
     private StartingDoor hold(final StartingDoor door) throws IOException {

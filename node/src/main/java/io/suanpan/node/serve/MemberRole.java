@@ -6,6 +6,7 @@ import io.suanpan.http.HttpContext;
 import io.suanpan.http.Meter;
 import io.suanpan.http.StartingDoor;
 import io.suanpan.journal.queue.ChronicleFiles;
+import io.suanpan.node.backup.BooksFetch;
 import io.suanpan.node.backup.FetchDirectory;
 import io.suanpan.node.backup.MemberFetch;
 import io.suanpan.node.cluster.ClusterGrowth;
@@ -15,11 +16,14 @@ import io.suanpan.node.cluster.MemberList;
 import io.suanpan.node.cluster.MemberMeters;
 import io.suanpan.node.cluster.MemberPlace;
 import io.suanpan.node.cluster.MemberView;
+import io.suanpan.node.cluster.OfferResource;
+import io.suanpan.node.cluster.SiteCalls;
 import io.suanpan.node.cluster.SnapshotRetry;
 import io.suanpan.node.compose.MemberNode;
 import io.suanpan.node.events.EventLog;
 import io.suanpan.node.roster.RosterKeeper;
 import io.suanpan.node.roster.RosterResource;
+import io.suanpan.node.site.SiteResource;
 import io.suanpan.node.sizes.SizesRequest;
 import io.suanpan.node.sizes.SizesResource;
 import io.suanpan.node.snapshots.SnapshotMeters;
@@ -53,11 +57,12 @@ public final class MemberRole extends NodeRole {
     private Run run;
     private volatile RosterKeeper roster;
     private FetchDirectory fetched;
-    private MemberFetch fetch;
+    private volatile MemberFetch fetch;
     private MemberNode node;
     private MemberView view;
     private SizesResource sizes;
     private SnapshotRetry snapshots;
+    private SiteCalls calls;
     private MemberPlace place;
     private volatile long awayMs = -1;
 
@@ -83,7 +88,8 @@ public final class MemberRole extends NodeRole {
         if (!fetched.exists() && roster.mayVote()) {
             return true;
         }
-        final StartingDoor door = new ListeningAddress(run.http()).hold(fetch::progress, this::waiting);
+        final StartingDoor door = new ListeningAddress(run.http()).hold(this::progress, this::waiting,
+            json -> json.name("has_leader").bool(roster.hasLeader()));
         try (door) {
             ChronicleFiles.loadBeforeShutdown();
             shutdown.install();
@@ -96,9 +102,15 @@ public final class MemberRole extends NodeRole {
         }
     }
 
+    private double progress() {
+        final BooksFetch running = fetch.running();
+        return running == null ? 0 : running.progress();
+    }
+
     /** Detail of the health check before the member votes. Any thread. */
     private String waiting() {
-        final String activity = fetch.activity();
+        final BooksFetch running = fetch.running();
+        final String activity = running == null ? null : running.activity();
         final String reason = roster.reason();
         if (activity == null) {
             return "it waits until it may vote" + (reason.isEmpty() ? "" : ": " + reason);
@@ -106,7 +118,7 @@ public final class MemberRole extends NodeRole {
         return reason.isEmpty() ? activity : activity + ". It cannot vote yet: " + reason;
     }
 
-    /** Returns false if the member need not or cannot fetch the books now. With fetched books, it has no votes, and is admitted anew. */
+    /** Returns false if the member need not or cannot fetch the books now. */
     private boolean fetchIfDue(final ShutdownSignal shutdown) throws IOException, InterruptedException {
         final List<Integer> sources = roster.sources(fetched.exists());
         if (sources.isEmpty() || fetch.obstacle() != null) {
@@ -136,16 +148,18 @@ public final class MemberRole extends NodeRole {
             LOG.warn("This member cannot join: {}", behind.reason());
             awayMs = 0;
         } catch (final IOException e) {
-            run.onFault().accept(new IOException(fault.getMessage() + ". It cannot fetch the books of the others: " + e.getMessage(), e));
+            run.onFault().accept(new IOException(fault.getMessage() + ". It cannot fetch the books of the others: " + e.getMessage()
+                + ". Correct that, or empty its directory and seed it from a backup", e));
         }
     }
 
     @Override
-    void open(final Run begun, final Consumer<WatchedNode> opened) {
+    void open(final Run begun, final Consumer<WatchedNode> opened) throws IOException {
         ChronicleFiles.loadBeforeShutdown();
-        node = MemberNode.open(roster.settings(), run.data(), run.http().keys(), this::onFault, FaultHandler.HALT, roster::mayConnect);
+        node = MemberNode.open(roster.settings(), run.data(), run.http().keys(), this::onFault, FaultHandler.HALT, roster);
         opened.accept(node);
-        roster.watch(node.member(), node.ledger(), () -> awayMs = 0, node.switchingRules()::onBuilds);
+        roster.watch(node.member(), node.ledger(), node.disk()::isBelowReserve, () -> awayMs = 0, node.switchingRules()::onBuilds);
+        calls = SiteCalls.ofMember(run.data(), node.host()::lineage);
         roster.probe(node.context().timeouts().heartbeatTimeoutNs(), node.context().network().mtuBytes(node.context().members()));
         final TableRows rows = node.ledger().sizes().rows();
         run.report().data(run.data());
@@ -165,12 +179,17 @@ public final class MemberRole extends NodeRole {
             .resource(RosterResource.PATH, new RosterResource(roster))
             .resource(SizesResource.PATH, sizes)
             .resource(RulesResource.PATH, new RulesResource(node.status(), node.member()::copies))
+            .resource(SiteResource.PATH, new SiteResource(roster.site()))
+            .resource(OfferResource.PATH, new OfferResource(run.data(), node.context().members().get(node.context().memberId()),
+                node.ledger().parameters(), node.member().upkeep()::logStart))
             .resource(HistoryCopy.PATH, new HistoryCopy(node.context().memberId(),
                 node.ledger().remembersAll() ? run.data().resolve(MemberParts.HISTORY) : null, node.member().upkeep()::newestSnapshot));
         new MemberActs(node.member(), this::leave).offer(http, new TaskNotes(run.data()));
         MemberMeters.of(node).forEach(http::meter);
         http.meter(Meter.flag("suanpan_cluster_day_cuts_differ", "1 while another member has another schedule of day-cuts.",
             roster::areDayCutsDifferent));
+        http.meter(Meter.gauge("suanpan_cluster_standbys_silent", "Standbys that this member knows, and that have not called for 30 s.",
+            () -> roster.site().silent().size()));
         SnapshotMeters.of(node.trim()).forEach(http::meter);
         new NodeMeters(http).ring(run.settings().cluster().client().ringCommands());
     }
@@ -238,6 +257,10 @@ public final class MemberRole extends NodeRole {
             LOG.warn("The ledger was late for a stream of the log, and cannot join it any more. This member starts its parts again");
             awayMs = 0;
         }
+        if (node.disk().isBelowReserve() && roster.canPayAlone() && awayMs < 0) {
+            LOG.warn("The disk of this member is almost full. It leaves the cluster until it has room again; the others go on paying");
+            awayMs = 0;
+        }
         if (!node.leads() && node.fullDisk() == null) { // a leader follows its schedule
             snapshots.look(node.member().service().failedSnapshots(), node.member().service().snapshots(), System.nanoTime());
         }
@@ -260,7 +283,7 @@ public final class MemberRole extends NodeRole {
 
     @Override
     void close() {
-        CloseHelper.close(roster);
+        CloseHelper.closeAll(calls, roster);
     }
 
     /** Without a leader nothing is due but the threads' cycles, because no restart brings a majority back. */

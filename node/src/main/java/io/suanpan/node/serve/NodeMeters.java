@@ -49,8 +49,8 @@ final class NodeMeters {
             node.host()::accountNames));
         add(Meter.gauge("suanpan_day_cut_late_seconds", "Time since the oldest scheduled day-cut that is not made; 0 = there is none.",
             node::dayCutLateS));
-        add(Meter.flag("suanpan_read_only", "1 while the node refuses payments, because a disk is almost full.",
-            () -> node.fullDisk() != null));
+        add(Meter.flag("suanpan_read_only", "1 while the node refuses payments, because a disk is almost full or another site may pay.",
+            node::isReadOnly));
         add(Meter.flag("suanpan_books_closed", "1 while the books refuse payments after a restore.",
             () -> node.host().lineage().isClosed()));
         add(Meter.counters("suanpan_books_mismatches_total", "Clients that had to stop, because the books are foreign or have gone back.",

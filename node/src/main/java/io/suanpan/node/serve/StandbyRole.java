@@ -2,18 +2,31 @@ package io.suanpan.node.serve;
 
 import io.suanpan.http.Meter;
 import io.suanpan.http.RefusedActException;
+import io.suanpan.http.StartingDoor;
+import io.suanpan.journal.JournalContext;
+import io.suanpan.journal.file.CycleFiles;
+import io.suanpan.journal.file.LineageNote;
 import io.suanpan.journal.queue.ChronicleFiles;
+import io.suanpan.node.backup.BooksFetch;
+import io.suanpan.node.backup.CopyReach;
+import io.suanpan.node.backup.FetchDirectory;
+import io.suanpan.node.backup.SourceBooks;
+import io.suanpan.node.cluster.SiteCalls;
+import io.suanpan.node.compose.MemberNode;
 import io.suanpan.node.compose.StandbyNode;
 import io.suanpan.node.sizes.SizesResource;
 import io.suanpan.node.snapshots.SnapshotMeters;
 import io.suanpan.replication.backup.BackupContext;
 import io.suanpan.replication.backup.BackupStatus;
+import io.suanpan.replication.member.LogDirectory;
 import io.suanpan.standalone.watch.StandstillWatch;
 import io.suanpan.standalone.watch.WatchedNode;
+import java.io.IOException;
+import java.net.URI;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongPredicate;
+import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,25 +39,72 @@ public final class StandbyRole extends NodeRole {
     private static final long FIRST_LOG_NS = TimeUnit.SECONDS.toNanos(15);
 
     private final BackupContext backup;
-    private final LongPredicate historyCopy;
-    private final long startNs = System.nanoTime();
+    private final List<URI> nodes;
+    private final CopyReach reach;
+    private final FetchDirectory fetched;
+
+    private long startNs;
     private Consumer<Throwable> onFault;
     private StandbyNode node;
+    private SiteCalls calls;
+    private volatile BooksFetch fetch;
+    private volatile long awayMs = -1;
     private boolean live;
     private boolean told;
 
-    /** Creates the role, see {@link StandbyNode#open}. */
-    public StandbyRole(final BackupContext backup, final LongPredicate historyCopy) {
+    /** Creates the role, with the settings of its copy and the HTTP addresses of the members. */
+    public StandbyRole(final BackupContext backup, final List<URI> nodes) {
         this.backup = backup;
-        this.historyCopy = historyCopy;
+        this.nodes = nodes;
+        reach = new CopyReach(nodes);
+        fetched = new FetchDirectory(backup.directory());
+    }
+
+    @Override
+    @SuppressWarnings("try") // the lock and the port are only held
+    boolean awaitTurn(final Run run, final ShutdownSignal shutdown) throws IOException, InterruptedException {
+        fetched.install();
+        final SourceBooks books = new SourceBooks(nodes, run.data());
+        if (LineageNote.ofData(run.data()).identity() != 0) {
+            books.require();
+        }
+        calls = SiteCalls.ofStandby(nodes, backup.address().ingress(), () -> LineageNote.ofData(run.data()));
+        if (!fetched.exists() && (hasBooks()
+            || !reach.isPurgedOrDifferent(MemberNode.ledger(run.settings(), run.data()).conclude().parameters()))) {
+            return true;
+        }
+        fetched.requirePossible();
+        ChronicleFiles.loadBeforeShutdown();
+        shutdown.install();
+        try (LogDirectory lock = new LogDirectory(run.data());
+            StartingDoor door = new ListeningAddress(run.http()).hold(() -> fetch == null ? 0 : fetch.progress(),
+                () -> fetch == null ? "it starts" : fetch.activity(), json -> {})) {
+            for (boolean isDone = false; !isDone;) {
+                try (BooksFetch next = new BooksFetch(run.settings(), backup, nodes, fetched, books::requireSame)) {
+                    fetch = next;
+                    isDone = next.run(shutdown::await);
+                }
+                if (shutdown.await(0)) {
+                    return false;
+                }
+            }
+        }
+        fetched.install();
+        return true;
+    }
+
+    private boolean hasBooks() {
+        return !CycleFiles.list(backup.directory().resolve(JournalContext.QUEUE_DIRECTORY)).isEmpty();
     }
 
     @Override
     void open(final Run run, final Consumer<WatchedNode> opened) {
         onFault = run.onFault();
         ChronicleFiles.loadBeforeShutdown();
-        node = StandbyNode.open(run.settings(), backup, historyCopy);
+        node = StandbyNode.open(run.settings(), backup);
+        node.unknown(true);
         opened.accept(node);
+        startNs = System.nanoTime();
         run.report().data(run.data());
         run.report().threads(run.settings().standbyThreads());
         run.report().ids(node.ledger(), node.ledger().sizes().rows());
@@ -71,7 +131,11 @@ public final class StandbyRole extends NodeRole {
         if (!node.status().isRunning()) {
             onFault.accept(new IllegalStateException("the standby cannot follow the cluster"));
         }
+        node.unknown(calls.informed() <= backup.members().size() / 2);
         final BackupStatus status = node.backup();
+        if (reach.isLost(status, node.standby().hasBegun() || hasBooks())) {
+            leaveToFetch();
+        }
         if (status.live() != live || (!live && !told && System.nanoTime() - startNs > FIRST_LOG_NS)) {
             live = status.live();
             told = true;
@@ -82,6 +146,26 @@ public final class StandbyRole extends NodeRole {
                     status.lastFailure() == null ? "no member answers, or the network loses large packets" : status.lastFailure());
             }
         }
+    }
+
+    private void leaveToFetch() {
+        try {
+            fetched.requirePossible();
+            fetched.create();
+            awayMs = 0;
+        } catch (final IOException e) {
+            onFault.accept(e);
+        }
+    }
+
+    @Override
+    long awayMs() {
+        return awayMs;
+    }
+
+    @Override
+    void close() {
+        CloseHelper.close(calls);
     }
 
     @Override

@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.log.Durability;
+import io.suanpan.journal.ChronicleCommandLog;
+import io.suanpan.journal.JournalContext;
+import io.suanpan.journal.entry.JournalPoint;
 import io.suanpan.journal.file.DirectoryInUseException;
 import io.suanpan.journal.file.DirectoryLock;
 import java.io.IOException;
@@ -14,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +36,7 @@ class FetchDirectoryTest {
     @TempDir
     private Path data;
 
+    /** The old journal begins before the new one. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
     void shouldFinishAnExchangeThatWasKilledAndKeepTheOldBooks(final int steps) throws IOException {
@@ -43,6 +49,8 @@ class FetchDirectoryTest {
             write("fetch/seed/" + part, "new");
             expected.putAll(Map.of(part + "/file", "new", "behind-2/" + part + "/file", "old"));
         }
+        beginJournal(data, 1);
+        beginJournal(data.resolve("fetch/seed"), 2);
         for (final String step : STEPS.subList(0, steps)) {
             final Path to = data.resolve(step.substring(step.indexOf(' ') + 1));
             Files.createDirectories(to.getParent());
@@ -51,10 +59,20 @@ class FetchDirectoryTest {
 
         new FetchDirectory(data).install();
 
-        final Map<String, String> files = files();
-        assertEquals(steps < 5, files.remove("cluster/roster") != null);
-        assertEquals(expected, files);
+        assertEquals(expected, files());
         assertFalse(Files.exists(data.resolve("fetch")));
+    }
+
+    @Test
+    void shouldDeleteOldBooksIfTheNewJournalHasAllOfTheirs() throws IOException {
+        for (final String part : PARTS) {
+            write(part, "old");
+            write("fetch/seed/" + part, "new");
+        }
+        beginJournal(data, 2);
+        beginJournal(data.resolve("fetch/seed"), 2);
+        new FetchDirectory(data).install();
+        assertEquals(PARTS.stream().collect(Collectors.toMap(part -> part + "/file", part -> "new")), files());
     }
 
     @Test
@@ -80,6 +98,13 @@ class FetchDirectoryTest {
         assertTrue(new FetchDirectory(data).obstacle().endsWith("archive is a link or another file system"));
     }
 
+    private static void beginJournal(final Path books, final long sequence) {
+        try (ChronicleCommandLog log = ChronicleCommandLog.open(new JournalContext().directory(books).durability(Durability.PROCESS)
+            .blockBytes(4 << 20).touchBytes(0).beginning(sequence == 1 ? null : new JournalPoint(sequence, 1, 1)))) {
+            log.replay(sequence - 1, (frames, digestSequence, digest, bookDate) -> {});
+        }
+    }
+
     private void write(final String directory, final String text) throws IOException {
         Files.writeString(Files.createDirectories(data.resolve(directory)).resolve("file"), text);
     }
@@ -87,7 +112,7 @@ class FetchDirectoryTest {
     private Map<String, String> files() throws IOException {
         final Map<String, String> files = new TreeMap<>();
         try (Stream<Path> all = Files.walk(data)) {
-            for (final Path file : all.filter(Files::isRegularFile).toList()) {
+            for (final Path file : all.filter(path -> path.endsWith("file")).toList()) {
                 files.put(data.relativize(file).toString(), Files.readString(file));
             }
         }

@@ -12,6 +12,7 @@ import io.suanpan.engine.stream.Campaign;
 import io.suanpan.http.HttpDoor;
 import io.suanpan.node.cluster.MemberView;
 import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.roster.Peers;
 import io.suanpan.replication.member.ClusterMemberContext;
 import java.io.IOException;
 import java.net.URI;
@@ -56,7 +57,7 @@ class FollowerReadsTest {
         }
         for (int id = 0; id < MEMBERS; id++) {
             final NodeSettings settings = settings(id);
-            nodes[id] = MemberNode.join(context(settings, id), settings);
+            nodes[id] = MemberNode.join(context(settings, id), settings, Peers.NONE);
             doors[id] = new HttpDoor(settings.http().health(new MemberView(nodes[id])::write), nodes[id]);
             doors[id].open();
         }

@@ -10,6 +10,7 @@ import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.journal.file.LineageNote;
 import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.roster.Peers;
 import io.suanpan.replication.member.ClusterMemberContext;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ class MemberNoteTest {
         final ClusterMemberContext context = settings.cluster().member().directory(data);
         context.service().ledger(MemberNode.ledger(settings, data).remembersAll(false));
         final long identity;
-        try (MemberNode node = MemberNode.join(context, settings)) {
+        try (MemberNode node = MemberNode.join(context, settings, Peers.NONE)) {
             Await.until("it is ready", () -> node.obstacle() == null);
             OwnCommand.send(node.host(), Command.of(Operation.OPEN_ACCOUNT).id(1).ledger(156).code(1).build()).join();
             identity = node.host().lineage().identity();

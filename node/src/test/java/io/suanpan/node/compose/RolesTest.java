@@ -30,6 +30,7 @@ import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.history.HistoryException;
 import io.suanpan.node.config.NodeSettings;
+import io.suanpan.node.roster.Peers;
 import io.suanpan.replication.member.ClusterMember;
 import io.suanpan.replication.member.ClusterMemberContext;
 import io.suanpan.replication.member.MemberAddress;
@@ -134,7 +135,7 @@ class RolesTest {
         final LedgerContext ledger = MemberNode.ledger(settings, data);
         context.service().ledger(ledger).history(MemberNode.history(settings, ledger, data))
             .faultHandler((where, cause) -> halted.add(data));
-        return MemberNode.join(context, settings);
+        return MemberNode.join(context, settings, Peers.NONE);
     }
 
     private StandbyNode standby(final List<MemberAddress> members) throws IOException {
@@ -142,8 +143,7 @@ class RolesTest {
         final Path data = home.resolve("standby");
         return StandbyNode.open(settings, new StandbyContext().faultHandler((where, cause) -> halted.add(data))
             .backup(settings.cluster().backup().members(members).directory(data)
-                .address(MemberAddress.parse("localhost:" + (BASE_PORT + 30), 0).get(0))),
-            snapshot -> true);
+                .address(MemberAddress.parse("localhost:" + (BASE_PORT + 30), 0).get(0))));
     }
 
     @AfterAll

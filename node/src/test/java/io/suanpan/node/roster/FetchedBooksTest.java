@@ -43,7 +43,7 @@ class FetchedBooksTest {
         new RosterFile(data).write(Roster.first(0, State.VOTER, INCARNATION, one, List.of()).changedTo(three, List.of()));
         Files.createFile(Files.createDirectories(data.resolve("fetch/seed/cluster")).resolve(ClusterFiles.TERMS));
         if (steps > 0) {
-            new RosterFile(data).passTo(data.resolve("fetch/seed"));
+            new RosterFile(data).passTo(data.resolve("fetch/seed"), () -> false);
         }
         for (final String step : STEPS.subList(0, steps)) {
             final Path to = data.resolve(step.substring(step.indexOf(' ') + 1));

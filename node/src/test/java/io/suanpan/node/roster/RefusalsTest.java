@@ -62,18 +62,22 @@ class RefusalsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        2 012 LATE    | false | 0 012 leads, 1 012 follows   | [1, 0]
+        2 012 LATE    | false | 0 012 leads, 1 012 follows   | [0, 1]
         2 012 EMPTY   | false | 0 0 leads, 1 012 LATE        | [0]
         2 012 behind  | true  | 0 012 follows, 1 012 leads   | [0, 1]
         2 012 behind  | false | 0 012 leads, 1 012 follows   | []
         2 012 old     | false | 0 012 leads, 1 012 follows   | []
         2 012 behind  | true  | 0 012 behind, 1 012 behind   | []
+        2 012 behind  | true  | 0 012 purged                 | [0]
+        2 012 behind  | true  | 0 012 purged, 1 012 behind   | []
+        2 012 LATE    | true  | 0 012 purged                 | []
         2 012 foreign | true  | 0 012 leads, 1 012 follows   | []
         """)
-    void shouldFetchOnlyWhatItLacksFromARunningClusterWithItsBooks(final String self, final boolean isBehind, final String others,
+    void shouldFetchOnlyWhatItLacksFromVotersWithItsBooks(final String self, final boolean isBehind, final String others,
         final String sources) {
         assertEquals(sources, Admission.sources(standing(self),
-            standings(others).collect(Collectors.toMap(other -> other.roster().member(), other -> other)), isBehind).toString());
+            standings(others).collect(Collectors.toMap(other -> other.roster().member(), other -> other)), isBehind, Map.of())
+            .toString());
     }
 
     @ParameterizedTest

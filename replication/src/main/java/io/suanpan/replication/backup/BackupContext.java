@@ -49,7 +49,7 @@ public final class BackupContext extends LogContext<BackupContext> {
         return queryIntervalNs;
     }
 
-    /** Sets the highest rate of snapshots and history. The log has no limit, because the copy must catch up with it. */
+    /** Sets the highest rate of a fetch of the books. The log has no limit, because the copy must catch up with it. */
     @Internal
     public BackupContext bytesPerSecond(final long value) {
         bytesPerSecond = value;

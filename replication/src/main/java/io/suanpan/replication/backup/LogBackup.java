@@ -1,15 +1,10 @@
 package io.suanpan.replication.backup;
 
 import io.aeron.Aeron;
-import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.RecordingLog;
-import io.aeron.driver.MediaDriver;
-import io.suanpan.engine.api.Internal;
-import io.suanpan.engine.background.BytePace;
-import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.replication.driver.DriverCounters;
 import io.suanpan.replication.driver.LogCopy;
 import io.suanpan.replication.driver.MemberThreads;
@@ -18,21 +13,14 @@ import io.suanpan.replication.driver.SessionKey;
 import io.suanpan.replication.driver.SocketWindow;
 import io.suanpan.replication.driver.Termination;
 import io.suanpan.replication.errors.AeronErrors;
-import io.suanpan.replication.member.ArchiveStart;
-import io.suanpan.replication.member.ClusterDurability;
-import io.suanpan.replication.member.ClusterFiles;
-import io.suanpan.replication.member.ClusterMemberContext;
 import io.suanpan.replication.member.DamagedRecordingException;
-import io.suanpan.replication.member.LogDirectory;
 import io.suanpan.replication.member.MemberAddress;
 import io.suanpan.replication.member.MemberParts;
 import io.suanpan.replication.recording.RecordedLog;
 import io.suanpan.replication.recording.SnapshotEnds;
 import io.suanpan.replication.upkeep.CopyPurge;
 import java.io.File;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -50,19 +38,14 @@ public final class LogBackup implements AutoCloseable {
     private static final long NO_PROGRESS_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final BackupContext context;
+    private final CopyArchive local;
     private final MemberParts parts;
     private final BackupEvents events;
-    private final AtomicLong snapshotBytes = new AtomicLong();
     private final CopyProgress progress = new CopyProgress();
     private final Termination termination = new Termination(this::onTermination);
-    private LogDirectory files;
-    private MediaDriver driver;
-    private Archive archive;
-    private Aeron aeron;
-    private AeronArchive localArchive;
     private SourceLog sourceLog;
     private ClusterBackup backup;
-    private volatile AtomicCounter state;
+    private AtomicCounter state;
     private CopyPurge purge;
     private RecordedLog log;
     private boolean live;
@@ -74,10 +57,9 @@ public final class LogBackup implements AutoCloseable {
 
     private LogBackup(final BackupContext context) {
         this.context = context.conclude();
-        this.parts = new MemberParts(new ClusterMemberContext().members(List.of(context.address())).directory(context.directory())
-            .network(context.network()).upkeep(context.upkeep()).durability(ClusterDurability.CLUSTER_DISK).conclude(), ERRORS,
-            this::onDamage);
-        this.events = new BackupEvents(new SnapshotEnds(parts.part(MemberParts.CLUSTER).toFile()));
+        this.local = new CopyArchive(this.context, ERRORS, this::onDamage);
+        this.parts = local.parts;
+        this.events = new BackupEvents(new SnapshotEnds(local.clusterDirectory()));
     }
 
     /** Ends the backup, because readers of a damaged copy would wait forever. */
@@ -107,40 +89,21 @@ public final class LogBackup implements AutoCloseable {
     }
 
     private void start() {
-        files = new LogDirectory(context.directory());
-        parts.clearMarks();
-        RestoreMark.put(context.directory());
-        files.open(ClusterDurability.CLUSTER_DISK);
-        new ClusterFiles(context.directory()).checkCopy();
-        driver = parts.launchDriver(context.members());
-        archive = ArchiveStart.launch(this::archive);
-        aeron = Aeron.connect(parts.driverClock().client(driver.aeronDirectoryName(), ERRORS));
-        localArchive = AeronArchive.connect(parts.archiveClient().aeron(aeron).ownsAeronClient(false));
-        purge = new CopyPurge(
-            () -> parts.archiveClient().aeron(aeron).ownsAeronClient(false), clusterDirectory(), context.upkeep());
-        sourceLog = new SourceLog(aeron, context.address().host());
+        local.start(parts::archive);
+        purge = new CopyPurge(local::newClient, clusterDirectory(), context.upkeep());
+        sourceLog = new SourceLog(local.aeron, context.address().host());
         try (RecordingLog recordingLog = new RecordingLog(clusterDirectory(), true)) {
             events.onRecordingLog(recordingLog);
         }
         backup = ClusterBackup.launch(backup());
-        state = new DriverCounters(driver.aeronDirectoryName()).of(backup.context().stateCounter());
-    }
-
-    private Archive.Context archive() {
-        return parts.archive().idleStrategySupplier(() -> new SnapshotPace(parts.threads().idle(Part.ARCHIVE),
-            new BytePace(context.bytesPerSecond()), this::isCopyingSnapshot, snapshotBytes));
-    }
-
-    private boolean isCopyingSnapshot() {
-        final AtomicCounter counter = state;
-        return counter != null && counter.get() == ClusterBackup.State.SNAPSHOT_RETRIEVE.code();
+        state = new DriverCounters(local.driver.aeronDirectoryName()).of(backup.context().stateCounter());
     }
 
     private ClusterBackup.Context backup() {
         final MemberAddress address = context.address();
         final Aeron agent = parts.connectAgent("cluster-backup");
         return new ClusterBackup.Context()
-            .aeronDirectoryName(driver.aeronDirectoryName())
+            .aeronDirectoryName(local.driver.aeronDirectoryName())
             .aeron(agent)
             .ownsAeronClient(true)
             .errorCounter(agent.addCounter(ClusterBackup.CLUSTER_BACKUP_ERROR_COUNT_TYPE_ID, "ClusterBackup Errors"))
@@ -195,7 +158,7 @@ public final class LogBackup implements AutoCloseable {
     private void purgeDiscarded() {
         for (Long id = events.nextDiscarded(); id != null; id = events.nextDiscarded()) {
             try {
-                localArchive.purgeRecording(id);
+                local.client.purgeRecording(id);
             } catch (final ArchiveException e) {
                 ERRORS.onError(e);
             }
@@ -219,19 +182,13 @@ public final class LogBackup implements AutoCloseable {
 
     /** End of the copied log. */
     private long position() {
-        log = log == null ? RecordedLog.find(localArchive) : log;
-        return log == null ? 0 : log.end(localArchive);
+        log = log == null ? RecordedLog.find(local.client) : log;
+        return log == null ? 0 : log.end(local.client);
     }
 
     /** Opens the copied recordings for another thread. Returns the client, which must be closed before this backup. */
     public AeronArchive openArchive() {
         return AeronArchive.connect(parts.withConnection(parts.archiveClient()));
-    }
-
-    /** About the bytes of snapshots that have arrived since the start. */
-    @Internal
-    public long snapshotBytes() {
-        return snapshotBytes.get();
     }
 
     /** Cores of the threads. */
@@ -241,7 +198,7 @@ public final class LogBackup implements AutoCloseable {
 
     /** Directory of the {@link RecordingLog} with the copied terms and snapshots. */
     public File clusterDirectory() {
-        return parts.part(MemberParts.CLUSTER).toFile();
+        return local.clusterDirectory();
     }
 
     /** Returns true if the backup has ended, because its agent has failed, it stalls, or its own records cannot be written. */
@@ -252,6 +209,6 @@ public final class LogBackup implements AutoCloseable {
     @Override
     public void close() {
         termination.expectClose();
-        CloseHelper.closeAll(backup, sourceLog, localArchive, aeron, archive, driver, files);
+        CloseHelper.closeAll(backup, sourceLog, local);
     }
 }

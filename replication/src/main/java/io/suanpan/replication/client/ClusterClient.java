@@ -98,16 +98,16 @@ public final class ClusterClient implements Submitter, AutoCloseable {
     /**
      * Member whose disk is almost full, so that the cluster is read-only. Batches that were accepted before still get their results.
      *
-     * @return its id; -1 = the cluster is not read-only
+     * @return its id; 65,536 = another site may have taken over; -1 = the cluster is not read-only
      */
     public int fullMember() {
         return agent.disks.member();
     }
 
-    /** Says whether the disk of this process's member is almost full. While it is, the whole cluster is read-only. Any thread. */
+    /** Sets the {@link DiskNotice} of this process's member. While it has one, the whole cluster is read-only. Any thread. */
     @Internal
-    public void reportDisk(final int memberId, final boolean isFull) {
-        agent.disks.own(isFull ? memberId : DiskNotice.NONE);
+    public void report(final int notice) {
+        agent.disks.own(notice);
     }
 
     /** Counters and state of the client. The object is always the same, and shows the current values. */

@@ -4,6 +4,7 @@ import io.aeron.cluster.ClusterTool;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
+import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.replication.recording.SnapshotEnds;
 import io.suanpan.replication.state.RecordingBytes;
@@ -13,6 +14,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
@@ -67,6 +69,20 @@ public final class ClusterFiles implements Recordings {
         }
     }
 
+    /** Gives another directory the votes of this stopped member. Returns false if it has none. */
+    public boolean copyVotesTo(final Path other) throws IOException {
+        if (!exist() || isCopy()) {
+            return false;
+        }
+        final Path cluster = other.resolve(MemberParts.CLUSTER);
+        DurableFiles.write(cluster.resolve(NodeStateFile.FILENAME),
+            Files.readAllBytes(clusterDirectory.toPath().resolve(NodeStateFile.FILENAME)));
+        try (NodeStateFile votes = new NodeStateFile(cluster.toFile(), false, 1)) { // it can have followed a term without a vote
+            votes.proposeMaxCandidateTermId(reached().term(), 0, System.currentTimeMillis());
+        }
+        return true;
+    }
+
     /** Lists the snapshots from which a node can start. Aeron's own part comes last; without it a snapshot does not count. */
     @Override
     public List<Path> list() {
@@ -84,7 +100,8 @@ public final class ClusterFiles implements Recordings {
         }
     }
 
-    private Path firstFile(final long recordingId) {
+    /** First file of a recording. */
+    public Path firstFile(final long recordingId) {
         return directory.resolve(MemberParts.ARCHIVE).resolve(recordingId + RecordingBytes.FIRST_FILE);
     }
 

@@ -29,6 +29,7 @@ public final class ClusterMemberContext extends LogContext<ClusterMemberContext>
     private Runnable onTermination = () -> {};
     private Consumer<OutOfReachException> onOutOfReach = fault -> {};
     private BooleanSupplier mayConnect;
+    private BooleanSupplier yieldsToOtherSite = () -> false;
 
     /**
      * Sets the id of this member.
@@ -163,6 +164,17 @@ public final class ClusterMemberContext extends LogContext<ClusterMemberContext>
 
     BooleanSupplier mayConnect() {
         return mayConnect;
+    }
+
+    /** Sets the condition under which new clients learn that another site may have taken over. It must not block. */
+    @Internal
+    public ClusterMemberContext yieldsToOtherSite(final BooleanSupplier value) {
+        yieldsToOtherSite = value;
+        return this;
+    }
+
+    BooleanSupplier yieldsToOtherSite() {
+        return yieldsToOtherSite;
     }
 
     @Override

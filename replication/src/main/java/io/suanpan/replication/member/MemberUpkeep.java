@@ -45,7 +45,8 @@ final class MemberUpkeep implements UpkeptMember {
 
     @Override
     public boolean isReadOnly() {
-        return service.fullMember() != DiskNotice.NONE;
+        final int member = service.fullMember();
+        return member != DiskNotice.NONE && member != DiskNotice.OTHER_SITE;
     }
 
     @Override

@@ -31,7 +31,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * Gives a migrated member an empty log and a snapshot, both at the position where its old log ended. It looks like a member that
+ * Gives a node an empty log and a snapshot, both at the position where another log ends. It looks like a member that
  * has purged its whole log. Terms and position stay, so an election still prefers the member that has every acknowledged command,
  * and a member that was behind cannot follow it.
  */
@@ -60,27 +60,34 @@ public final class ContinuedLog {
         try (OpenedCopy copy = new OpenedCopy(directory, end.segmentBytes());
             RecordingLog recordingLog = new RecordingLog(cluster.toFile(), true)) {
             final AeronArchive archive = copy.archive();
-            final long logId = record(archive, new ChannelUriStringBuilder(IPC).mtu(end.mtuBytes())
-                .initialPosition(end.position(), end.initialTermId(), end.termBytes()).build(),
-                ConsensusModule.Configuration.logStreamId(), publication -> {});
-            for (int i = 0; i < end.terms().size(); i++) {
-                final LogEnd.Term term = end.terms().get(i);
-                recordingLog.appendTerm(logId, term.id(), term.basePosition(), term.timestamp());
-            }
+            begin(archive, recordingLog);
             snapshotId = record(archive, IPC, ClusteredServiceContainer.Configuration.snapshotStreamId(), publication -> {
                 mark(publication, ClusteredServiceContainer.Configuration.SNAPSHOT_TYPE_ID);
                 new StateStream(Compression.LZ4).write(ledger, parameters, journal, publication, idle);
             });
             final long consensusId = record(archive, IPC, ConsensusModule.Configuration.snapshotStreamId(),
                 publication -> mark(publication, ConsensusModule.Configuration.SNAPSHOT_TYPE_ID));
-            final LogEnd.Term term = end.term();
-            recordingLog.appendSnapshot(snapshotId, term.id(), term.basePosition(), end.position(), ledger.timestamp(), LEDGER_SERVICE);
-            recordingLog.appendSnapshot(
-                consensusId, term.id(), term.basePosition(), end.position(), ledger.timestamp(), ConsensusModule.Configuration.SERVICE_ID);
+            list(recordingLog, snapshotId, consensusId, ledger.timestamp());
         } catch (final AeronException e) {
             throw new SeedException("cannot write the log in " + directory + ": " + e.getMessage(), e);
         }
         MemberSeed.deleteMarks(directory);
+    }
+
+    /** Creates the empty log in an archive, and lists its terms. */
+    public void begin(final AeronArchive archive, final RecordingLog recordingLog) {
+        final long logId = record(archive, new ChannelUriStringBuilder(IPC).mtu(end.mtuBytes())
+            .initialPosition(end.position(), end.initialTermId(), end.termBytes()).build(),
+            ConsensusModule.Configuration.logStreamId(), publication -> {});
+        end.terms().forEach(term -> recordingLog.appendTerm(logId, term.id(), term.basePosition(), term.timestamp()));
+    }
+
+    /** Lists the two recordings of the snapshot at which the log begins. */
+    public void list(final RecordingLog recordingLog, final long ledgerId, final long consensusId, final long timestamp) {
+        final LogEnd.Term term = end.term();
+        recordingLog.appendSnapshot(ledgerId, term.id(), term.basePosition(), end.position(), timestamp, LEDGER_SERVICE);
+        recordingLog.appendSnapshot(
+            consensusId, term.id(), term.basePosition(), end.position(), timestamp, ConsensusModule.Configuration.SERVICE_ID);
     }
 
     /** Puts what {@link #write} has written in place of the log and the snapshots of a member. It takes several steps. */

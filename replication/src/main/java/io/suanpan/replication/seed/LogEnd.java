@@ -1,5 +1,6 @@
 package io.suanpan.replication.seed;
 
+import io.aeron.archive.CatalogView;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.exceptions.AeronException;
@@ -8,6 +9,7 @@ import io.suanpan.replication.recording.RecordedLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * End of a cluster's log, with all that a log needs which continues it.
@@ -27,7 +29,12 @@ public record LogEnd(List<Term> terms, long position, int initialTermId, int ter
      * @param basePosition position at which it begins
      * @param timestamp    time at which it begins
      */
-    public record Term(long id, long basePosition, long timestamp) {}
+    public record Term(long id, long basePosition, long timestamp) {
+        /** Term of an entry in Aeron's list, which can be a snapshot. */
+        public static Term of(final RecordingLog.Entry entry) {
+            return new Term(entry.leadershipTermId, entry.termBaseLogPosition, entry.timestamp);
+        }
+    }
 
     /** Reads the end of the log in a directory that no process uses; null = it has no term. */
     public static LogEnd of(final Path directory) throws IOException {
@@ -48,15 +55,19 @@ public record LogEnd(List<Term> terms, long position, int initialTermId, int ter
         try (RecordingLog recordingLog = new RecordingLog(directory.resolve(MemberParts.CLUSTER).toFile(), false)) {
             terms = recordingLog.entries().stream()
                 .filter(entry -> entry.isValid && entry.type == RecordingLog.ENTRY_TYPE_TERM && entry.termBaseLogPosition <= position)
-                .map(entry -> new Term(entry.leadershipTermId, entry.termBaseLogPosition, entry.timestamp)).toList();
+                .map(Term::of).toList();
         }
+        return terms.isEmpty() || position <= 0 ? null : of(directory, log.id(), terms, position);
+    }
+
+    /** Describes the log of a directory up to a position. Its node may be running. */
+    public static LogEnd of(final Path directory, final long logId, final List<Term> terms, final long position) {
         final LogEnd[] end = new LogEnd[1];
-        if (!terms.isEmpty() && position > 0) {
-            archive.listRecording(log.id(), (controlSessionId, correlationId, recordingId, startTimestamp, stopTimestamp, startPosition,
-                stopPosition, initialTermId, segmentBytes, termBytes, mtuBytes, sessionId, streamId, strippedChannel, originalChannel,
+        CatalogView.listRecording(directory.resolve(MemberParts.ARCHIVE).toFile(), logId,
+            (controlSessionId, correlationId, recordingId, startTimestamp, stopTimestamp, startPosition, stopPosition, initialTermId,
+                segmentBytes, termBytes, mtuBytes, sessionId, streamId, strippedChannel, originalChannel,
                 sourceIdentity) -> end[0] = new LogEnd(terms, position, initialTermId, termBytes, mtuBytes, segmentBytes));
-        }
-        return end[0];
+        return Objects.requireNonNull(end[0], "the archive has no log");
     }
 
     /** The same log, with its end at a later position. */

@@ -3,7 +3,6 @@ package io.suanpan.replication.seed;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.exceptions.AeronException;
-import io.suanpan.engine.api.Internal;
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.IndexFiles;
@@ -67,22 +66,12 @@ public final class MemberSeed {
      * @throws io.suanpan.journal.file.DirectoryInUseException     if a process uses the directory to copy
      */
     public static SeedReport seed(final Path from, final Path to, final JournalContext journal) {
-        return seed(from, to, journal, false);
-    }
-
-    /** As {@link #seed}, with hard links to the files of the history. Never open the history in {@code from} afterwards. */
-    @Internal
-    public static SeedReport seedLinked(final Path from, final Path to, final JournalContext journal) {
-        return seed(from, to, journal, true);
-    }
-
-    private static SeedReport seed(final Path from, final Path to, final JournalContext journal, final boolean links) {
         final MemberSeed seed = new MemberSeed(from, to, journal);
         seed.requirePlaces();
         final LogDirectory lock = new LogDirectory(from);
         boolean done = false;
         try {
-            final SeedReport report = seed.make(lock.powerFailed(), links);
+            final SeedReport report = seed.make(lock.powerFailed());
             done = true;
             return report;
         } catch (final IOException e) {
@@ -129,7 +118,7 @@ public final class MemberSeed {
         }
     }
 
-    private SeedReport make(final boolean powerFailed, final boolean links) throws IOException {
+    private SeedReport make(final boolean powerFailed) throws IOException {
         if (FileLookup.exists(to)) { // the new directory replaces this empty one, and keeps its group and mode
             Files.copy(to, part, StandardCopyOption.COPY_ATTRIBUTES);
         }
@@ -143,9 +132,8 @@ public final class MemberSeed {
         }
         final Path history = from.resolve(MemberParts.HISTORY);
         if (FileLookup.isDirectory(history)) {
-            final IndexFiles.Copier copier = links ? (file, link) -> Files.createLink(link, file) : copy::file;
-            SparseCopy.directory(history, part.resolve(MemberParts.HISTORY), name -> !name.equals("LOCK"), copier);
-            IndexFiles.copy(history, part.resolve(MemberParts.HISTORY), copier);
+            copy.directory(history, part.resolve(MemberParts.HISTORY), name -> !name.equals("LOCK"));
+            IndexFiles.copy(history, part.resolve(MemberParts.HISTORY), copy::file);
         }
         final SeedReport report = examine(
             powerFailed ? new RestartPoint(from.resolve(MemberParts.CLUSTER).toFile()).read() : Long.MAX_VALUE);
@@ -167,23 +155,23 @@ public final class MemberSeed {
     }
 
     /** Deletes what an {@link OpenedCopy} has left in a directory. */
-    static void deleteMarks(final Path directory) throws IOException {
+    public static void deleteMarks(final Path directory) throws IOException {
         IoUtil.delete(directory.resolve(MemberParts.MARKS).toFile(), true);
         Files.deleteIfExists(directory.resolve(MemberParts.ARCHIVE).resolve("archive-mark.lnk"));
     }
 
-    /** Checks the copy as a member would, and adjusts the journal. */
-    private SeedReport examine(final long forcedPosition) {
-        try (OpenedCopy copied = new OpenedCopy(part);
-            RecordingLog recordingLog = new RecordingLog(part.resolve(MemberParts.CLUSTER).toFile(), false)) {
+    /** Checks the copy as a member would, and adjusts terms and journal. */
+    private SeedReport examine(final long forcedPosition) throws IOException {
+        try (OpenedCopy copied = new OpenedCopy(part)) {
             final AeronArchive archive = copied.archive();
             final RecordedLog log = RecordedLog.find(archive);
-            final RecordingLog.Entry term = recordingLog.findLastTerm();
-            if (log == null || term == null || term.termBaseLogPosition > log.end(archive)) {
-                throw new SeedException(from + ": does not contain the newest term yet; let the backup continue for a moment", null);
+            if (log == null || !CopiedTerms.fit(part, archive, log)) {
+                throw new SeedException(from + ": has nothing of the log yet; let the backup continue", null);
             }
-            return new SeededJournal(archive, recordingLog, journal, new NetworkContext().idleStrategy().get())
-                .fit(log.startPosition(), log.end(archive), forcedPosition, copy.bytes());
+            try (RecordingLog recordingLog = new RecordingLog(part.resolve(MemberParts.CLUSTER).toFile(), false)) {
+                return new SeededJournal(archive, recordingLog, journal, new NetworkContext().idleStrategy().get())
+                    .fit(log.startPosition(), log.end(archive), forcedPosition, copy.bytes());
+            }
         }
     }
 }

@@ -7,7 +7,8 @@ public final class SeedException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    SeedException(final String message, final Throwable cause) {
+    /** Creates the exception; the cause may be null. */
+    public SeedException(final String message, final Throwable cause) {
         super(message, cause);
     }
 }

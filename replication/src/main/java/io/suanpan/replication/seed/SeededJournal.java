@@ -55,7 +55,15 @@ final class SeededJournal {
             if (FormatOneParameters.are(head.parameters())) {
                 throw new SeedException("the cluster's snapshot has format 1. " + FormatOneJournal.advice("OLD"), null);
             }
-            requireHistory(head);
+            if (lacksHistory(head)) {
+                if (exists || logStart > 0) {
+                    throw new SeedException("the source has a snapshot, but its history is missing or still being copied. Let the backup"
+                        + " finish, or copy the directory history-copy of a member to the directory history of the source", null);
+                }
+                recordingLog.invalidateLatestSnapshot();
+                passedOver++;
+                continue;
+            }
             try {
                 final long last = openBehind(head);
                 final long first = files().isEmpty() ? last + 1 : files().get(0).firstSequence();
@@ -74,12 +82,9 @@ final class SeededJournal {
     }
 
     /** A member that starts from a snapshot cannot make the older records and order numbers again. */
-    private void requireHistory(final SnapshotHead head) {
-        if (FormatOneParameters.isWithHistory(head.parameters())
-            && !FileLookup.isDirectory(journal.directory().resolve(MemberParts.HISTORY))) {
-            throw new SeedException("the source has a snapshot, but its history is missing or still being copied. Let the backup or"
-                + " standby finish, or copy the directory history-copy of a member to the directory history of the source", null);
-        }
+    private boolean lacksHistory(final SnapshotHead head) {
+        return FormatOneParameters.isWithHistory(head.parameters())
+            && !FileLookup.isDirectory(journal.directory().resolve(MemberParts.HISTORY));
     }
 
     /** Newest snapshot that is whole. It discards those after it. */

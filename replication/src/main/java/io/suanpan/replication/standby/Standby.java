@@ -171,7 +171,7 @@ public final class Standby implements CommandSource, AutoCloseable {
         return now == null ? 0 : now.feed().appended();
     }
 
-    /** Whether the ledger runs. A new standby may first have to copy a snapshot and a history. Any thread. */
+    /** Whether the ledger runs. A standby first loads a snapshot. Any thread. */
     public boolean hasBegun() {
         return begun != null;
     }

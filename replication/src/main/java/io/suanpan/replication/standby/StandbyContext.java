@@ -4,13 +4,11 @@ import io.suanpan.engine.log.Durability;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.replication.backup.BackupContext;
 import io.suanpan.replication.service.HostContext;
-import java.util.function.LongPredicate;
 
 /** Settings of a standby. Set them, then pass the context to {@link Standby#launch}; later changes have no effect. */
 public final class StandbyContext extends HostContext<StandbyContext> {
     private BackupContext backup = new BackupContext();
     private JournalContext journal = new JournalContext();
-    private LongPredicate historyCopy = snapshot -> true;
 
     /**
      * Sets the backup of the cluster's log.
@@ -38,22 +36,6 @@ public final class StandbyContext extends HostContext<StandbyContext> {
 
     public JournalContext journal() {
         return journal;
-    }
-
-    /**
-     * Sets the task that copies the members' history, for a new standby that starts from a snapshot. The standby's
-     * thread calls it repeatedly before it opens the history, until it returns true.
-     *
-     * @param value receives the log position of the snapshot, does a part of the work, and returns whether the standby
-     *              may start
-     */
-    public StandbyContext historyCopy(final LongPredicate value) {
-        historyCopy = value;
-        return this;
-    }
-
-    public LongPredicate historyCopy() {
-        return historyCopy;
     }
 
     @Override

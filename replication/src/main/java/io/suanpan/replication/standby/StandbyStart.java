@@ -7,7 +7,6 @@ import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.journal.JournalContext;
 import io.suanpan.journal.JournalReader;
-import io.suanpan.journal.entry.JournalPoint;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.TailScan;
 import io.suanpan.journal.queue.QueueRewrite;
@@ -35,8 +34,8 @@ import org.agrona.concurrent.IdleStrategy;
 
 /**
  * Starts a standby from the newest snapshot that its journal and its {@link RestartPoint} reach. If the journal is empty, the standby
- * starts at the beginning of the log, so that its journal has everything. If that part of the log is purged, it starts from the newest
- * snapshot, which says where the journal begins.
+ * starts at the beginning of the log, so that its journal has everything. If that part of the log is purged, it waits: its owner must
+ * fetch the books.
  */
 final class StandbyStart {
     private final StandbyContext context;
@@ -62,21 +61,18 @@ final class StandbyStart {
     Begun begin(final RecordedLog log) {
         final Path directory = context.backup().directory();
         final List<JournalFile> files = journalFiles(directory);
-        final long journaled = files.isEmpty() ? 0 : lastSequence(directory, files);
-        if (files.isEmpty() && log.startPosition() == 0) {
-            return fromGenesis();
+        if (files.isEmpty()) {
+            return log.startPosition() == 0 ? fromGenesis() : null;
         }
-        final List<RecordingLog.Entry> snapshots = snapshots(files.isEmpty() ? Long.MAX_VALUE : restartPosition(log)).toList();
-        if (files.isEmpty() && !snapshots.isEmpty() && !context.historyCopy().test(snapshots.get(0).logPosition)) {
-            return null;
-        }
+        final long journaled = lastSequence(directory, files);
+        final List<RecordingLog.Entry> snapshots = snapshots(restartPosition(log)).toList();
         for (final RecordingLog.Entry snapshot : snapshots) {
             final SnapshotHead head;
             try (ServiceSnapshot replay = ServiceSnapshot.open(archive, snapshot.recordingId, idle)) {
                 head = SnapshotHead.read(replay.image(), idle);
             }
-            if (files.isEmpty() || head.sequence() <= journaled) {
-                return from(snapshot, head.journal());
+            if (head.sequence() <= journaled) {
+                return from(snapshot);
             }
         }
         if (log.startPosition() == 0) {
@@ -134,19 +130,19 @@ final class StandbyStart {
     }
 
     private Begun fromGenesis() {
-        return begun(new Ledger(context.ledger()), new Long2LongHashMap(0), 0, null);
+        return begun(new Ledger(context.ledger()), new Long2LongHashMap(0), 0);
     }
 
-    private Begun from(final RecordingLog.Entry snapshot, final JournalPoint beginning) {
+    private Begun from(final RecordingLog.Entry snapshot) {
         try (ServiceSnapshot replay = ServiceSnapshot.open(archive, snapshot.recordingId, idle)) {
             final Ledger ledger = new StateStream(Compression.LZ4).read(context.ledger(), replay.image(), idle);
-            return begun(ledger, replay.principals(), snapshot.logPosition, beginning);
+            return begun(ledger, replay.principals(), snapshot.logPosition);
         }
     }
 
-    private Begun begun(final Ledger ledger, final Long2LongHashMap principals, final long position, final JournalPoint beginning) {
+    private Begun begun(final Ledger ledger, final Long2LongHashMap principals, final long position) {
         new RestartPoint(clusterDirectory).write(position); // first, because the history goes back to this state
-        final JournalFeed feed = new JournalFeed(context.journal().conclude().beginning(beginning));
+        final JournalFeed feed = new JournalFeed(context.journal());
         final RecordHistory history = HistoryOpening.open(context.history(), ledger);
         host.start(ledger, history, position);
         final HistoryExpiry expiry = history == null || context.ledger().keepForS() == 0 ? null

@@ -9,7 +9,7 @@ public final class OutOfReachException extends RuntimeException {
     private final String reason;
 
     private OutOfReachException(final int memberId, final String reason) {
-        super("member " + memberId + " cannot join: " + reason + ". Empty its directory and seed it from a backup");
+        super("member " + memberId + " cannot join: " + reason);
         this.reason = reason;
     }
 

@@ -82,11 +82,6 @@ public final class Upkeep implements Agent, AutoCloseable {
         return followers == null ? List.of() : followers.down();
     }
 
-    /** Reason and remedy if this member lacks purged log, and too few others run to send it the books; otherwise null. Any thread. */
-    public String stranded() {
-        return reach.stranded();
-    }
-
     /** Position at which this member's log begins; 0 also if it is unknown. Any thread. */
     public long logStart() {
         return log.start();
@@ -121,7 +116,7 @@ public final class Upkeep implements Agent, AutoCloseable {
                 watchSnapshots(nowNs);
             }
         } else {
-            reach.look(member, nowNs);
+            reach.look(member, nowNs, own -> log = own);
         }
         for (Runnable request = requests.poll(); request != null; request = requests.poll()) {
             request.run();

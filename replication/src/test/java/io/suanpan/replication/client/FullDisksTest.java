@@ -84,11 +84,11 @@ class FullDisksTest {
 
     @Test
     void shouldReportItsOwnDiskOnceASecond() {
-        client.reportDisk(1, true);
+        client.report(1);
         assertEquals(Submission.READ_ONLY, openAccount());
         pass(0);
         pass(TimeUnit.SECONDS.toNanos(1));
-        client.reportDisk(1, false);
+        client.report(DiskNotice.NONE);
         pass(TimeUnit.SECONDS.toNanos(1));
         assertEquals(2, cluster.sent.size());
         assertArrayEquals(DiskNotice.of(1), cluster.sent.get(1));

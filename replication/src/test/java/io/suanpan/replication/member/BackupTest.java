@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.aeron.cluster.RecordingLog;
 import io.suanpan.access.KeyFile;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Role;
@@ -19,6 +20,7 @@ import io.suanpan.replication.backup.LogBackup;
 import io.suanpan.replication.seed.MemberSeed;
 import io.suanpan.replication.seed.SeedException;
 import io.suanpan.replication.seed.SeedReport;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -136,6 +138,47 @@ class BackupTest {
             final List<String> entries = journal(rig(id), 103);
             assertEquals(4, entries.size());
             assertEquals(journal(rig(0), 103), entries);
+        }
+    }
+
+    /** Aeron lists the newest term and snapshot before it has the log up to them. It skips the terms between two queries. */
+    @Test
+    void shouldSeedFromACopyThatWasCatchingUp() {
+        final long term;
+        try (ClusterRig rig = new ClusterRig(directory, 1).startAll()) {
+            for (int start = 0; start < 3; start++) {
+                try (PlainClient client = new PlainClient(rig.addresses())) {
+                    client.ask(start == 0 ? List.of(open(1), open(2)) : transfers(10L * start, 10));
+                }
+                rig.stop(0);
+                rig.start(0);
+            }
+            rig.awaitEqual(22);
+            term = rig.member(rig.awaitLeader()).term();
+            try (LogBackup backup = backup(rig)) {
+                await(backup, "the log copied", BackupTest::isLevel);
+            }
+        }
+        final File cluster = directory.resolve("backup/cluster").toFile();
+        final long logId;
+        try (RecordingLog list = new RecordingLog(cluster, false)) {
+            logId = list.findLastTermRecordingId();
+        }
+        IoUtil.delete(new File(cluster, ClusterFiles.TERMS), false);
+        try (RecordingLog list = new RecordingLog(cluster, true)) {
+            list.appendTerm(logId, 0, 0, 0);
+            list.appendTerm(logId, term + 2, 1 << 20, 0);
+            list.appendSnapshot(logId + 1, term + 2, 1 << 20, 2 << 20, 0, 0);
+            list.appendSnapshot(logId + 2, term + 2, 1 << 20, 2 << 20, 0, -1);
+        }
+
+        final Path member = directory.resolve("site/member-0");
+        assertEquals(-1, MemberSeed.seed(directory.resolve("backup"), member, ClusterRig.journal()).snapshot());
+        assertEquals(new ClusterFiles.Reached(term, 0), new ClusterFiles(member).reached());
+        try (ClusterRig rig = new ClusterRig(directory.resolve("site"), 1).startAll()) {
+            rig.awaitEqual(23);
+            assertEquals(22, rig.member(0).host().lineage().keptSequence());
+            assertEquals(List.of(), rig.faults());
         }
     }
 

@@ -1,7 +1,6 @@
 package io.suanpan.replication.upkeep;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.util.List;
@@ -27,12 +26,12 @@ class ReachTest {
         100       | 30             | 0 200                  | fetches after 50 s
         100       | 100            | 0 900                  | waits
         100       | 0              | 0 0 200 -1             | fetches after 20 s
-        # no cluster runs without it
+        # the others are no majority
         100       | 0              | -1 -1                  | waits
         100       | 0              | 100 -1                 | waits
-        100       | 0              | 0 200 -1 -1            | waits
-        100       | 0              | 200 -1                 | is stranded after 5 s
-        100       | 30             | 200 -1                 | is stranded after 35 s
+        100       | 0              | 0 200 -1 -1            | fetches after 20 s
+        100       | 0              | 200 -1                 | fetches after 5 s
+        100       | 30             | 200 -1                 | fetches after 35 s
         """)
     void shouldFetchOnlyWhatNoLeaderSends(final long end, final int growsS, final String beginnings, final String verdict) {
         final List<Long> starts = Stream.of(beginnings.split(" ", -1)).map(Long::valueOf).toList();
@@ -41,8 +40,6 @@ class ReachTest {
         for (int second = 0; second <= LAST_S && found.equals("waits"); second++) {
             if (reach.judge(TimeUnit.SECONDS.toNanos(second), end + Math.min(second, growsS), starts::get) != null) {
                 found = "fetches after " + second + " s";
-            } else if (reach.stranded() != null) {
-                found = "is stranded after " + second + " s";
             }
         }
         assertEquals(verdict, found);
@@ -52,10 +49,7 @@ class ReachTest {
     void shouldBeginAgainAfterItHasJoined() {
         final Reach reach = new Reach(2, List.of(0, 1));
         reach.judge(0, 100, other -> -1);
-        reach.judge(TimeUnit.SECONDS.toNanos(LAST_S), 100, other -> other == 0 ? 200 : -1);
-        assertNotNull(reach.stranded());
         reach.onJoined();
-        assertNull(reach.stranded());
         assertNull(reach.judge(TimeUnit.SECONDS.toNanos(2L * LAST_S), 100, other -> 200));
     }
 }

@@ -1,10 +1,13 @@
 package io.suanpan.node.cli.cluster;
 
+import io.suanpan.node.backup.ClusterCopy;
 import io.suanpan.node.cluster.HistoryFetch;
 import io.suanpan.replication.backup.BackupStatus;
 import io.suanpan.text.JsonBytes;
 import java.io.PrintWriter;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 
 /** Prints the status of a backup, one line for each change. */
 final class BackupOutput {
@@ -13,7 +16,7 @@ final class BackupOutput {
     private final PrintWriter out;
     private final boolean json;
     private BackupStatus told;
-    private String toldOfHistory;
+    private final Map<String, String> toldOfParts = new HashMap<>();
 
     BackupOutput(final PrintWriter out, final boolean json) {
         this.out = out;
@@ -28,16 +31,18 @@ final class BackupOutput {
         }
     }
 
-    /** Prints from which member the history came when it is complete, or the reason why nothing arrives. */
-    void tell(final HistoryFetch history) {
-        final String news = history.obstacle() != null ? "not copied: " + history.obstacle() : history.summary();
-        if (news != null && !news.equals(toldOfHistory)) {
-            toldOfHistory = news;
-            if (json) {
-                out.println(new JsonBytes(BYTES).startObject().name("history").escaped(news).endObject());
-            } else {
-                out.println("history " + news);
-            }
+    /** Prints from which member the history came when it is complete, and the reason why a part does not arrive. */
+    void tell(final ClusterCopy copy) {
+        final HistoryFetch history = copy.history();
+        if (history != null) {
+            tell("history", history.obstacle() != null ? "not copied: " + history.obstacle() : history.summary());
+            tell("journal", copy.journalObstacle() != null ? "not copied: " + copy.journalObstacle() : null);
+        }
+    }
+
+    private void tell(final String part, final String news) {
+        if (news != null && !news.equals(toldOfParts.put(part, news))) {
+            out.println(json ? new JsonBytes(BYTES).startObject().name(part).escaped(news).endObject() : part + ' ' + news);
             out.flush();
         }
     }

@@ -3,9 +3,11 @@ package io.suanpan.node.cli.cluster;
 import io.suanpan.node.backup.ClusterCopy;
 import io.suanpan.node.cluster.ClusterNodes;
 import io.suanpan.node.cluster.Deadline;
+import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.serve.ShutdownSignal;
 import io.suanpan.replication.backup.BackupContext;
 import io.suanpan.replication.backup.BackupStatus;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.util.List;
@@ -18,6 +20,7 @@ final class BackupRun {
     private static final long LOOK_SOON_MS = 50;
     private static final long REPORT_NS = TimeUnit.MINUTES.toNanos(5);
 
+    private final NodeSettings settings;
     private final BackupContext context;
     private final List<URI> nodes;
     private final BackupOutput output;
@@ -30,14 +33,15 @@ final class BackupRun {
      * Creates a run.
      *
      * @param context settings of the backup
-     * @param nodes   HTTP addresses of members, which have the history
+     * @param nodes   HTTP addresses of members, which have the history and the journal
      * @param out     receives a line for each change
      * @param json    whether the lines are JSON objects
      * @param once    creates the time limit without progress, if the run must end with a complete copy of everything
      *                that existed at the start; null = the run has no end
      */
-    BackupRun(
-        final BackupContext context, final List<URI> nodes, final PrintWriter out, final boolean json, final Supplier<Deadline> once) {
+    BackupRun(final NodeSettings settings, final BackupContext context, final List<URI> nodes, final PrintWriter out, final boolean json,
+        final Supplier<Deadline> once) {
+        this.settings = settings;
         this.context = context;
         this.nodes = nodes;
         this.output = new BackupOutput(out, json);
@@ -50,10 +54,10 @@ final class BackupRun {
      * @return false = the backup could not continue
      * @throws InterruptedException if the thread is interrupted; everything is closed then too
      */
-    boolean run() throws InterruptedException {
+    boolean run() throws IOException, InterruptedException {
         final ShutdownSignal shutdown = new ShutdownSignal();
         boolean clean = false;
-        try (ClusterCopy copy = new ClusterCopy(context, nodes)) {
+        try (ClusterCopy copy = new ClusterCopy(settings, context, nodes)) {
             shutdown.install();
             clean = watch(copy, shutdown);
         } finally {
@@ -62,14 +66,14 @@ final class BackupRun {
         return clean;
     }
 
-    private boolean watch(final ClusterCopy copy, final ShutdownSignal shutdown) throws InterruptedException {
+    private boolean watch(final ClusterCopy copy, final ShutdownSignal shutdown) throws IOException, InterruptedException {
         final ClusterNodes members = new ClusterNodes(nodes);
         boolean enough = false;
-        while (!enough && !copy.isEnded() && !shutdown.await(once != null ? LOOK_SOON_MS : LOOK_MS)) {
+        while (!enough && !copy.isEnded() && !shutdown.await(once != null || copy.isFetching() ? LOOK_SOON_MS : LOOK_MS)) {
             final BackupStatus status = copy.look();
             output.tell(status);
             copy.fetch();
-            output.tell(copy.history());
+            output.tell(copy);
             if (System.nanoTime() - reportDueNs >= 0 && copy.isComplete()) {
                 copy.noteBooks();
                 members.reportBackup();
@@ -92,6 +96,6 @@ final class BackupRun {
         deadline.await(copy::missing,
             "The copy stays. Check that the members run and that --from and --nodes are correct, then start the backup again.",
             () -> deadline.isOver() ? null : status);
-        deadline.tell(() -> copy.hasLog() ? "the cluster's history" : "the cluster's log, copied to position " + status.position());
+        deadline.tell(copy::missing);
     }
 }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 /** {@code suanpan cluster purge}: deletes the part of the log that no member needs, on all members. */
 @Command(name = "purge",
     description = "Deletes the part of the Raft log that no member needs: the part before the oldest snapshot that all members keep.",
-    footer = {"", "After that, a member that is empty or too far behind must be seeded from a backup before it can join.",
+    footer = {"", "After that, a member, standby or backup that is empty or too far behind fetches the books of the members.",
         "Exit code 1 if the leader refuses, for example because a member is down, or if a member does not follow in time."})
 public final class ClusterPurgeVerb extends Verb {
     @Mixin

@@ -1,10 +1,12 @@
 package io.suanpan.node.cli.cluster;
 
+import io.suanpan.node.backup.FetchDirectory;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.replication.seed.MemberSeed;
 import io.suanpan.replication.seed.SeedReport;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -30,7 +32,8 @@ public final class ClusterSeedVerb extends Verb {
     private Path config;
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
+        new FetchDirectory(from).install();
         print(MemberSeed.seed(from, to, NodeSettings.of(config).journal()));
         return ExitCode.OK;
     }

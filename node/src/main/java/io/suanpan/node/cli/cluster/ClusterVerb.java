@@ -22,6 +22,7 @@ import picocli.CommandLine.Option;
         ClusterStepDownVerb.class,
         ClusterBackupVerb.class,
         ClusterSeedVerb.class,
+        ClusterForgetVerb.class,
         ClusterChangeVerb.Replace.class,
         ClusterChangeVerb.Resize.class,
         ClusterConvertVerb.class,

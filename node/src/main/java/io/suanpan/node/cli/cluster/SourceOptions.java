@@ -22,7 +22,7 @@ final class SourceOptions {
     private String at;
 
     @Option(names = "--config", paramLabel = "FILE",
-        description = "Settings file (HOCON). Only the network settings are used.")
+        description = "Settings file (HOCON). A backup uses only those of network, journal and disk.")
     private Path config;
 
     NodeSettings settings() {

@@ -102,7 +102,7 @@ public final class DiskWatch {
     }
 
     /** A state ends a quarter above its limit, so that it does not change with every file. */
-    private static boolean isWellAbove(final long freeBytes, final long limitBytes) {
+    public static boolean isWellAbove(final long freeBytes, final long limitBytes) {
         return freeBytes - limitBytes >= limitBytes / 4;
     }
 

@@ -96,7 +96,7 @@ public abstract class WatchedNode extends Node implements AutoCloseable {
         tables.look(reading);
         if (isInService()) { // before that, a member replays commands of earlier rules
             service.onRules(reading.rules());
-            if (sendsOwnCommands() && fullDisk() == null) {
+            if (sendsOwnCommands() && !isReadOnly()) {
                 expiries.look(reading.sequence());
             }
         }
@@ -132,6 +132,11 @@ public abstract class WatchedNode extends Node implements AutoCloseable {
     /** Owner of the almost full disk that makes this node read-only; null = it is not read-only. Any thread. */
     public String fullDisk() {
         return disk != null && disk.isBelowReserve() ? data.toString() : null;
+    }
+
+    /** Returns true if this node refuses payments although its books are open. Any thread. */
+    public boolean isReadOnly() {
+        return fullDisk() != null;
     }
 
     /** Capacity of the ledger, and its rules for remembering ids, read-only. */

@@ -1,0 +1,77 @@
+package io.suanpan.node.site;
+
+import io.suanpan.engine.acts.Act;
+import io.suanpan.engine.state.Lineage;
+import io.suanpan.http.ChangeResource;
+import io.suanpan.text.JsonBytes;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Resource {@code /v1/cluster/site} of a member: GET shows its {@link SiteGuard}, and POST calls it. */
+public final class SiteResource extends ChangeResource<Runnable> {
+    /** Path of the resource. */
+    public static final String PATH = "/v1/cluster/site";
+
+    private static final Pattern CALL = Pattern.compile("(?:standby=([^&]{1,300})|successor=true)&identity=([0-9a-f]{16})&epoch=([0-9]{1,19})");
+    private static final String FORGET = "forget=standbys";
+    private static final String FORCED = FORGET + "&force=true";
+
+    private final SiteGuard guard;
+
+    /** Creates the resource. */
+    public SiteResource(final SiteGuard guard) {
+        super("It is safe to ask again");
+        this.guard = guard;
+    }
+
+    /** Path and query by which an operator lets a member forget its silent standbys. */
+    public static String forget(final boolean forced) {
+        return PATH + '?' + (forced ? FORCED : FORGET);
+    }
+
+    /** Path and query of a call; a null address is that of a promoted cluster. */
+    public static String call(final String standby, final Lineage books) {
+        return PATH + '?' + (standby == null ? "successor=true" : "standby=" + URLEncoder.encode(standby, StandardCharsets.UTF_8))
+            + "&identity=" + books.identityText() + "&epoch=" + books.epoch();
+    }
+
+    @Override
+    protected Runnable request(final String query) {
+        if (FORGET.equals(query) || FORCED.equals(query)) {
+            return () -> guard.forget(FORCED.equals(query));
+        }
+        final Matcher call = CALL.matcher(String.valueOf(query));
+        final String standby = !call.matches() || call.group(1) == null ? null : URLDecoder.decode(call.group(1), StandardCharsets.UTF_8);
+        if (!call.matches() || (standby != null && !standby.matches("[!-~]+"))) {
+            throw new IllegalArgumentException("query: must be " + FORGET + ", with or without &force=true");
+        }
+        final long identity = HexFormat.fromHexDigitsToLong(call.group(2));
+        final long epoch = Long.parseLong(call.group(3));
+        return standby == null ? () -> guard.onSuccessor(identity, epoch) : () -> guard.onStandby(standby, identity, epoch);
+    }
+
+    @Override
+    protected Act actFor(final Runnable request) {
+        return null;
+    }
+
+    @Override
+    protected String change(final Runnable request) {
+        request.run();
+        return "noted";
+    }
+
+    @Override
+    protected void write(final JsonBytes json) {
+        json.name("state").text(guard.state().name().toLowerCase(Locale.ROOT)).name("standbys").startArray();
+        guard.standbys().forEach(json::escaped);
+        json.endArray().name("silent").startArray();
+        guard.silent().forEach(json::escaped);
+        json.endArray();
+    }
+}
