@@ -2,6 +2,7 @@ package io.suanpan.node.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
 import io.suanpan.access.KeyFile;
 import io.suanpan.access.KeysNote;
@@ -182,8 +183,9 @@ public final class NodeSettings extends StandaloneSettings {
 
     /** Settings that are the defaults, except for a text and the choices that decide which code this node's commands pass. */
     public NodeSettings withSameCode(final String others) {
-        return parse(String.format(Locale.ROOT, "node { durability = %s, threading-mode = %s }%n%s",
-            durability().text(), SettingsReader.word(threadingMode(Cores.ofProcess())), others));
+        return parse(String.format(Locale.ROOT, "node { durability = %s, threading-mode = %s }%ncluster.secret = %s%n%s",
+            durability().text(), SettingsReader.word(threadingMode(Cores.ofProcess())), ConfigUtil.quoteString(reader().text("cluster.secret")),
+            others));
     }
 
     /** Settings of the cluster. */

@@ -7,6 +7,6 @@ public final class MissingSecretException extends IllegalStateException {
     MissingSecretException(final String host) {
         super(host + " is not a loopback address, so this process needs the cluster's secret. Without it, anybody who reaches the UDP ports"
             + " could move money. Create it once with: suanpan cluster secret FILE. Copy that file to each machine, and name it in"
-            + " cluster.secret. A cluster that runs without one needs two rounds of restarts (docs/operate/security.md#the-clusters-secret)");
+            + " cluster.secret. A running cluster gets it in two rounds of restarts (docs/operate/security.md#the-clusters-secret)");
     }
 }

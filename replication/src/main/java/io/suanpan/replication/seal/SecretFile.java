@@ -51,25 +51,37 @@ final class SecretFile {
 
     /** Returns the secrets of a text, at least one. */
     static List<Credential> parse(final String text) throws GeneralSecurityException, IOException {
-        final List<byte[]> keys = blocks(KEY, text);
-        final List<byte[]> certificates = blocks(CERTIFICATE, text);
+        final List<PrivateKey> keys = keys(text);
+        final List<X509Certificate> certificates = certificates(text);
         if (keys.isEmpty() || keys.size() != certificates.size()) {
             throw new KeyException("it has " + keys.size() + " keys and " + certificates.size() + " certificates");
         }
         final List<Credential> credentials = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
-            final PrivateKey key = KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(keys.get(i)));
-            final X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
-                .generateCertificate(new ByteArrayInputStream(certificates.get(i)));
             final Signature check = Signature.getInstance(SIGNATURE);
-            check.initVerify(certificate.getPublicKey());
-            check.update(certificates.get(i));
-            if (!check.verify(sign(certificates.get(i), key))) {
+            check.initVerify(certificates.get(i).getPublicKey());
+            if (!check.verify(sign(new byte[0], keys.get(i)))) {
                 throw new KeyException("a certificate is not that of its key");
             }
-            credentials.add(new Credential(key, certificate));
+            credentials.add(new Credential(keys.get(i), certificates.get(i)));
         }
         return List.copyOf(credentials);
+    }
+
+    static List<PrivateKey> keys(final String text) throws GeneralSecurityException {
+        final List<PrivateKey> keys = new ArrayList<>();
+        for (final byte[] block : blocks(KEY, text)) {
+            keys.add(KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(block)));
+        }
+        return keys;
+    }
+
+    static List<X509Certificate> certificates(final String text) throws GeneralSecurityException {
+        final List<X509Certificate> certificates = new ArrayList<>();
+        for (final byte[] block : blocks(CERTIFICATE, text)) {
+            certificates.add((X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(block)));
+        }
+        return certificates;
     }
 
     /** Encodes the least that RFC 5280 allows: version 1, self-signed, without an end. The JDK has no API that writes a certificate. */

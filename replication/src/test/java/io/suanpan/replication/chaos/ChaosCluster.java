@@ -5,6 +5,7 @@ import io.suanpan.engine.ring.Await;
 import io.suanpan.replication.client.AeronSessionContext;
 import io.suanpan.replication.history.Observation;
 import io.suanpan.replication.member.MemberAddress;
+import io.suanpan.replication.seal.Secrets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.agrona.IoUtil;
 
-/** Three members, each in its own process. */
+/** Three members with a secret, each in its own process. */
 final class ChaosCluster implements AutoCloseable {
     private final Path directory;
     private final ClusterNetwork network;
@@ -55,8 +56,12 @@ final class ChaosCluster implements AutoCloseable {
     }
 
     /** Settings for a client of the given members that receives its answers at a host. */
-    static AeronSessionContext sessions(final String host) {
-        return new AeronSessionContext().egressChannel("aeron:udp?endpoint=" + host + ":0|term-length=16m|mtu=8k");
+    AeronSessionContext sessions(final String host) {
+        return new AeronSessionContext().egressChannel("aeron:udp?endpoint=" + host + ":0|term-length=16m|mtu=8k").secret(secret());
+    }
+
+    Path secret() {
+        return Secrets.in(directory);
     }
 
     ClusterNetwork network() {
@@ -69,7 +74,7 @@ final class ChaosCluster implements AutoCloseable {
             if (members[id] == null || !members[id].isAlive()) {
                 members[id] = new MemberChild(network.wrapping(id), Integer.toString(id), network.members().stream()
                     .map(member -> member.host() + ':' + member.basePort()).collect(Collectors.joining(",")),
-                    memberDirectory(directory, id).toString(), driverDirectory(id).toString());
+                    memberDirectory(directory, id).toString(), driverDirectory(id).toString(), secret().toString());
             }
         }
     }

@@ -85,22 +85,34 @@ enum Fault {
     LOSE_FRAMES {
         @Override
         void strike(final ChaosCluster cluster, final Witness witness) {
-            IntStream.range(0, MemberMain.MEMBERS).forEach(id -> cluster.member(id).tell("lose " + LOST_PER_MILLE));
-            final int leader = cluster.awaitLeader();
-            witness.onFault(this);
-            witness.awaitLoad();
-            cluster.member(leader).kill();
-            witness.awaitNew();
-            cluster.startMissing();
-            witness.awaitLoad();
-            IntStream.range(0, MemberMain.MEMBERS).forEach(id -> cluster.member(id).tell("lose 0"));
+            killLeaderOnBadNetwork(cluster, witness, "lose ", LOST_PER_MILLE);
+        }
+    },
+    /** One in ten of the members' datagrams is lost, repeated, reordered, cut or altered, also in handshakes; and then the leader. */
+    SPOIL_DATAGRAMS {
+        @Override
+        void strike(final ChaosCluster cluster, final Witness witness) {
+            killLeaderOnBadNetwork(cluster, witness, "spoil ", SPOILED_PER_MILLE);
         }
     };
 
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(5);
     private static final int LOST_PER_MILLE = 30;
+    private static final int SPOILED_PER_MILLE = 100;
     private static final long ALONE_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** Does it, and undoes it once the cluster has shown how it takes it. */
     abstract void strike(ChaosCluster cluster, Witness witness);
+
+    final void killLeaderOnBadNetwork(final ChaosCluster cluster, final Witness witness, final String order, final int perMille) {
+        IntStream.range(0, MemberMain.MEMBERS).forEach(id -> cluster.member(id).tell(order + perMille));
+        final int leader = cluster.awaitLeader();
+        witness.onFault(this);
+        witness.awaitLoad();
+        cluster.member(leader).kill();
+        witness.awaitNew();
+        cluster.startMissing();
+        witness.awaitLoad();
+        IntStream.range(0, MemberMain.MEMBERS).forEach(id -> cluster.member(id).tell(order + 0));
+    }
 }

@@ -1,47 +1,35 @@
 package io.suanpan.replication.chaos;
 
-import io.aeron.driver.DataPacketDispatcher;
-import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ReceiveChannelEndpointSupplier;
-import io.aeron.driver.SendChannelEndpointSupplier;
-import io.aeron.driver.ext.DebugReceiveChannelEndpoint;
-import io.aeron.driver.ext.DebugSendChannelEndpoint;
-import io.aeron.driver.ext.LossGenerator;
-import io.aeron.driver.media.ReceiveChannelEndpoint;
-import io.aeron.driver.media.SendChannelEndpoint;
-import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.ErrorFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
+import io.suanpan.replication.seal.ClusterSecret;
+import io.suanpan.replication.seal.Secrets;
 import java.net.InetSocketAddress;
 import java.nio.ByteOrder;
-import java.util.List;
+import java.nio.file.Path;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.agrona.concurrent.status.AtomicCounter;
 
-/**
- * Drops frames in this process's media driver, as the test requests at run time. The driver finds the two suppliers
- * through system properties, so that production code does not depend on them.
- */
+/** Drops frames and spoils datagrams in this process's media driver, as the test requests at run time. */
 final class LossyNetwork {
     private static final Set<Integer> STREAMS_OF_CLIENTS = Set.of(101, 102);
     private static final int ALL = 1_000;
 
-    private static final LossGenerator LOSS = LossyNetwork::shouldDrop;
+    private static final long SEED = Long.getLong("suanpan.seed", 0);
     /** Of the driver's one thread. */
-    private static final SplittableRandom RANDOM = new SplittableRandom(Long.getLong("suanpan.seed", 0));
+    private static final SplittableRandom RANDOM = new SplittableRandom(SEED);
     private static volatile boolean cutOff;
     private static volatile String deaf = "";
     private static volatile int lostPerMille;
+    private static volatile int spoiledPerMille;
 
     private LossyNetwork() {}
 
-    /** The options that make a JVM's driver use this. */
-    static List<String> options() {
-        return List.of("-Daeron.SendChannelEndpoint.supplier=" + Sending.class.getName(),
-            "-Daeron.ReceiveChannelEndpoint.supplier=" + Receiving.class.getName());
+    /** Reads the secret that makes a driver use this. */
+    static ClusterSecret secret(final Path file) {
+        return Secrets.withFaults(file, SEED, LossyNetwork::shouldDrop, () -> spoiledPerMille);
     }
 
     /** Drops all frames between members; clients still get answers. */
@@ -59,7 +47,12 @@ final class LossyNetwork {
         lostPerMille = perMille;
     }
 
-    private static boolean shouldDrop(final InetSocketAddress address, final UnsafeBuffer frame, final int length) {
+    /** Loses, repeats, reorders, cuts and alters encrypted datagrams by chance, also those of handshakes. */
+    static void spoil(final int perMille) {
+        spoiledPerMille = perMille;
+    }
+
+    private static boolean shouldDrop(final InetSocketAddress address, final UnsafeBuffer frame) {
         if (cutOff && !STREAMS_OF_CLIENTS.contains(streamId(frame))) {
             return true;
         }
@@ -76,24 +69,5 @@ final class LossyNetwork {
             || type == HeaderFlyweight.HDR_TYPE_SETUP;
         final int offset = isOfSender ? DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET : ErrorFlyweight.STREAM_ID_FIELD_OFFSET;
         return frame.getInt(offset, ByteOrder.LITTLE_ENDIAN);
-    }
-
-    /** Endpoints that send data and receive control frames. */
-    public static final class Sending implements SendChannelEndpointSupplier {
-        @Override
-        public SendChannelEndpoint newInstance(
-            final UdpChannel udpChannel, final AtomicCounter statusIndicator, final MediaDriver.Context context) {
-            return new DebugSendChannelEndpoint(udpChannel, statusIndicator, context, LOSS, LOSS);
-        }
-    }
-
-    /** Endpoints that receive data and send control frames. */
-    public static final class Receiving implements ReceiveChannelEndpointSupplier {
-        @Override
-        public ReceiveChannelEndpoint newInstance(
-            final UdpChannel udpChannel, final DataPacketDispatcher dispatcher, final AtomicCounter statusIndicator,
-            final MediaDriver.Context context) {
-            return new DebugReceiveChannelEndpoint(udpChannel, dispatcher, statusIndicator, context, LOSS, LOSS);
-        }
     }
 }

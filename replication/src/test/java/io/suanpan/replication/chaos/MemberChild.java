@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
@@ -47,9 +46,7 @@ final class MemberChild {
      * @param arguments of {@link MemberMain}
      */
     MemberChild(final List<String> wrapping, final String... arguments) {
-        final List<String> options = new ArrayList<>(List.of("-Xmx512m",
-            "-Dsuanpan.log=WARN"));
-        options.addAll(LossyNetwork.options());
+        final List<String> options = List.of("-Xmx512m", "-Dsuanpan.log=WARN");
         final ProcessBuilder builder = ChildJvm.of(options, MemberMain.class, arguments).redirectInput(Redirect.PIPE)
             .redirectError(Redirect.PIPE).redirectErrorStream(true);
         builder.command().addAll(0, wrapping);

@@ -66,7 +66,7 @@ final class MemberMain {
         return ledger;
     }
 
-    /** Arguments: number of the member, all members, directory of this one, and of its media driver. */
+    /** Arguments: number of the member, all members, directory of this one and of its media driver, and the secret. */
     public static void main(final String[] arguments) {
         final PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         final Thread listener = new Thread(() -> listen(out));
@@ -95,7 +95,7 @@ final class MemberMain {
             .members(MemberAddress.parse(arguments[1], 1))
             .directory(Path.of(arguments[2])).timeouts("patient".equals(System.getenv(TIMEOUTS)) ? Timeouts.PATIENT : Timeouts.DEFAULT)
             .logVersion(logVersion()).onTermination(() -> isTerminated = true)
-            .network(SlowArchive.network().aeronDirectory(arguments[3]))
+            .network(SlowArchive.network().aeronDirectory(arguments[3]).secret(LossyNetwork.secret(Path.of(arguments[4]))))
             .service(new LedgerServiceContext().ledger(ledger()).snapshots(SNAPSHOTS)
                 .checkpointIntervalNs(TimeUnit.MILLISECONDS.toNanos(500)))
             .journal(new JournalContext().durability(Durability.PROCESS).blockBytes(8 << 20).rollBytes(64 << 20).touchBytes(1 << 20));
@@ -128,6 +128,7 @@ final class MemberMain {
                     case "deaf" -> LossyNetwork.deaf(words[1]);
                     case "slow" -> SlowArchive.slow(Integer.parseInt(words[1]));
                     case "lose" -> LossyNetwork.lose(Integer.parseInt(words[1]));
+                    case "spoil" -> LossyNetwork.spoil(Integer.parseInt(words[1]));
                     case "stage" -> SNAPSHOTS.stage(StagedStream.Stage.valueOf(words[1]));
                     case "snapshot" -> Await.until(line, running::requestSnapshot);
                     case "sees-all" -> Await.until(line, () -> running.leads() && running.absent().isEmpty());

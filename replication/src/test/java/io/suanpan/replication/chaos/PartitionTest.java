@@ -10,6 +10,7 @@ import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
 import io.suanpan.replication.client.AeronSessionContext;
 import io.suanpan.replication.member.MemberAddress;
+import io.suanpan.replication.seal.ClusterSecret;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -50,12 +51,12 @@ class PartitionTest {
         Process process = null;
         try (ChaosCluster cluster = new ChaosCluster(directory, network)) {
             final int leader = cluster.awaitLeader();
-            final ProcessBuilder child = ChildJvm.of(List.of("-Xmx128m"), DriverMain.class, driver.toString())
+            final ProcessBuilder child = ChildJvm.of(List.of("-Xmx128m"), DriverMain.class, driver.toString(), cluster.secret().toString())
                 .redirectInput(Redirect.PIPE);
             child.command().addAll(0, network.wrapping(leader));
             process = child.start();
             Await.until("a driver", () -> new File(driver.toFile(), "cnc.dat").exists());
-            final AeronSessionContext way = ChaosCluster.sessions(network.members().get(leader).host())
+            final AeronSessionContext way = cluster.sessions(network.members().get(leader).host()).sealedBy(ClusterSecret.read(cluster.secret(), false))
                 .aeronDirectory(driver.toString()).ingressEndpoints(MemberAddress.ingressEndpoints(network.members()));
             play(cluster, way, () -> cluster.cut(leader), () -> cluster.heal(leader));
         } finally {
@@ -71,7 +72,7 @@ class PartitionTest {
     void shouldAcknowledgeNothingInAMinorityByLoss() {
         try (ChaosCluster cluster = new ChaosCluster(directory)) {
             final int leader = cluster.awaitLeader();
-            final AeronSessionContext way = ChaosCluster.sessions(MINORITY_HOST)
+            final AeronSessionContext way = cluster.sessions(MINORITY_HOST)
                 .ingressEndpoints(leader + "=" + cluster.network().members().get(leader).ingress());
             play(cluster, way, () -> {
                 cluster.others(leader).forEach(member -> member.tell("deaf " + MINORITY_HOST));
