@@ -55,7 +55,6 @@ import io.suanpan.node.cli.Tools;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.compose.ClusterConnection;
-import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.config.TimeoutsName;
 import io.suanpan.replication.member.MemberAddress;
 import java.io.BufferedReader;
@@ -255,7 +254,7 @@ public final class BenchVerb extends Verb {
         if (cluster.isElsewhere()) {
             final List<MemberAddress> members = cluster.elsewhere();
             return BenchRun.run(options.settings(null, members.size()), (settings, logs) -> {
-                final ClusterConnection connection = new ClusterConnection(NodeSettings.defaults(), members);
+                final ClusterConnection connection = new ClusterConnection(cluster.client(), members);
                 return new ClusterTarget(connection.client(), connection);
             }, LogSource::journal, progress);
         }

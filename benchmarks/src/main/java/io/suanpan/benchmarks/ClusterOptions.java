@@ -7,6 +7,7 @@ import io.suanpan.benchmarks.cluster.MemberSettings;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.config.ClusterSettings;
+import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.config.TimeoutsName;
 import io.suanpan.replication.member.MemberAddress;
 import java.nio.file.Path;
@@ -24,6 +25,9 @@ final class ClusterOptions {
         description = "Measures the running cluster that has these members. It must not have the accounts 1 to --accounts yet. Without "
             + "members: runs all benchmarks of clusters on this machine, as --suite does.")
     private String cluster;
+
+    @Option(names = "--secret", paramLabel = "FILE", hidden = true, description = "With --cluster HOST: file with the cluster's secret.")
+    private Path secret;
 
     @Option(names = "--members", paramLabel = "1|3|5", defaultValue = "0", hidden = true,
         description = "Starts a cluster with this number of members on this machine, and measures it.")
@@ -78,6 +82,11 @@ final class ClusterOptions {
         }
     }
 
+    /** Settings of a client of that cluster. */
+    NodeSettings client() {
+        return secret == null ? NodeSettings.defaults() : NodeSettings.parse(MemberSettings.naming(secret));
+    }
+
     /** Whether the run starts a cluster on this machine. */
     boolean isLocal() {
         return members != 0 || drill || snapshot;
@@ -86,6 +95,7 @@ final class ClusterOptions {
     void check() {
         require(!(isElsewhere() && isLocal()), "--cluster HOST measures a running cluster",
             "remove --members, --failover-drill and --cluster-snapshot");
+        require(secret == null || isElsewhere(), "--secret", "needs --cluster HOST; a cluster that a run starts gets its own");
         require(!noJournals || together || snapshot, "--no-member-journals", "needs --together, because nodes always keep a journal");
         require(!silent || drill, "--silent-leader", "needs --failover-drill");
         require(!planned || (drill && !silent), "--planned-stop", "needs --failover-drill, without --silent-leader");

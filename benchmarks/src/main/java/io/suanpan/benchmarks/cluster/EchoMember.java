@@ -23,7 +23,7 @@ import java.io.OutputStream;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
-/** Member of an Aeron Cluster that answers each message with its own bytes. Aeron has the settings of a Suanpan member. */
+/** Member of an Aeron Cluster that answers each message with its own bytes. Aeron has the settings of a Suanpan member, but no secret. */
 public final class EchoMember implements ClusteredService {
     private Cluster cluster;
 

@@ -81,7 +81,7 @@ final class LocalCluster implements AutoCloseable {
         sessions = new AeronSessions(ipc
             ? new AeronSessionContext().ingressChannel(SHARED_MEMORY).egressChannel(SHARED_MEMORY)
                 .aeronDirectory(addresses.get(0).driverDirectory())
-            : overUdp(addresses));
+            : overUdp(addresses).secret(settings.secret()));
         return new ClusterClient(new ClusterClientContext(), sessions);
     }
 

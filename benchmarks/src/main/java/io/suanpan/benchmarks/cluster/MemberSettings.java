@@ -10,6 +10,8 @@ import io.suanpan.node.local.LocalMembers;
 import io.suanpan.node.local.MemberProcesses;
 import io.suanpan.replication.member.ClusterMemberContext;
 import io.suanpan.replication.member.MemberAddress;
+import io.suanpan.replication.member.NetworkContext;
+import io.suanpan.replication.seal.ClusterSecret;
 import io.suanpan.replication.service.LedgerServiceContext;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -84,10 +86,29 @@ public record MemberSettings(
         return MemberAddress.local(members, basePort);
     }
 
+    /** Line of a settings file that names a secret. */
+    public static String naming(final Path secret) {
+        return "cluster.secret = \"" + secret.toString().replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n";
+    }
+
+    /** File with the secret of the members, as a user's cluster has one. The first call creates it. */
+    Path secret() {
+        final Path file = directory.resolve("cluster.pem").toAbsolutePath();
+        try {
+            if (!Files.exists(file)) {
+                Files.createDirectories(directory);
+                ClusterSecret.create(file);
+            }
+            return file;
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot create " + file, e);
+        }
+    }
+
     /** Settings of one member. */
     ClusterMemberContext context(final int id) {
         return new ClusterMemberContext().memberId(id).members(addresses()).directory(directory.resolve("member-" + id))
-            .timeouts(patience.timeouts())
+            .timeouts(patience.timeouts()).network(new NetworkContext().secret(ClusterSecret.read(secret(), false)))
             .service(new LedgerServiceContext().ledger(
                 new LedgerContext().accounts(accounts).transfers(transfers).holds(holds)))
             .journal(journals ? new JournalContext().durability(Durability.PROCESS) : null);
@@ -98,7 +119,7 @@ public record MemberSettings(
         final Path common = Files.writeString(Files.createDirectories(directory).resolve("members.conf"), String.format(Locale.ROOT, """
             ledger { accounts = %d, transfers = %d, holds = %d }
             cluster { timeouts = %s, purge = false, snapshot { every-commands = 0, every = 0 s } }
-            """, accounts, transfers, holds, patience));
+            """, accounts, transfers, holds, patience) + naming(secret()));
         return new MemberProcesses(
             new LocalMembers(members, directory, common, basePort, null, "127.0.0.1", basePort, List.of(JavaCommand.NO_BOUNDS_CHECKS)),
             new PrintWriter(Writer.nullWriter()), new PrintWriter(System.err, true, StandardCharsets.UTF_8));

@@ -19,6 +19,7 @@ import io.suanpan.node.cluster.ClusterNodes;
 import io.suanpan.node.cluster.MemberReport;
 import io.suanpan.node.config.TimeoutsName;
 import io.suanpan.replication.member.MemberAddress;
+import io.suanpan.replication.seal.ClusterSecret;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -68,9 +69,11 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
     static OrderNodes start(final RunSettings settings, final TimeoutsName patience, final Path program) throws IOException {
         final List<NodeProcess> nodes = new ArrayList<>();
         try {
+            final String secret = settings.members() == 0 ? ""
+                : secret(settings.directory().resolve("cluster.pem").toAbsolutePath(), program);
             for (int id = 0; id < Math.max(1, settings.members()); id++) {
                 final Path file = Files.writeString(settings.directory().resolve("node-" + id + ".conf"),
-                    config(settings, id, patience));
+                    secret + config(settings, id, patience));
                 nodes.add(new NodeProcess(program == null ? JavaCommand.shipped() : List.of(program.toString()), file, null));
             }
             for (final NodeProcess node : nodes) {
@@ -85,6 +88,18 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
             stop(nodes);
             throw e;
         }
+    }
+
+    /** Setting of a new secret, as a user's cluster has one. Empty = the other build cannot create one, so it does not encrypt. */
+    private static String secret(final Path file, final Path program) throws IOException {
+        Files.deleteIfExists(file);
+        if (program == null) {
+            ClusterSecret.create(file);
+        } else {
+            new ProcessBuilder(program.toString(), "cluster", "secret", file.toString()).redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD).start().onExit().join();
+        }
+        return Files.exists(file) ? MemberSettings.naming(file) : "";
     }
 
     /** The only node, or the leader. */
