@@ -138,7 +138,7 @@ public final class ExecVerb extends Verb {
 
     private void awaitLeader(final ClusterClientStatus client) throws InterruptedException {
         wait.start(spec).await(() -> "the leader of " + cluster,
-            "No command was sent. Check that the members run and that --cluster is correct.",
+            "No command was sent. Check that the members run, that --cluster is correct, and that --config names their cluster.secret.",
             () -> client.state() == ClientState.CONNECTED ? client : null);
     }
 

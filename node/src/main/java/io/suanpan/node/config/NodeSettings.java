@@ -184,7 +184,8 @@ public final class NodeSettings extends StandaloneSettings {
     /** Settings that are the defaults, except for a text and the choices that decide which code this node's commands pass. */
     public NodeSettings withSameCode(final String others) {
         return parse(String.format(Locale.ROOT, "node { durability = %s, threading-mode = %s }%ncluster.secret = %s%n%s",
-            durability().text(), SettingsReader.word(threadingMode(Cores.ofProcess())), ConfigUtil.quoteString(reader().text("cluster.secret")),
+            durability().text(), SettingsReader.word(threadingMode(Cores.ofProcess())),
+            ConfigUtil.quoteString(reader().text("cluster.secret")),
             others));
     }
 

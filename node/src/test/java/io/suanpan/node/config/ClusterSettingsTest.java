@@ -11,6 +11,7 @@ import io.suanpan.replication.member.ClusterDurability;
 import io.suanpan.replication.member.ClusterMemberContext;
 import io.suanpan.replication.member.MemberAddress;
 import io.suanpan.replication.member.Timeouts;
+import io.suanpan.replication.seal.ClusterSecret;
 import io.suanpan.settings.SettingsException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,6 +93,26 @@ class ClusterSettingsTest {
     }
 
     @Test
+    void shouldReadTheSecretOnlyForThoseThatTalkToMembers() throws IOException {
+        final Path file = home.resolve("cluster.pem");
+        final String secret = THREE + "secret = \"" + file + "\"\n";
+        final ClusterSettings settings = read(secret);
+        final String missing = assertThrows(SettingsException.class, settings::member).getMessage();
+        assertTrue(missing.contains("cluster.secret: " + file + " is missing"), missing);
+
+        ClusterSecret.create(file);
+
+        final List<String> fingerprints = ClusterSecret.read(file, false).fingerprints();
+        assertEquals(fingerprints, settings.member().network().secret().fingerprints());
+        assertEquals(fingerprints, settings.backup().network().secret().fingerprints());
+        assertEquals(fingerprints, NodeSettings.read(home.resolve("some.conf")).withSameCode("").cluster().secret().fingerprints());
+        assertFalse(settings.secret().allowsPlain());
+        final ClusterSettings separate = read(secret + "embedded-driver = false, aeron-dir = /dev/shm/mine\n");
+        final String refused = assertThrows(SettingsException.class, separate::member).getMessage();
+        assertTrue(refused.contains("cluster.embedded-driver: must be true with a secret"), refused);
+    }
+
+    @Test
     void shouldSendLargePacketsWhereNoneLeavesTheMachine() throws IOException {
         final ClusterSettings settings = read("members = [\"localhost:9000\", \"127.0.0.1:9010\", \"[::1]:9020\"]\nmember-id = 1\n");
         final ClusterMemberContext member = settings.member().conclude();
@@ -132,6 +153,7 @@ class ClusterSettingsTest {
             members = [a], threading-mode = dedicated          | 2: cluster.threading-mode: is always shared, because nothing else is safe. Remove the setting
             members = [a], log-flow-control = min              | 2: cluster.log-flow-control: is always max, because nothing else is safe. Remove the setting
             members = [a], embedded-driver = false             | cluster.aeron-dir: must be set if the media driver runs in another process
+            members = [a], allows-plain = true                 | 2: cluster.allows-plain: needs cluster.secret
             members = [a], max-sessions = 0                    | 2: cluster.max-sessions: must be at least 1, is 0
             members = [a], local-reads = 0                     | 2: cluster.local-reads: must be at least 1, is 0
             members = [a], forward = false                    | cluster.http-addresses: must have one address for each member if forward is false, has 0

@@ -79,7 +79,8 @@ final class SecretFile {
     static List<X509Certificate> certificates(final String text) throws GeneralSecurityException {
         final List<X509Certificate> certificates = new ArrayList<>();
         for (final byte[] block : blocks(CERTIFICATE, text)) {
-            certificates.add((X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(block)));
+            certificates
+                .add((X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(block)));
         }
         return certificates;
     }

@@ -56,7 +56,8 @@ class PartitionTest {
             child.command().addAll(0, network.wrapping(leader));
             process = child.start();
             Await.until("a driver", () -> new File(driver.toFile(), "cnc.dat").exists());
-            final AeronSessionContext way = cluster.sessions(network.members().get(leader).host()).sealedBy(ClusterSecret.read(cluster.secret(), false))
+            final AeronSessionContext way = cluster.sessions(network.members().get(leader).host())
+                .sealedBy(ClusterSecret.read(cluster.secret(), false))
                 .aeronDirectory(driver.toString()).ingressEndpoints(MemberAddress.ingressEndpoints(network.members()));
             play(cluster, way, () -> cluster.cut(leader), () -> cluster.heal(leader));
         } finally {

@@ -142,7 +142,8 @@ class SealedSocketTest {
     private ByteBuffer damage(final ByteBuffer datagram, final double place) {
         final ByteBuffer copy = ByteBuffer.allocate(datagram.remaining()).put(datagram).flip();
         final int index = (int) (place * copy.limit());
-        return network.random.nextInt(4) == 0 ? copy.limit(index) : copy.put(index, (byte) (copy.get(index) ^ network.random.nextInt(1, 256)));
+        return network.random.nextInt(4) == 0 ? copy.limit(index)
+            : copy.put(index, (byte) (copy.get(index) ^ network.random.nextInt(1, 256)));
     }
 
     @Test
@@ -404,7 +405,8 @@ class SealedSocketTest {
     }
 
     private ByteBuffer remembered(final Set<ByteBuffer> sent) {
-        final ByteBuffer packet = packet(network.random.nextInt(20) == 0 ? network.random.nextInt(8, 65_505) : network.random.nextInt(8, 200));
+        final ByteBuffer packet = packet(
+            network.random.nextInt(20) == 0 ? network.random.nextInt(8, 65_505) : network.random.nextInt(8, 200));
         sent.add(packet.duplicate());
         return packet;
     }

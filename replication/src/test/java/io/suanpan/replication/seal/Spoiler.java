@@ -52,13 +52,14 @@ final class Spoiler implements Wire {
     private void spoil(final Datagram whole, final Harm harm) throws IOException {
         final byte[] bytes = whole.bytes().array().clone();
         switch (harm) {
-            case LOSE -> { }
+            case LOSE -> {}
             case REPEAT -> pass(whole, whole);
             case REORDER -> late = whole;
             case REPLAY -> pass(old[random.nextInt(old.length)], whole);
             case CUT -> pass(new Datagram(ByteBuffer.wrap(Arrays.copyOf(bytes, random.nextInt(bytes.length))), whole.to()));
             case ALTER -> {
-                bytes[random.nextInt(random.nextBoolean() ? bytes.length : Math.min(HEAD_BYTES, bytes.length))] ^= (byte) (1 << random.nextInt(8));
+                bytes[random
+                    .nextInt(random.nextBoolean() ? bytes.length : Math.min(HEAD_BYTES, bytes.length))] ^= (byte) (1 << random.nextInt(8));
                 pass(new Datagram(ByteBuffer.wrap(bytes), whole.to()), random.nextBoolean() ? whole : null);
             }
         }
