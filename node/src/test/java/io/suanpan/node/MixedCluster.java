@@ -43,18 +43,25 @@ final class MixedCluster implements AutoCloseable {
     private final Process[] processes = new Process[STANDBY + 1];
     private final Path[] logs = new Path[STANDBY + 1];
     private final Path home;
+    private String settingsOfThisBuild = "";
 
     MixedCluster(final Path home) {
         this.home = home;
+    }
+
+    /** Sets what later starts of this build add to their settings. An earlier build may not know it. */
+    void settingsOfThisBuild(final String settings) {
+        settingsOfThisBuild = settings;
     }
 
     /** Starts a member or the standby, and does not wait. */
     void start(final int id, final Build build) throws IOException {
         final String cluster = "cluster { segment-bytes = 16 MiB, checkpoint-interval = 1 s, member-id = " + id + ", members = [\""
             + each(this::address, "\",\"") + "\"], http-addresses = [\"" + each(this::url, "\",\"") + "\"] }";
-        final Path config = Files.writeString(home.resolve(id + ".conf"), ServingNode.SETTINGS + (id == STANDBY ? "" : cluster));
+        final Path config = Files.writeString(home.resolve(id + ".conf"),
+            ServingNode.SETTINGS + (id == STANDBY ? "" : cluster) + '\n' + (build.equals(Build.THIS) ? settingsOfThisBuild : ""));
         final Stream<String> verb = id == STANDBY
-            ? Stream.of("standby", "--from", each(this::address, ","), "--at", address(id), "--nodes", urls()) : Stream.of("serve");
+            ? Stream.of("standby", "--from", addresses(), "--at", address(id), "--nodes", urls()) : Stream.of("serve");
         logs[id] = Files.createTempFile(home, id + "-", ".log");
         processes[id] = build.suanpan(Stream.concat(verb,
             Stream.of("--config", config.toString(), "--data", data(id).toString(), "--http", "" + (basePort + id))).toArray(String[]::new))
@@ -125,6 +132,11 @@ final class MixedCluster implements AutoCloseable {
 
     String url(final int id) {
         return "http://127.0.0.1:" + (basePort + id);
+    }
+
+    /** UDP addresses of the members, separated by commas. */
+    String addresses() {
+        return each(this::address, ",");
     }
 
     /** HTTP addresses of the members, separated by commas. */

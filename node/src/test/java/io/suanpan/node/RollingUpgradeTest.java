@@ -12,6 +12,7 @@ import io.suanpan.engine.process.Release;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.node.Program.Ended;
+import io.suanpan.replication.seal.ClusterSecret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,8 @@ class RollingUpgradeTest {
     void prepare() throws IOException, InterruptedException {
         old = Build.released(Release.last().commit());
         cluster = new MixedCluster(home);
+        ClusterSecret.create(home.resolve("cluster.pem")); // the upgrade is also the first round in which a cluster gets its secret
+        cluster.settingsOfThisBuild("cluster { secret = \"" + home.resolve("cluster.pem") + "\", allows-plain = true }");
     }
 
     @AfterEach
