@@ -318,5 +318,5 @@ groups:
         expr: suanpan_insecure == 1
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} runs with --insecure"
+          summary: "{{ $labels.instance }} runs with --insecure or cluster.allows-plain"
           runbook: docs/operate/monitor.md#suanpaninsecure

@@ -21,9 +21,10 @@ data:
         "https://suanpan-1.members.ledger.svc.cluster.local:8711"
         "https://suanpan-2.members.ledger.svc.cluster.local:8711"
       ]
+      secret = "/etc/suanpan/cluster.pem"
       durability = "cluster+disk"
-      # Fits into the tunnels of pod networks.
-      mtu-bytes = 1344
+      # Fits into the tunnels of pod networks, with the bytes that encryption adds.
+      mtu-bytes = 1280
     }
 ---
 # Stable names of the members. They must find each other before they are ready.
@@ -47,7 +48,7 @@ spec:
     - {name: https, port: 8711}
     - {name: tcp, port: 8721}
 ---
-# Whoever reaches the UDP ports can move money, so only members may.
+# The secret protects the UDP ports. This also keeps floods of packets away from them.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
