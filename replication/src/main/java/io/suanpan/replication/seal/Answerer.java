@@ -104,7 +104,7 @@ final class Answerer implements Side {
     private void onGenuine(final Association keys, final Peer peer, final InetSocketAddress from) {
         peer.heardNs = surroundings.clock().getAsLong();
         peer.isPlain = false;
-        if (keys == peer.current) {
+        if (keys.equals(peer.current)) {
             return;
         }
         peer.other = peer.current;
