@@ -27,7 +27,16 @@ tests:
       - {series: 'suanpan_cluster_members{cluster="main", instance="a"}', values: 3x30}
       - {series: 'suanpan_cluster_members{cluster="main", instance="b"}', values: 3x30}
       - {series: 'suanpan_cluster_day_cuts_differ{cluster="main", instance="b"}', values: 1x30}
+      - {series: 'suanpan_cluster_standbys_silent{cluster="main", instance="b"}', values: 1x30}
     alert_rule_test:
+      - {eval_time: 4m, alertname: SuanpanStandbySilent}
+      - eval_time: 10m
+        alertname: SuanpanStandbySilent
+        exp_alerts:
+          - exp_labels: {cluster: main, severity: warning}
+            exp_annotations:
+              summary: A standby of main does not call its members
+              runbook: docs/operate/monitor.md#suanpanstandbysilent
       - {eval_time: 10m, alertname: SuanpanMemberBehind}
       - {eval_time: 10m, alertname: SuanpanDayCutsDiffer}
       - eval_time: 20m

@@ -81,6 +81,14 @@ groups:
           summary: "{{ $labels.instance }} does not follow its cluster"
           runbook: docs/operate/monitor.md#suanpanstandbybehind
 
+      - alert: SuanpanStandbySilent
+        expr: max by (cluster) (suanpan_cluster_standbys_silent) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A standby of {{ $labels.cluster }} does not call its members"
+          runbook: docs/operate/monitor.md#suanpanstandbysilent
+
       - alert: SuanpanFeedBehind
         # The second part: the feed has all that its node has, but the node lacks what another had a minute ago.
         expr: |
@@ -160,7 +168,7 @@ groups:
         expr: max by (cluster) (suanpan_read_only) == 1
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.cluster }} refuses payments, because a disk is almost full"
+          summary: "{{ $labels.cluster }} refuses payments, because of a full disk or another site"
           runbook: docs/operate/monitor.md#suanpanreadonly
 
       - alert: SuanpanDiskLow

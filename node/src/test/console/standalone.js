@@ -196,7 +196,7 @@ async function showBadNews(page) {
   await forge('**/v1/ledgers', text => text.replace('9007199254740993', '9007199254740992'));
   await forge('**/metrics', text => text.replace('\nsuanpan_read_only 0', '\nsuanpan_read_only 1'));
   await click('Overview', 'link');
-  await see(/The node refuses payments.*No, debits and credits differ.*No, a disk is full/);
+  await see(/The node refuses payments.*No, debits and credits differ.*No, it is read-only/);
   await forge('**/metrics', text => text.replace('\nsuanpan_books_closed 0', '\nsuanpan_books_closed 1'));
   await see(/The books were restored.*No, read-only after recovery/);
   await forge('**/metrics', text => text.replace('\nsuanpan_commands_in_flight 0', '\nsuanpan_commands_in_flight 1'));

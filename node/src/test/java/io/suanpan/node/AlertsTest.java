@@ -138,7 +138,7 @@ class AlertsTest {
         breakCluster();
         // alerts-test.yml raises them
         fired.addAll(List.of("SuanpanRestarting", "SuanpanLogCut", "SuanpanNoneReady", "SuanpanArchiveLags", "SuanpanMemberBehind",
-            "SuanpanDayCutsDiffer", "SuanpanIndexOutgrowsMemory", "SuanpanIndexLags", "SuanpanLeaderGaveWay"));
+            "SuanpanDayCutsDiffer", "SuanpanIndexOutgrowsMemory", "SuanpanIndexLags", "SuanpanLeaderGaveWay", "SuanpanStandbySilent"));
         assertEquals(new TreeSet<>(alerts()), fired);
     }
 

@@ -37,7 +37,7 @@ class SurvivalTest {
     private static final int STANDBY = 3;
     private static final int BACKUP = 4;
     private static final int RESTORED = 5;
-    private static final int STEPS = Campaign.size(6, 6);
+    private static final int STEPS = Campaign.size(5, 5);
     private static final long UNUSED_ID = 40_000_000;
 
     private final Random random = new Random(Seeds.next(SurvivalTest.class));

@@ -123,7 +123,7 @@ function trouble({ stop, error, obstacle, metrics }) {
     return ['bad', t('The node refuses payments'), t('The books were restored. Payments continue when an operator opens them.')];
   }
   if (metrics?.get('suanpan_read_only') > 0) {
-    return ['bad', t('The node refuses payments'), t('A disk is nearly full. Payments continue when there is room.')];
+    return ['bad', t('The node refuses payments'), t('A disk is nearly full, or another site may have taken over. Its log says which.')];
   }
   return null;
 }

@@ -148,7 +148,7 @@ export function speedAnswer(node, { recent, points } = { points: [] }) {
     if (node.obstacle) return ['bad', t('No, the node is not ready')];
     if (node.nowS - node.movedS > STUCK_S) return ['bad', t('No, commands are stuck')];
     if (node.metrics.get('suanpan_books_closed')) return ['bad', t('No, read-only after recovery')];
-    if (node.metrics.get('suanpan_read_only')) return ['bad', t('No, a disk is full')];
+    if (node.metrics.get('suanpan_read_only')) return ['bad', t('No, it is read-only')];
     if (tables.includes('bad')) return ['bad', t('No, a table is full')];
     if (node.nowS - node.overloadedS < 10 || ring >= NEARLY_FULL) return ['warn', t('The node is overloaded')];
     if (isSlow) return ['warn', t('Answers are slow')];
