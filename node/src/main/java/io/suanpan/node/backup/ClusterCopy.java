@@ -1,6 +1,7 @@
 package io.suanpan.node.backup;
 
 import io.suanpan.engine.background.BytePace;
+import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.state.Lineage;
 import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.journal.file.LineageNote;
@@ -48,7 +49,7 @@ public final class ClusterCopy implements AutoCloseable {
     private BackupStatus status = FETCHING;
     /** Position of the newest snapshot that log, history and journal reach; -1 = none. */
     private long whole = -1;
-    private boolean hasHistory;
+    private boolean lacksHistory;
 
     /**
      * Starts a copy, or continues one.
@@ -115,7 +116,7 @@ public final class ClusterCopy implements AutoCloseable {
         return status;
     }
 
-    /** Fetches for a moment, after a {@link #look}. The journal comes last, because a restore begins at the snapshot that it reaches. */
+    /** Fetches for a moment, after a {@link #look}. */
     public void fetch() throws IOException {
         if (fetch != null) {
             if (fetch.poll()) {
@@ -126,14 +127,29 @@ public final class ClusterCopy implements AutoCloseable {
             return;
         }
         final long snapshot = status.snapshot();
-        if (snapshot > whole && status.position() >= snapshot) {
-            hasHistory = history.run(snapshot, FETCH_NS);
-            final OfferedSnapshot newest = hasHistory ? OfferedSnapshot.of(context.directory()) : null;
-            if (newest != null && newest.position() == snapshot && journal.run(newest.sequence(), FETCH_NS)) {
-                whole = snapshot;
-                log.keepFrom(whole);
-            }
+        if (snapshot > whole && status.position() >= snapshot && fetchParts(snapshot)) {
+            whole = snapshot;
+            log.keepFrom(whole);
         }
+    }
+
+    /**
+     * A restore begins at the newest snapshot that the journal reaches, so the history must reach it first. Only the first history comes
+     * last: without one, a restore replays the whole log, and so makes the whole journal.
+     */
+    private boolean fetchParts(final long snapshot) throws IOException {
+        final boolean isHistoryLast = !FileLookup.exists(context.directory().resolve(MemberParts.HISTORY)) && journal.obstacle() == null;
+        return (isHistoryLast || fetchHistory(snapshot)) && fetchJournal(snapshot) && fetchHistory(snapshot);
+    }
+
+    private boolean fetchHistory(final long snapshot) {
+        lacksHistory = !history.run(snapshot, FETCH_NS);
+        return !lacksHistory;
+    }
+
+    private boolean fetchJournal(final long snapshot) throws IOException {
+        final OfferedSnapshot newest = OfferedSnapshot.of(context.directory());
+        return newest != null && newest.position() == snapshot && journal.run(newest.sequence(), FETCH_NS);
     }
 
     /** Returns true if it has the log that its source member had at the start, or at the last {@link #aimAnew}. */
@@ -174,7 +190,7 @@ public final class ClusterCopy implements AutoCloseable {
         if (!hasLog()) {
             return part("log", status.lastFailure());
         }
-        return hasHistory ? part("journal", journal.obstacle()) : part("history", history.obstacle());
+        return lacksHistory ? part("history", history.obstacle()) : part("journal", journal.obstacle());
     }
 
     private static String part(final String name, final String failure) {

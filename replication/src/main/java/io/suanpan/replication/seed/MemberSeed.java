@@ -14,6 +14,7 @@ import io.suanpan.journal.file.CycleFiles;
 import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.journal.file.LineageNote;
 import io.suanpan.journal.file.RestoreMark;
+import io.suanpan.replication.member.ClusterFiles;
 import io.suanpan.replication.member.DamagedRecordingException;
 import io.suanpan.replication.member.LogDirectory;
 import io.suanpan.replication.member.MemberParts;
@@ -170,7 +171,7 @@ public final class MemberSeed {
             }
             try (RecordingLog recordingLog = new RecordingLog(part.resolve(MemberParts.CLUSTER).toFile(), false)) {
                 return new SeededJournal(archive, recordingLog, journal, new NetworkContext().idleStrategy().get())
-                    .fit(log.startPosition(), log.end(archive), forcedPosition, copy.bytes());
+                    .fit(log.startPosition(), log.end(archive), forcedPosition, copy.bytes(), new ClusterFiles(from).isCopy());
             }
         }
     }

@@ -42,8 +42,12 @@ final class SeededJournal {
         return JournalFile.list(journal.directory().resolve(JournalContext.QUEUE_DIRECTORY));
     }
 
-    /** Chooses the snapshot. An existing journal and its history count only up to the forced position. */
-    SeedReport fit(final long logStart, final long logEnd, final long forcedPosition, final long bytes) {
+    /**
+     * Chooses the snapshot. An existing journal and its history count only up to the forced position.
+     *
+     * @param isCopy the source is a backup or standby. Until it has a history, a whole log makes one
+     */
+    SeedReport fit(final long logStart, final long logEnd, final long forcedPosition, final long bytes, final boolean isCopy) {
         DamagedJournalException why = null;
         for (RecordingLog.Entry entry = newest(); entry != null; entry = newest()) {
             if (exists && entry.logPosition > forcedPosition) {
@@ -56,7 +60,7 @@ final class SeededJournal {
                 throw new SeedException("the cluster's snapshot has format 1. " + FormatOneJournal.advice("OLD"), null);
             }
             if (lacksHistory(head)) {
-                if (exists || logStart > 0) {
+                if (!isCopy || logStart > 0) {
                     throw new SeedException("the source has a snapshot, but its history is missing or still being copied. Let the backup"
                         + " finish, or copy the directory history-copy of a member to the directory history of the source", null);
                 }
