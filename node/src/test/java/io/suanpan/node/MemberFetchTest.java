@@ -97,7 +97,7 @@ class MemberFetchTest {
         assertTrue(machines.log(behind).contains(FETCHED));
     }
 
-    /** The log begins with the first sizes, and there is no snapshot yet. */
+    /** Only a ledger with the first sizes can replay the log, and there is no snapshot yet. */
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void shouldJoinEmptyWithOtherSizesThanTheLogBeganWith() throws IOException {

@@ -68,7 +68,7 @@ public final class ClusterCopy implements AutoCloseable {
         fetched.install();
         final Lineage lineage = books.require();
         try {
-            if (fetched.exists() || (!new ClusterFiles(context.directory()).exist() && reach.isPurgedOrDifferent(null))) {
+            if (fetched.exists() || (!new ClusterFiles(context.directory()).exist() && CopyReach.isPurged(reach.ask()))) {
                 beginFetch();
             } else {
                 follow();

@@ -5,7 +5,6 @@ import io.suanpan.node.cluster.NodeClient;
 import io.suanpan.replication.backup.BackupStatus;
 import java.net.URI;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -27,14 +26,14 @@ public final class CopyReach {
         this.nodes = nodes;
     }
 
-    /**
-     * Asks the members, and returns true if a node without books cannot make them from the log.
-     *
-     * @param parameters settings with which its ledger would begin; null = it has no ledger
-     */
-    public boolean isPurgedOrDifferent(final SortedMap<String, String> parameters) {
-        return BooksOffer.ask(client, nodes).join().stream()
-            .anyMatch(offer -> offer.logStart() > 0 || (parameters != null && !offer.parameters().equals(BooksOffer.text(parameters))));
+    /** Asks the members, and waits for their answers. */
+    public List<BooksOffer> ask() {
+        return BooksOffer.ask(client, nodes).join();
+    }
+
+    /** Returns true if a node without books may not get the log from its beginning. */
+    public static boolean isPurged(final List<BooksOffer> offers) {
+        return offers.stream().anyMatch(offer -> offer.logStart() > 0);
     }
 
     /**
@@ -59,7 +58,7 @@ public final class CopyReach {
         final List<BooksOffer> offers = answers.join();
         answers = null;
         if (!hasBooks) {
-            return offers.stream().anyMatch(offer -> offer.logStart() > 0);
+            return isPurged(offers);
         }
         if (offers.isEmpty() || offers.stream().anyMatch(offer -> offer.logStart() <= status.position())) {
             inReachNs = nowNs;

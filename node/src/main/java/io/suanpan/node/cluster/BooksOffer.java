@@ -1,12 +1,14 @@
 package io.suanpan.node.cluster;
 
 import io.suanpan.engine.state.Lineage;
+import io.suanpan.journal.entry.Parameters;
 import io.suanpan.replication.backup.OfferedSnapshot;
 import io.suanpan.replication.member.MemberAddress;
 import io.suanpan.replication.seed.LogEnd;
 import io.suanpan.text.JsonBytes;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -22,11 +24,11 @@ import java.util.concurrent.CompletableFuture;
  * @param address      its address in the cluster
  * @param logStart     position at which its log begins
  * @param journalStart first sequence in its journal; 0 = it has none yet
- * @param parameters   settings with which its ledger began, as text
+ * @param parameters   settings with which its ledger began
  * @param snapshot     its newest whole snapshot; null = none
  */
-public record BooksOffer(
-    URI node, MemberAddress address, Lineage lineage, long logStart, long journalStart, String parameters, OfferedSnapshot snapshot) {
+public record BooksOffer(URI node, MemberAddress address, Lineage lineage, long logStart, long journalStart,
+    SortedMap<String, String> parameters, OfferedSnapshot snapshot) {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     /** Asks all members at once. The list lacks those that do not answer. */
@@ -38,15 +40,11 @@ public record BooksOffer(
             .thenApply(done -> answers.stream().map(CompletableFuture::join).filter(Objects::nonNull).toList());
     }
 
-    /** Text of a ledger's settings. */
-    public static String text(final SortedMap<String, String> parameters) {
-        return parameters.toString();
-    }
-
     void write(final JsonBytes json) {
         json.name("address").escaped(address.ingress()).name("identity").text(lineage.identityText())
             .name("epoch").plain(lineage.epoch()).name("kept_sequence").plain(lineage.keptSequence()).name("log_start").plain(logStart)
-            .name("journal_start").plain(journalStart).name("parameters").escaped(parameters);
+            .name("journal_start").plain(journalStart).name("parameters")
+            .escaped(new String(Parameters.encode(parameters), StandardCharsets.UTF_8));
         if (snapshot != null) {
             final LogEnd log = snapshot.log();
             json.name("position").plain(log.position()).name("initial_term_id").plain(log.initialTermId())
@@ -65,7 +63,8 @@ public record BooksOffer(
         return new BooksOffer(node, MemberAddress.parse(values.get("address"), 0).getFirst(),
             new Lineage(HexFormat.fromHexDigitsToLong(values.get("identity")), number(values, "epoch"), number(values, "kept_sequence"), 0,
                 false),
-            number(values, "log_start"), number(values, "journal_start"), values.get("parameters"),
+            number(values, "log_start"), number(values, "journal_start"),
+            Parameters.decode(values.get("parameters").getBytes(StandardCharsets.UTF_8)),
             json.rows().isEmpty() ? null : snapshot(values, json.rows()));
     }
 

@@ -26,7 +26,7 @@ public final class OfferResource implements HttpResource {
 
     private final Path data;
     private final MemberAddress address;
-    private final String parameters;
+    private final SortedMap<String, String> parameters;
     private final LongSupplier logStart;
     private final JournalPieces journal;
 
@@ -35,7 +35,7 @@ public final class OfferResource implements HttpResource {
         final LongSupplier logStart) {
         this.data = data;
         this.address = address;
-        this.parameters = BooksOffer.text(parameters);
+        this.parameters = parameters;
         this.logStart = logStart;
         journal = new JournalPieces(data.resolve(JournalContext.QUEUE_DIRECTORY));
     }

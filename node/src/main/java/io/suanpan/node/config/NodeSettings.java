@@ -8,6 +8,7 @@ import io.suanpan.access.KeyFile;
 import io.suanpan.access.KeysNote;
 import io.suanpan.access.PortContext;
 import io.suanpan.access.Tls;
+import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.http.HttpContext;
 import io.suanpan.replication.driver.MemberThreads.Part;
 import io.suanpan.replication.member.MemberAddress;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Settings of a node in any role, with its ports. Read-only; creates new contexts for the parts of the node. */
@@ -199,5 +201,16 @@ public final class NodeSettings extends StandaloneSettings {
         return new NodeSettings(
             given.withValue("cluster.members", ConfigValueFactory.fromIterable(members.stream().map(MemberAddress::ingress).toList()))
                 .withValue("cluster.http-addresses", ConfigValueFactory.fromIterable(httpAddresses)));
+    }
+
+    /** These settings with the sizes of the tables in the parameters of a ledger. A node needs them to replay that ledger's log. */
+    public NodeSettings withSizes(final Map<String, String> parameters) {
+        Config sized = given;
+        for (final LedgerTable table : LedgerTable.values()) {
+            if (parameters.containsKey(table.text())) {
+                sized = sized.withValue("ledger." + table.text(), ConfigValueFactory.fromAnyRef(parameters.get(table.text())));
+            }
+        }
+        return new NodeSettings(sized);
     }
 }

@@ -100,14 +100,11 @@ final class Admission {
      * Ids of the members from which one may fetch the books; empty = it must not fetch now.
      *
      * @param isBehind it has found that it lacks purged log. An empty member knows that from the leader
-     * @param settings settings with which its own ledger would begin. It cannot replay a log that began with others
      */
-    static List<Integer> sources(final Standing self, final Map<Integer, Standing> others, final boolean isBehind,
-        final Map<String, String> settings) {
+    static List<Integer> sources(final Standing self, final Map<Integer, Standing> others, final boolean isBehind) {
         final boolean isEmpty = self.roster().state().compareTo(State.SEEDED) < 0;
         final List<Standing> leaders = others.values().stream().filter(other -> other.place() == Standing.Place.LEADER).toList();
-        final boolean isDue = isBehind || (isEmpty && leaders.stream().anyMatch(
-            leader -> leader.logStart() > 0 || !(leader.build().settings().isEmpty() || leader.build().settings().equals(settings))));
+        final boolean isDue = isBehind || (isEmpty && leaders.stream().anyMatch(leader -> leader.logStart() > 0));
         if (!isDue || canCatchUp(self, others) || (isEmpty && leaders.isEmpty())
             || others.values().stream().anyMatch(other -> other.hasJoined() && other.hasOtherBooksThan(self))) {
             return List.of();

@@ -11,9 +11,10 @@ import io.suanpan.node.backup.BooksFetch;
 import io.suanpan.node.backup.CopyReach;
 import io.suanpan.node.backup.FetchDirectory;
 import io.suanpan.node.backup.SourceBooks;
+import io.suanpan.node.cluster.BooksOffer;
 import io.suanpan.node.cluster.SiteCalls;
-import io.suanpan.node.compose.MemberNode;
 import io.suanpan.node.compose.StandbyNode;
+import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.sizes.SizesResource;
 import io.suanpan.node.snapshots.SnapshotMeters;
 import io.suanpan.replication.backup.BackupContext;
@@ -43,6 +44,7 @@ public final class StandbyRole extends NodeRole {
     private final CopyReach reach;
     private final FetchDirectory fetched;
 
+    private NodeSettings settings;
     private long startNs;
     private Consumer<Throwable> onFault;
     private StandbyNode node;
@@ -69,8 +71,9 @@ public final class StandbyRole extends NodeRole {
             books.require();
         }
         calls = SiteCalls.ofStandby(nodes, backup.address().ingress(), () -> LineageNote.ofData(run.data()));
-        if (!fetched.exists() && (hasBooks()
-            || !reach.isPurgedOrDifferent(MemberNode.ledger(run.settings(), run.data()).conclude().parameters()))) {
+        final List<BooksOffer> offers = hasBooks() ? List.of() : reach.ask();
+        settings = offers.isEmpty() ? run.settings() : run.settings().withSizes(offers.getFirst().parameters());
+        if (!fetched.exists() && !CopyReach.isPurged(offers)) {
             return true;
         }
         fetched.requirePossible();
@@ -101,7 +104,7 @@ public final class StandbyRole extends NodeRole {
     void open(final Run run, final Consumer<WatchedNode> opened) {
         onFault = run.onFault();
         ChronicleFiles.loadBeforeShutdown();
-        node = StandbyNode.open(run.settings(), backup);
+        node = StandbyNode.open(settings, backup);
         node.unknown(true);
         opened.accept(node);
         startNs = System.nanoTime();

@@ -76,8 +76,7 @@ class RefusalsTest {
     void shouldFetchOnlyWhatItLacksFromVotersWithItsBooks(final String self, final boolean isBehind, final String others,
         final String sources) {
         assertEquals(sources, Admission.sources(standing(self),
-            standings(others).collect(Collectors.toMap(other -> other.roster().member(), other -> other)), isBehind, Map.of())
-            .toString());
+            standings(others).collect(Collectors.toMap(other -> other.roster().member(), other -> other)), isBehind).toString());
     }
 
     @ParameterizedTest
