@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""capture.py NUMBER KEY: counts the UDP datagrams on the loopback interface until SIGTERM. Fails if it has missed one."""
+"""capture.py NUMBER KEY: counts the UDP datagrams on loopback until SIGTERM. Fails if it has missed one."""
 
 import signal
 import socket
