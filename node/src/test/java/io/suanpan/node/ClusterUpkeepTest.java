@@ -250,7 +250,7 @@ class ClusterUpkeepTest {
         final Path backup = home.resolve("backup");
         backUp(backup);
         startStandby();
-        awaitStandby("History of the snapshot at ");
+        awaitStandby("This node has fetched the books");
         assertEquals("exists", result("{\"op\":\"transfer\",\"id\":1,\"debit_account_id\":1,\"credit_account_id\":2,\"amount\":1,"
             + "\"ledger\":156,\"code\":1}"));
         final Program.Ended status = Program.ask("cluster", "status", "--format", "json", "--nodes", nodes());

@@ -254,6 +254,10 @@ public final class BooksFetch implements AutoCloseable {
         return progress;
     }
 
+    HistoryFetch history() {
+        return history;
+    }
+
     /** Bytes that have arrived. */
     long copied() {
         return copied;

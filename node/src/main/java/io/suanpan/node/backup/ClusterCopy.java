@@ -197,9 +197,8 @@ public final class ClusterCopy implements AutoCloseable {
         return "the cluster's " + name + (failure == null ? "" : ": " + failure);
     }
 
-    /** Copy of the history; null while the books are fetched. */
     public HistoryFetch history() {
-        return history;
+        return fetch == null ? history : fetch.history();
     }
 
     /** Reason why the journal does not arrive; null = none. */

@@ -34,10 +34,8 @@ final class BackupOutput {
     /** Prints from which member the history came when it is complete, and the reason why a part does not arrive. */
     void tell(final ClusterCopy copy) {
         final HistoryFetch history = copy.history();
-        if (history != null) {
-            tell("history", history.obstacle() != null ? "not copied: " + history.obstacle() : history.summary());
-            tell("journal", copy.journalObstacle() != null ? "not copied: " + copy.journalObstacle() : null);
-        }
+        tell("history", history.obstacle() != null ? "not copied: " + history.obstacle() : history.summary());
+        tell("journal", copy.journalObstacle() != null ? "not copied: " + copy.journalObstacle() : null);
     }
 
     private void tell(final String part, final String news) {
