@@ -82,8 +82,8 @@ class DiskNearlyFullTest {
 
     @Test
     void shouldPayWhileAMajorityHasRoom() throws IOException {
-        try (SmallDisk second = SmallDisk.mount(Files.createDirectory(home.resolve("member-1")), 256 * MIB, 0);
-            SmallDisk third = SmallDisk.mount(Files.createDirectory(home.resolve("member-2")), 256 * MIB, 0);
+        try (SmallDisk second = SmallDisk.mount(Files.createDirectory(home.resolve("member-1")), 1024 * MIB, 0);
+            SmallDisk third = SmallDisk.mount(Files.createDirectory(home.resolve("member-2")), 1024 * MIB, 0);
             ThreeMembers cluster = new ThreeMembers(home, RESERVE + "cluster.timeouts = patient")) {
             final ServingNode other = cluster.nodes().get(0);
             final ServingNode full = cluster.nodes().get(2);

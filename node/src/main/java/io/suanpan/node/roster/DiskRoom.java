@@ -9,6 +9,9 @@ import java.util.Collection;
  * with its books.
  */
 final class DiskRoom {
+    /** Space that journal and history release when a member stops, and take again when it starts, with a margin. */
+    static final long RELEASED_BYTES = 512L << 20;
+
     private DiskRoom() {}
 
     /** Returns true if the others are a majority with room. */

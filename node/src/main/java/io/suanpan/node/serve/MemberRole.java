@@ -39,8 +39,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +56,8 @@ public final class MemberRole extends NodeRole {
     private static final Logger LOG = LoggerFactory.getLogger(MemberRole.class);
     private static final long WAIT_MS = 100;
 
+    private final AtomicBoolean hasLeftFull;
+
     private Run run;
     private volatile RosterKeeper roster;
     private FetchDirectory fetched;
@@ -65,6 +69,16 @@ public final class MemberRole extends NodeRole {
     private SiteCalls calls;
     private MemberPlace place;
     private volatile long awayMs = -1;
+
+    private MemberRole(final AtomicBoolean hasLeftFull) {
+        this.hasLeftFull = hasLeftFull;
+    }
+
+    /** Creates the roles for the runs of one member. */
+    public static Supplier<NodeRole> runs() {
+        final AtomicBoolean hasLeftFull = new AtomicBoolean();
+        return () -> new MemberRole(hasLeftFull);
+    }
 
     @Override
     boolean awaitTurn(final Run begun, final ShutdownSignal shutdown) throws IOException, InterruptedException {
@@ -84,6 +98,9 @@ public final class MemberRole extends NodeRole {
             ListeningAddress.requireFree(member.members().get(member.memberId()));
         }
         roster = RosterKeeper.open(run.settings(), run.data());
+        if (hasLeftFull.getAndSet(false)) {
+            roster.hasLeftFull();
+        }
         fetch = new MemberFetch(roster.settings(), fetched);
         if (!fetched.exists() && roster.mayVote()) {
             return true;
@@ -259,6 +276,7 @@ public final class MemberRole extends NodeRole {
         }
         if (node.disk().isBelowReserve() && roster.canPayAlone() && awayMs < 0) {
             LOG.warn("The disk of this member is almost full. It leaves the cluster until it has room again; the others go on paying");
+            hasLeftFull.set(true);
             awayMs = 0;
         }
         if (!node.leads() && node.fullDisk() == null) { // a leader follows its schedule
