@@ -268,6 +268,7 @@ class ClusterUpkeepTest {
         IoUtil.delete(home.resolve("data/member-0/history").toFile(), false);
         assertTrue(rebuild().out().startsWith("rebuilt: "));
         start();
+        assertEquals(0, verb("forget-standbys").exitCode());
         assertTrue(rebuild().complaint().endsWith("Stop this member first; the others continue without it"));
         assertEquals("exists", result(refund(10_000_001, 1)));
         assertEquals("exceeds_original_amount", result(refund(10_000_002, 1)));

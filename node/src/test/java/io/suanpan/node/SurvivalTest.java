@@ -113,8 +113,12 @@ class SurvivalTest {
     /** The members pay again as soon as their standby has called. */
     private void killSite() throws IOException {
         final List<Integer> members = whole();
-        members.forEach(this::kill);
-        final boolean isGuess = !machines.runs(STANDBY) && full.isEmpty();
+        final List<Integer> waiting = List.copyOf(full);
+        MEMBERS.forEach(this::kill);
+        for (final int member : waiting) {
+            start(member, true);
+        }
+        final boolean isGuess = !machines.runs(STANDBY);
         members.forEach(machines::restart);
         if (isGuess) {
             requireRefusal(members, "a standby has not called");

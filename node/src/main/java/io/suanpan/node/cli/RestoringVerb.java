@@ -102,7 +102,7 @@ abstract class RestoringVerb extends Verb {
         return named == null || (archive == null && ArchiveEnd.of(named).sequence() == 0) ? null : named;
     }
 
-    private static List<String> leftToDo(final Restore.Result result) {
+    private List<String> leftToDo(final Restore.Result result) {
         final boolean closes = result.rules().has(RuleChange.IDENTITY);
         final List<String> steps = new ArrayList<>();
         steps.add("If anything was answered after that end, run this command again with its --events or --requests, before any start.");
@@ -120,6 +120,10 @@ abstract class RestoringVerb extends Verb {
         }
         if (!result.rules().has(RuleChange.CLOSED_BOOKS_KEEP_HOLDS)) {
             steps.add("Make sure that no capture is missing: under these rules, holds that are due expire as soon as the node starts.");
+        }
+        if (result.isMember() && nodes.isEmpty()) {
+            steps.add("If the old members are on other machines, run this command again with their HTTP addresses in --nodes. Otherwise"
+                + " they can come back, and pay the same money.");
         }
         steps.add(result.isMember() ? "Copy the data directory to each other member, and then start all of them." : "Start the node.");
         steps.add("Check suanpan keys list, and revoke again the keys that were revoked after the end of the backup and the archive.");

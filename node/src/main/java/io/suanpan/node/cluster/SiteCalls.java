@@ -7,10 +7,12 @@ import io.suanpan.node.site.SiteResource;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,7 +30,9 @@ public final class SiteCalls implements AutoCloseable {
 
     private final NodeClient client = new NodeClient();
     private final Set<URI> open = ConcurrentHashMap.newKeySet();
-    private final Set<URI> informed = ConcurrentHashMap.newKeySet();
+    private final Set<URI> older = ConcurrentHashMap.newKeySet();
+    /** Size of the cluster, by the id of each member that has taken a call. */
+    private final Map<String, Integer> informed = new ConcurrentHashMap<>();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
         Thread.ofPlatform().name("suanpan-site").daemon().factory());
 
@@ -53,23 +57,29 @@ public final class SiteCalls implements AutoCloseable {
         DurableFiles.write(data.resolve(LOST), nodes.stream().map(node -> node + "\n").collect(Collectors.joining()));
     }
 
-    /** A member of release 0.7.0 has no such resource. It learns of the standby when it is upgraded. */
     private void call(final URI node, final Supplier<String> path) {
         if (open.add(node)) {
             final var unused = CompletableFuture.completedFuture(node).thenCompose(to -> client.post(to, path.get(), LIMIT))
-                .whenComplete((answer, failure) -> {
-                    if (answer != null && (answer.statusCode() == HttpURLConnection.HTTP_OK
-                        || answer.statusCode() == HttpURLConnection.HTTP_NOT_FOUND)) {
-                        informed.add(node);
-                    }
-                    open.remove(node);
-                });
+                .thenAccept(answer -> onAnswer(node, answer)).whenComplete((done, failure) -> open.remove(node));
         }
     }
 
-    /** Number of members that have taken a call. */
-    public int informed() {
-        return informed.size();
+    /** A member of release 0.7.0 has no such resource. It learns of the standby when it is upgraded. */
+    private void onAnswer(final URI node, final HttpResponse<String> answer) {
+        if (answer.statusCode() == HttpURLConnection.HTTP_OK) {
+            final Map<String, String> values = NodeJson.of(node, answer).values();
+            informed.put(values.get("member"), Integer.valueOf(values.get("members")));
+        }
+        if (answer.statusCode() == HttpURLConnection.HTTP_NOT_FOUND) {
+            older.add(node);
+        } else {
+            older.remove(node);
+        }
+    }
+
+    /** Returns true if a majority of the cluster has taken a call. */
+    public boolean isKnown() {
+        return informed.size() + older.size() > informed.values().stream().mapToInt(size -> size).max().orElse(1) / 2;
     }
 
     @Override

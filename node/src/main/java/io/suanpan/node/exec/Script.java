@@ -186,8 +186,7 @@ public final class Script {
         }
         if (submission == Submission.READ_ONLY) {
             throw new ScriptFailedException("line " + lineNumber + ": refused, because "
-                + (isClosed.getAsBoolean() ? Resend.CLOSED + '.'
-                    : "the cluster is read-only: a disk is almost full, or another site may have taken over.")
+                + (isClosed.getAsBoolean() ? Resend.CLOSED + '.' : "the cluster is read-only: a disk is almost full.")
                 + " An earlier run may have applied the line. Run the script again later", null);
         }
         if (submission != Submission.ACCEPTED) {

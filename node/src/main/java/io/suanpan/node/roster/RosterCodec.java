@@ -28,7 +28,8 @@ final class RosterCodec {
             + "place=" + standing.place() + "\nterm=" + standing.term() + "\nposition="
             + standing.position() + "\nlog_start=" + standing.logStart() + "\nbooks=" + standing.books() + "\nday_cuts="
             + standing.dayCuts() + "\nrules=" + standing.build().rules() + "\nolder=" + standing.build().obstacle() + "\nledger="
-            + text(standing.build().settings()) + "\nfull=" + standing.isFull() + "\nsite=" + standing.site() + '\n');
+            + text(standing.build().settings()) + "\nfull=" + standing.isFull() + "\nsite=" + standing.site() + "\nstandbys="
+            + String.join(" ", standing.standbys()) + '\n');
     }
 
     /** Reads a roster; null = the bytes are none. */
@@ -48,7 +49,8 @@ final class RosterCodec {
     static Standing standing(final byte[] bytes) {
         return decode(bytes, value -> new Standing(roster(value), Standing.Place.valueOf(value.apply("place")),
             Long.parseLong(value.apply("term")), Long.parseLong(value.apply("position")), Long.parseLong(value.apply("log_start")),
-            value.apply("books"), value.apply("day_cuts"), build(value), Boolean.parseBoolean(value.apply("full")), site(value)));
+            value.apply("books"), value.apply("day_cuts"), build(value), Boolean.parseBoolean(value.apply("full")), site(value),
+            words(value.apply("standbys"))));
     }
 
     /** A member of release 0.7.0 knows no other site, and pays as soon as it has joined. */

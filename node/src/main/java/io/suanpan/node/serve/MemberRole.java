@@ -196,7 +196,7 @@ public final class MemberRole extends NodeRole {
             .resource(RosterResource.PATH, new RosterResource(roster))
             .resource(SizesResource.PATH, sizes)
             .resource(RulesResource.PATH, new RulesResource(node.status(), node.member()::copies))
-            .resource(SiteResource.PATH, new SiteResource(roster.site()))
+            .resource(SiteResource.PATH, new SiteResource(roster.site(), node.context().memberId(), node.context().members().size()))
             .resource(OfferResource.PATH, new OfferResource(run.data(), node.context().members().get(node.context().memberId()),
                 node.ledger().parameters(), node.member().upkeep()::logStart))
             .resource(HistoryCopy.PATH, new HistoryCopy(node.context().memberId(),

@@ -134,7 +134,7 @@ public final class StandbyRole extends NodeRole {
         if (!node.status().isRunning()) {
             onFault.accept(new IllegalStateException("the standby cannot follow the cluster"));
         }
-        node.unknown(calls.informed() <= backup.members().size() / 2);
+        node.unknown(!calls.isKnown());
         final BackupStatus status = node.backup();
         if (reach.isLost(status, node.standby().hasBegun() || hasBooks())) {
             leaveToFetch();

@@ -11,11 +11,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +30,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides whether a member takes payments, as far as other sites matter. Its file {@code site} lists the standbys that have called, and the
- * epoch of a cluster that has replaced this one. One object serves one run of the member. Thread-safe.
+ * epoch of a cluster that has replaced this one.
+ *
+ * <p>A standby is ready only when a majority has noted it. So each majority has a member that knows it, and the site pays once a majority
+ * is {@linkplain SiteState#CLEAR clear}. A silent member proves nothing. One object serves one run of the member. Thread-safe.
  */
 public final class SiteGuard {
     private static final Logger LOG = LoggerFactory.getLogger(SiteGuard.class);
@@ -38,7 +43,7 @@ public final class SiteGuard {
     private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(30);
     /** A standby calls within a second, so a shorter wait is not worth a warning. */
     private static final long TELL_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final int MOST_STANDBYS = 64;
+    private static final int MOST_STANDBYS = 16;
 
     private final Path file;
     private final Supplier<Lineage> books;
@@ -47,12 +52,17 @@ public final class SiteGuard {
     private final SortedSet<String> standbys = new TreeSet<>();
     /** Time of each standby's last call in this run. */
     private final Map<String, Long> calls = new HashMap<>();
+    /** Ids of the members whose last answer was {@link SiteState#REPLACED}. */
+    private final Set<Integer> replaced = new HashSet<>();
 
     private long laterEpoch;
     private boolean runs;
-    private Collection<SiteState> others = List.of();
+    private int clearOthers;
+    /** Number of members that must be clear; unknown before the first answers. */
+    private int majority = Integer.MAX_VALUE;
     private String stored;
     private String told;
+    private volatile List<String> known;
     private volatile SiteState state;
     private volatile String refusal;
 
@@ -104,31 +114,39 @@ public final class SiteGuard {
         decideAndStore();
     }
 
-    /** Takes an operator's word that no silent standby was promoted; with {@code forced}, that the promoted cluster has paid nothing. */
+    /** Takes an operator's word that no standby was promoted; with {@code forced}, that the promoted cluster has paid nothing. */
     synchronized void forget(final boolean forced) {
         if (state == SiteState.REPLACED && !forced) {
             throw new RefusedActException(refusal + ". Add --force only if that cluster has paid nothing, and is off for good");
         }
-        LOG.warn("An operator confirms that no other site pays. This member forgets the silent standbys {}", silent());
-        standbys.removeAll(silent());
+        LOG.warn("An operator confirms that no other site pays. This member forgets the standbys {} until they call", standbys);
+        standbys.clear();
+        calls.clear();
         laterEpoch = 0;
+        decideAndStore();
+    }
+
+    /** Takes the standbys that a voter knows. A member that does not vote yet may have lost its own list with its disk. */
+    public synchronized void inherit(final List<String> addresses) {
+        standbys.addAll(addresses);
         decideAndStore();
     }
 
     /**
      * Takes the newest answers of the members with the same books.
      *
-     * @param hasJoined this member leads, or follows a leader
+     * @param answers by member id
+     * @param needed  number of members that are a majority; {@link Integer#MAX_VALUE} while this member does not count itself
      */
-    public synchronized void onMembers(final Collection<SiteState> answers, final boolean hasJoined) {
-        others = answers;
-        runs |= answers.contains(SiteState.RUNS);
+    public synchronized void onMembers(final Map<Integer, SiteState> answers, final int needed) {
+        replaced.removeAll(answers.keySet());
+        answers.keySet().stream().filter(id -> answers.get(id) == SiteState.REPLACED).forEach(replaced::add);
+        runs |= answers.containsValue(SiteState.RUNS);
+        clearOthers = Collections.frequency(answers.values(), SiteState.CLEAR);
+        majority = needed;
         decide();
-        if (hasJoined && refusal == null) {
-            runs = true;
-            decide();
-        }
-        if (!Objects.equals(refusal, told) && (state == SiteState.REPLACED || clock.getAsLong() - startNs > TELL_NS)) {
+        if (!Objects.equals(refusal, told) && (state == SiteState.REPLACED || (state == SiteState.WAITS && clock.getAsLong() - startNs > TELL_NS)
+            || refusal == null)) {
             told = refusal;
             if (told == null) {
                 LOG.info("No other site pays, so this member accepts payments");
@@ -155,23 +173,28 @@ public final class SiteGuard {
 
     /** A member of the new cluster can get its call before it has applied the new epoch itself. */
     private void decide() {
+        known = List.copyOf(standbys);
         if (laterEpoch != 0 && laterEpoch > books.get().epoch()) {
             state = SiteState.REPLACED;
             refusal = "a promotion or restore at " + Instant.EPOCH.plusNanos(laterEpoch) + " has replaced this cluster. Use the new one";
             return;
         }
+        final boolean isClear = calls.keySet().containsAll(standbys);
+        runs |= clearOthers + (isClear ? 1 : 0) >= majority;
         if (runs) {
             state = SiteState.RUNS;
         } else {
-            state = calls.keySet().containsAll(standbys) ? SiteState.CLEAR : SiteState.WAITS;
+            state = isClear ? SiteState.CLEAR : SiteState.WAITS;
         }
-        if (others.contains(SiteState.REPLACED)) {
+        if (!replaced.isEmpty()) {
             refusal = "another member knows that a promotion or restore has replaced this cluster. Use the new one";
-        } else if (!runs && (state == SiteState.WAITS || others.contains(SiteState.WAITS))) {
+        } else if (runs) {
+            refusal = null;
+        } else if (isClear) {
+            refusal = "too few members have confirmed that no other site pays. Start them, and see their logs";
+        } else {
             refusal = "all members were down, and a standby has not called since, so a promotion may have replaced this cluster. Start"
                 + " the standby. If it was not promoted, run suanpan cluster forget-standbys";
-        } else {
-            refusal = null;
         }
     }
 
@@ -185,8 +208,8 @@ public final class SiteGuard {
     }
 
     /** Addresses of the known standbys. */
-    synchronized List<String> standbys() {
-        return List.copyOf(standbys);
+    public List<String> standbys() {
+        return known;
     }
 
     /** Addresses of the standbys that have not called lately. */

@@ -22,14 +22,18 @@ public final class SiteResource extends ChangeResource<Runnable> {
     private static final String FORCED = FORGET + "&force=true";
 
     private final SiteGuard guard;
+    private final int member;
+    private final int members;
 
-    /** Creates the resource. */
-    public SiteResource(final SiteGuard guard) {
+    /** Creates the resource of a member of a cluster of some size. */
+    public SiteResource(final SiteGuard guard, final int member, final int members) {
         super("It is safe to ask again");
         this.guard = guard;
+        this.member = member;
+        this.members = members;
     }
 
-    /** Path and query by which an operator lets a member forget its silent standbys. */
+    /** Path and query by which an operator lets a member forget its standbys. */
     public static String forget(final boolean forced) {
         return PATH + '?' + (forced ? FORCED : FORGET);
     }
@@ -68,7 +72,8 @@ public final class SiteResource extends ChangeResource<Runnable> {
 
     @Override
     protected void write(final JsonBytes json) {
-        json.name("state").text(guard.state().name().toLowerCase(Locale.ROOT)).name("standbys").startArray();
+        json.name("member").plain(member).name("members").plain(members).name("state").text(guard.state().name().toLowerCase(Locale.ROOT))
+            .name("standbys").startArray();
         guard.standbys().forEach(json::escaped);
         json.endArray().name("silent").startArray();
         guard.silent().forEach(json::escaped);

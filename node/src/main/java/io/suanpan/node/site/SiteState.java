@@ -4,9 +4,9 @@ package io.suanpan.node.site;
 public enum SiteState {
     /** It knows a standby that has not called since the member started. That standby may have been promoted. */
     WAITS,
-    /** It knows no reason to refuse payments, and has not taken any yet. */
+    /** All standbys that it knows have called. */
     CLEAR,
-    /** Its site has been in service since the last outage of all members. */
+    /** A majority has been clear since the last outage of all members. */
     RUNS,
     /** A promoted cluster has called. */
     REPLACED

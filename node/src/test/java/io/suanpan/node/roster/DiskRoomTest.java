@@ -35,7 +35,7 @@ class DiskRoomTest {
         final List<Standing> answers = others == null ? List.of() : Stream.of(others.split(" ", -1))
             .map(word -> RosterCodec.standing(RosterCodec.encode(new Standing(own,
                 word.equals("leads") ? Standing.Place.LEADER : Standing.Place.OUTSIDE, 1, 0, 0, "", "", Build.UNKNOWN, word.equals("full"),
-                SiteState.CLEAR))))
+                SiteState.CLEAR, List.of()))))
             .toList();
         assertEquals(staysOut, DiskRoom.staysOut(own, answers, free, 100));
     }

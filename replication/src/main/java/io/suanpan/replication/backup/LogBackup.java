@@ -120,7 +120,7 @@ public final class LogBackup implements AutoCloseable {
             .clusterBackupIntervalNs(context.queryIntervalNs())
             .clusterBackupCoolDownIntervalNs(BEGIN_ANEW_NS)
             .clusterBackupProgressTimeoutNs(NO_PROGRESS_NS)
-            .credentialsSupplier(new SessionKey(context.key()))
+            .credentialsSupplier(new SessionKey(context.key(), true, challenge -> {}))
             .idleStrategySupplier(context.network().idleStrategy())
             .threadFactory(termination.watching(parts.pinned(Part.CONSENSUS)))
             .eventsListener(events)

@@ -98,7 +98,7 @@ public final class ClusterClient implements Submitter, AutoCloseable {
     /**
      * Member whose disk is almost full, so that the cluster is read-only. Batches that were accepted before still get their results.
      *
-     * @return its id; 65,536 = another site may have taken over; -1 = the cluster is not read-only
+     * @return its id; -1 = the cluster is not read-only
      */
     public int fullMember() {
         return agent.disks.member();

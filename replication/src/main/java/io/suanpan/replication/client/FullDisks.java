@@ -10,7 +10,6 @@ final class FullDisks {
 
     private volatile int own = DiskNotice.NONE;
     private volatile int noticed = DiskNotice.NONE;
-    private volatile boolean isOfMember;
     // Agent's thread only.
     private long validUntilNs;
     private long sentNs;
@@ -20,9 +19,8 @@ final class FullDisks {
     }
 
     /** Sets the notice of the member of this process; {@link DiskNotice#NONE} = it has none. Any thread. */
-    void own(final int notice) {
-        isOfMember = true;
-        own = notice;
+    void own(final int memberId) {
+        own = memberId;
     }
 
     /** A member whose disk is full; {@link DiskNotice#NONE} = there is none. Any thread. */
@@ -31,12 +29,9 @@ final class FullDisks {
         return here == DiskNotice.NONE ? noticed : here;
     }
 
-    /** A member knows about other sites itself, so it need not wait until such a notice has expired. */
     void onNotice(final int memberId, final long nowNs) {
-        if (memberId != DiskNotice.OTHER_SITE || !isOfMember) {
-            noticed = memberId;
-            prolong(nowNs);
-        }
+        noticed = memberId;
+        prolong(nowNs);
     }
 
     /** Lets the last notice count from now: no other could arrive while there was no leader. */

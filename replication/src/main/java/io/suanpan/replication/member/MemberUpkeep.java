@@ -45,8 +45,7 @@ final class MemberUpkeep implements UpkeptMember {
 
     @Override
     public boolean isReadOnly() {
-        final int member = service.fullMember();
-        return member != DiskNotice.NONE && member != DiskNotice.OTHER_SITE;
+        return service.fullMember() != DiskNotice.NONE;
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.aeron.security.SessionProxy;
 import io.suanpan.access.AccessKey;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Role;
+import io.suanpan.replication.driver.SessionKey;
 import io.suanpan.replication.service.Principal;
 import io.suanpan.replication.wire.DiskNotice;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +26,7 @@ import org.agrona.collections.LongHashSet;
  * bounds, because only a port adds them to a batch.
  *
  * <p>While the cluster is read-only, a new client gets the {@link DiskNotice} as a challenge. So it knows before it can send.
+ * While another site may pay, only members and copies get a session. A client would send the payments that it has accepted before.
  *
  * <p>Owned by the thread of the consensus module.
  */
@@ -32,14 +34,15 @@ final class SessionDoor implements Authenticator, AuthorisationService {
     private static final int MOST_CONNECTING = 1_024;
 
     private final Keys keys;
-    private final IntSupplier fullMember;
+    private final IntSupplier notice;
     private final Long2ObjectHashMap<AccessKey> connecting = new Long2ObjectHashMap<>();
     private final LongHashSet responded = new LongHashSet();
+    private final LongHashSet ofNodes = new LongHashSet();
     private final AtomicLong refused = new AtomicLong();
 
-    SessionDoor(final Keys keys, final IntSupplier fullMember) {
+    SessionDoor(final Keys keys, final IntSupplier notice) {
         this.keys = keys;
-        this.fullMember = fullMember;
+        this.notice = notice;
     }
 
     /** Number of refused sessions and requests. Any thread. */
@@ -52,13 +55,14 @@ final class SessionDoor implements Authenticator, AuthorisationService {
         if (connecting.size() >= MOST_CONNECTING) {
             connecting.clear(); // most of these clients are gone; the others are refused and try again
             responded.clear();
+            ofNodes.clear();
         }
         connecting.put(sessionId, keys.find(key.length == 0 ? null : new String(key, StandardCharsets.US_ASCII)));
     }
 
     @Override
     public void onConnectedSession(final SessionProxy session, final long nowMs) {
-        final int member = fullMember.getAsInt();
+        final int member = notice.getAsInt();
         if (member == DiskNotice.NONE) {
             authenticate(session);
         } else {
@@ -80,13 +84,14 @@ final class SessionDoor implements Authenticator, AuthorisationService {
     @Override
     public void onChallengeResponse(final long sessionId, final byte[] encodedCredentials, final long nowMs) {
         if (connecting.containsKey(sessionId)) {
-            responded.add(sessionId);
+            (SessionKey.isOfNode(encodedCredentials) ? ofNodes : responded).add(sessionId);
         }
     }
 
     @Override
     public void onChallengedSession(final SessionProxy session, final long nowMs) {
-        if (responded.remove(session.sessionId())) { // until then, the client would not recognise the answer
+        // Before its response, the client would not recognise the answer.
+        if (ofNodes.remove(session.sessionId()) || (notice.getAsInt() != DiskNotice.OTHER_SITE && responded.remove(session.sessionId()))) {
             authenticate(session);
         }
     }

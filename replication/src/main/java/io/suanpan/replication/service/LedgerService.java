@@ -294,7 +294,9 @@ public final class LedgerService implements ClusteredService {
 
     /** Only the leader acts on a notice. So the replay of an old one has no effect. */
     private void onNotice(final DirectBuffer buffer, final int offset, final int length) {
-        if (role == Cluster.Role.LEADER) {
+        if (role == Cluster.Role.LEADER && DiskNotice.member(buffer, offset, length) == DiskNotice.OTHER_SITE) {
+            sessions.closeClients();
+        } else if (role == Cluster.Role.LEADER) {
             fullAtNs = System.nanoTime();
             fullMember = DiskNotice.member(buffer, offset, length);
             sessions.tellAll(buffer, offset, length);

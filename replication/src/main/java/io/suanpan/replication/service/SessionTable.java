@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.cluster.service.ClientSession;
 import io.suanpan.access.Keys;
 import io.suanpan.engine.host.HistoryReader;
+import io.suanpan.replication.wire.EgressMessage;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -116,6 +117,17 @@ final class SessionTable {
         if (keys.withdrawals() != checkedWithdrawals) {
             checkKeys(keys);
         }
+    }
+
+    /** Closes all sessions but those of members. Call it only while a message of the log is handled. */
+    void closeClients() {
+        for (final SessionAnswers answers : byId.values()) {
+            if (answers.session().responseStreamId() != EgressMessage.MEMBER_STREAM) {
+                answers.lose();
+                note(answers);
+            }
+        }
+        closeLost();
     }
 
     /** Closes the lost sessions. Call it only while a message or timer of the log is handled. */

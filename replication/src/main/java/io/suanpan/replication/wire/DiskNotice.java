@@ -23,7 +23,7 @@ public final class DiskNotice {
     public static final int BYTES = 8;
     /** Member id that means: there is no notice. */
     public static final int NONE = -1;
-    /** In place of a member id: the cluster takes no payments, because another site may have taken over. */
+    /** In place of a member id: another site may have taken over. The leader then has sessions only with members and copies. */
     public static final int OTHER_SITE = 1 << 16;
     /** Time for which a notice counts: longer than a pause of its member. */
     public static final long VALID_NS = TimeUnit.SECONDS.toNanos(10);

@@ -32,6 +32,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Members of one cluster in this process, on separate ports. */
 final class ClusterRig implements AutoCloseable {
@@ -184,6 +185,10 @@ final class ClusterRig implements AutoCloseable {
 
     void start(final int id, final BooleanSupplier mayConnect) {
         members[id] = ClusterMember.launch(context(id).mayConnect(mayConnect));
+    }
+
+    void startWith(final int id, final UnaryOperator<ClusterMemberContext> change) {
+        members[id] = ClusterMember.launch(change.apply(context(id)));
     }
 
     ClusterMemberContext context(final int id) {

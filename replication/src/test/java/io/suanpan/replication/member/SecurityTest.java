@@ -1,6 +1,7 @@
 package io.suanpan.replication.member;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,6 +21,9 @@ import io.suanpan.replication.wire.MessageRefusal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +102,37 @@ class SecurityTest {
                     session.pollEgress();
                     return session.isClosed();
                 });
+            }
+        }
+    }
+
+    /** A client would send the payments that it has accepted before. */
+    @Test
+    void shouldHaveNoSessionWithAClientWhileAnotherSiteMayPay() {
+        final AtomicBoolean yields = new AtomicBoolean();
+        final AtomicInteger challenges = new AtomicInteger();
+        final Command reading = Command.of(Operation.LOOKUP_ACCOUNT).id(1).build();
+        try (ClusterRig rig = new ClusterRig(directory, 1).withoutJournals()) {
+            rig.startWith(0, context -> context.yieldsToOtherSite(yields::get));
+            try (PlainClient client = new PlainClient(rig.addresses());
+                PlainClient node = new PlainClient(rig.addresses(), new SessionKey("", true, challenge -> {}));
+                PlainClient late = new PlainClient(rig.addresses(), new SessionKey("", false, challenge -> challenges.incrementAndGet()))) {
+                final AeronCluster session = client.connect();
+                yields.set(true);
+                final CompletableFuture<?> answer = CompletableFuture.runAsync(() -> late.askOne(reading));
+                ClusterRig.await("the challenge", () -> challenges.get() > 0);
+                final AeronCluster own = node.connect();
+                node.askOne(reading);
+                assertFalse(answer.isDone());
+                ClusterRig.await("room for a notice",
+                    () -> own.offer(new UnsafeBuffer(DiskNotice.of(DiskNotice.OTHER_SITE)), 0, DiskNotice.BYTES) > 0);
+                ClusterRig.await("the end of the session", () -> {
+                    session.sendKeepAlive();
+                    session.pollEgress();
+                    return session.isClosed();
+                });
+                yields.set(false);
+                answer.join();
             }
         }
     }

@@ -13,8 +13,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code suanpan cluster forget-standbys}: tells the members that no silent standby was promoted. */
-@Command(name = "forget-standbys", description = "Confirms that no silent standby was promoted, so that the members no longer wait for it.",
+/** {@code suanpan cluster forget-standbys}: tells the members that no standby was promoted. */
+@Command(name = "forget-standbys", description = "Confirms that no standby was promoted. The members forget all until they call again.",
     footer = {"", "After all members were down, they take payments only when each of their standbys has called. Run this command if a "
         + "standby is gone for good, or cannot start. IF IT WAS PROMOTED, TWO CLUSTERS THEN PAY THE SAME MONEY.",
         "Exit code 1 if a member refuses or does not answer."})
@@ -35,7 +35,7 @@ public final class ClusterForgetVerb extends Verb {
         boolean isDone = true;
         for (final URI node : nodes.uris()) {
             final String fault = tell(client, node);
-            out().println(fault == null ? node + " has forgotten its silent standbys" : fault);
+            out().println(fault == null ? node + " has forgotten its standbys" : fault);
             isDone &= fault == null;
         }
         return isDone ? ExitCode.OK : ExitCode.FAILED;
