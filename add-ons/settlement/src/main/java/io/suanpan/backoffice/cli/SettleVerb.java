@@ -1,11 +1,12 @@
 package io.suanpan.backoffice.cli;
 
 import io.suanpan.backoffice.day.DayPostings;
+import io.suanpan.backoffice.settle.HeldBackMerchants;
 import io.suanpan.backoffice.settle.SettleReport;
 import io.suanpan.backoffice.settle.Settlement;
-import io.suanpan.backoffice.settle.UnpaidItems;
 import io.suanpan.backoffice.settle.bank.AnswerReport;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
+import io.suanpan.backoffice.settle.bank.LostPayouts;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.confirm.Confirmations;
 import io.suanpan.backoffice.settle.plan.Plan;
@@ -14,6 +15,7 @@ import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
+import io.suanpan.backoffice.settle.stored.UnpaidReason;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.NodeAddresses;
@@ -101,6 +103,10 @@ public final class SettleVerb extends Verb {
         description = "Let a restored ledger settle again. D is the newest book date whose file the bank has received.")
     private String sent;
 
+    @Option(names = "--confirm-restore", order = Verb.RARE, paramLabel = "FILE", arity = "1..*",
+        description = "Compare the dates that a restore has lost with these bank files, and resume the payouts if they agree.")
+    private List<Path> sentFiles;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         checkOptions();
@@ -117,6 +123,10 @@ public final class SettleVerb extends Verb {
                 new Settlement(client, plan, SettleProgress.NONE).confirmPayee(payee, bankAccount);
                 return confirmed("bank account " + bankAccount + " of account " + payee);
             }
+            if (sentFiles != null) {
+                new Settlement(client, plan, SettleProgress.NONE).confirmRestore(sentFiles);
+                return confirmed("the payouts before the restore");
+            }
             if (sent != null) {
                 new Settlement(client, plan, SettleProgress.NONE).afterRestore(sentDate);
             }
@@ -132,8 +142,10 @@ public final class SettleVerb extends Verb {
     }
 
     private void checkOptions() {
-        if (Stream.of(bookDate, answers, decided, payee, source, sent).filter(Objects::nonNull).count() != (showsStatus ? 0 : 1)) {
-            throw usage("specify one of --book-date, --answers, --decide, --confirm-payee, --confirm-source, --status and --after-restore");
+        if (Stream.of(bookDate, answers, decided, payee, source, sent, sentFiles).filter(Objects::nonNull).count()
+            != (showsStatus ? 0 : 1)) {
+            throw usage("specify one of --book-date, --answers, --decide, --confirm-payee, --confirm-source, --status, --after-restore "
+                + "and --confirm-restore");
         }
         if ((payee == null) != (bankAccount == null) || (source == null) != (until == null)) {
             throw usage("--confirm-payee goes with --bank-account, and --confirm-source with --until");
@@ -213,11 +225,15 @@ public final class SettleVerb extends Verb {
         final Map<String, String> tasks = new LinkedHashMap<>();
         new Confirmations(books, plan.ledger(), List.of(plan), date.plusDays(1)).unreconciled()
             .forEach(each -> tasks.put(each.text(plan.money(each.amount())), command + each.options()));
-        new UnpaidItems(books, plan, item -> {
+        final Runs runs = new Runs(books, plan.controlAccount());
+        if (runs.awaitsComparison()) {
+            tasks.put(LostPayouts.TASK, command + LostPayouts.OPTIONS);
+        }
+        new HeldBackMerchants(books, plan, runs, _ -> false).list(UnpaidReason::isOfPayee, item -> {
             if (item.options() != null) {
                 tasks.put("account " + item.account() + " is not paid: " + item.reason(), command + item.options());
             }
-        }).listHeldBack();
+        });
         return tasks;
     }
 

@@ -16,6 +16,7 @@ import io.suanpan.backoffice.reconcile.WorkDirectory;
 import io.suanpan.backoffice.reconcile.bill.Bill;
 import io.suanpan.backoffice.reconcile.bill.KeyParts;
 import io.suanpan.backoffice.reconcile.bill.Kind;
+import io.suanpan.backoffice.settle.stored.BilledSteps;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.engine.command.Id128;
 import java.io.IOException;
@@ -45,14 +46,20 @@ final class BillComparison implements CarryOver.Earlier {
     private final DayBill bill;
     private final String settings;
     private final ReconcileProgress progress;
+    private final boolean skipsBills;
     /** The control total asks again. */
     private final Map<List<?>, Integer> standing = new HashMap<>();
     /** Lines of the date's {@link ChannelExceptions}. */
     private final Set<String> exceptions = Collections.synchronizedSet(new LinkedHashSet<>());
 
-    /** Prepares the first date that a reconciliation lacks. */
+    /**
+     * Prepares the first date that a reconciliation lacks.
+     *
+     * @param skipsBills true if an earlier run has had the channel before its present {@code first-date}
+     */
     BillComparison(final Books books, final ChannelReconciliation reconciliation, final List<Channel> siblings, final DayBill bill,
-        final String settings, final ReconcileProgress progress) {
+        final String settings, final boolean skipsBills, final ReconcileProgress progress) {
+        this.skipsBills = skipsBills;
         this.books = books;
         this.reconciliation = reconciliation;
         this.siblings = siblings;
@@ -84,7 +91,9 @@ final class BillComparison implements CarryOver.Earlier {
             final CarryOver carryOver = new CarryOver(matching, channel.rules().booked(date), this, pending,
                 () -> total.onEarlier(watched(earlier)), item -> {
                     total.onOpen(item);
-                    open.add(item);
+                    if (!isOfSkippedBill(item)) {
+                        open.add(item);
+                    }
                 });
             final List<BillFile> files = bill.distinct(origin.bill()).stream()
                 .map(file -> new BillFile(format(), file, channel.isDated() ? date : null)).toList();
@@ -114,6 +123,15 @@ final class BillComparison implements CarryOver.Earlier {
         }
         return standing.computeIfAbsent(List.of(kind, parts, number, key, amount),
             _ -> reconciliation.orders().standing(kind, parts, number, key, amount, date));
+    }
+
+    /** Returns true if only the books have an item because its row is in a bill before {@code first-date}. */
+    private boolean isOfSkippedBill(final OpenItem item) {
+        if (!skipsBills || !item.isOnlyOurs() || item.posting() == null || !item.since().equals(date)) {
+            return false;
+        }
+        final LocalDate row = BilledSteps.rowDate(books, Corrections.uuid(item.posting()));
+        return row != null && row.isBefore(channel.firstDate());
     }
 
     /** Next earlier item. A decided one stays for some time, so that a late row meets it. */

@@ -124,9 +124,11 @@ final class ChannelReconciliation {
      * Compares the bills until one is missing.
      *
      * @param unconfirmed first date that the ledger does not know as reconciled
+     * @param skipsBills  true if the ledger knows dates of the channel before its {@code first-date}
      * @param siblings    all channels with the same account
      */
-    void reconcile(final LocalDate last, final LocalDate unconfirmed, final List<Channel> siblings, final DayPostings days,
+    void reconcile(final LocalDate last, final LocalDate unconfirmed, final boolean skipsBills, final List<Channel> siblings,
+        final DayPostings days,
         final ReconcileProgress progress) throws IOException {
         final Account account = books.accounts(channel.account()).getFirst();
         if (account == null || account.ledger() != channel.money().ledger()) {
@@ -140,7 +142,7 @@ final class ChannelReconciliation {
                 await(bill.missing(), next.isBefore(unconfirmed));
                 return;
             }
-            final BillComparison comparison = new BillComparison(books, this, siblings, bill, settings(), progress);
+            final BillComparison comparison = new BillComparison(books, this, siblings, bill, settings(), skipsBills, progress);
             try {
                 report.add(NightReport.Outcome.DONE, comparison.run(days));
             } catch (final DayPostings.Unserved | ChannelTotal.Unexplained e) {

@@ -91,6 +91,9 @@ final class ChannelReview {
     ChannelReview run(final boolean mayBook) throws IOException {
         read();
         entries.stream().filter(Entry::isOpen).filter(entry -> entry.history.records().isEmpty()).forEach(entry -> book(entry, mayBook));
+        if (mayBook) {
+            bookings.noteSteps();
+        }
         final List<Entry> open = entries.stream().filter(Entry::isOpen).toList();
         open.forEach(this::divide);
         open.forEach(this::offset);
@@ -270,12 +273,15 @@ final class ChannelReview {
         return rest;
     }
 
-    /** If no row confirms any of an order, the refunds that only the books have are part of the same loss. */
+    /**
+     * If no row confirms any of an order, the refunds that only the books have are part of the same loss, as far as no decision has given
+     * them back.
+     */
     private void offset(final Entry entry) {
         if (entry.loss > 0 && entry.hasOwner && entry.shares.isWholeSale(entry.item)) {
             ofOrder(entry).filter(other -> other.isOpen() && other.item.isUndoingOfOurs() && other.hasOwner && other.loss < 0)
-                .forEach(other -> other.shares.charged()
-                    .forEach((account, back) -> entry.withheld.computeIfPresent(account, (_, amount) -> Math.max(0, amount - back))));
+                .forEach(other -> other.dues.forEach(
+                    (account, due) -> entry.withheld.computeIfPresent(account, (_, amount) -> Math.max(0, amount + Math.min(0, due)))));
         }
     }
 

@@ -5,10 +5,7 @@ import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.confirm.Confirmations;
-import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.backoffice.settle.stored.Run;
-import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.Sources;
 import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.acts.NightNote.Step;
@@ -71,12 +68,6 @@ final class Channels {
         }
     }
 
-    /** Newest book date that a plan has settled; 1970 = none. */
-    static LocalDate settled(final Books books, final Plan of) {
-        return new Runs(books, of.controlAccount()).all().stream().filter(run -> run.state() != Run.State.BEGUN).map(Run::bookDate)
-            .max(LocalDate::compareTo).orElse(LocalDate.EPOCH);
-    }
-
     Confirmations confirmations(final int ledger) {
         return confirmations.computeIfAbsent(ledger, _ -> new Confirmations(books, ledger, plan.plans(ledger), report.today()));
     }
@@ -87,7 +78,7 @@ final class Channels {
         for (final ChannelReconciliation each : all) {
             final Channel channel = each.channel();
             if (!report.attempt(channel.name(), Step.RECONCILED, () -> Collections.min(List.of(each.next(), report.newest())),
-                () -> each.reconcile(last, unconfirmed(channel),
+                () -> each.reconcile(last, unconfirmed(channel), skipsBills(channel),
                     byAccount.get(channel.account()).stream().map(ChannelReconciliation::channel).toList(), days, progress))) {
                 failed.add(each);
             }
@@ -254,6 +245,11 @@ final class Channels {
     /** First date of a channel that the ledger does not know as reconciled. */
     private LocalDate unconfirmed(final Channel channel) {
         return Objects.requireNonNullElse(confirmations(channel.money().ledger()).next(channel.account()), channel.firstDate());
+    }
+
+    private boolean skipsBills(final Channel channel) {
+        return confirmations(channel.money().ledger()).sources().channels()
+            .anyMatch(range -> range.source() == channel.account() && range.first().isBefore(channel.firstDate()));
     }
 
     private static List<?> question(final Finding finding) {

@@ -150,7 +150,7 @@ public final class NightRun {
     }
 
     private void note(final PayoutSteps each) {
-        report.attempt("settlement", Step.PAID_OUT, report::newest, each::listUnpaid);
+        report.attempt("settlement", Step.PAID_OUT, report::newest, () -> each.listUnpaid(plan.plans(each.plan().ledger())));
         if (!report.attempt("settlement", Step.SETTLED, report::newest, each::note)) {
             report.unknown(Step.SETTLED, Step.PAID_OUT);
         }

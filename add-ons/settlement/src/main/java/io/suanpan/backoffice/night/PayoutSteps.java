@@ -9,8 +9,11 @@ import io.suanpan.backoffice.settle.SettleReport;
 import io.suanpan.backoffice.settle.Settlement;
 import io.suanpan.backoffice.settle.bank.AnswerReport;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
+import io.suanpan.backoffice.settle.bank.LostPayouts;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.bank.StatementLines;
+import io.suanpan.backoffice.settle.plan.Merchant;
+import io.suanpan.backoffice.settle.plan.MerchantList;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.PlanPublisher;
@@ -25,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -36,6 +40,8 @@ final class PayoutSteps {
     private final NightReport report;
     private final DayPostings days;
     private final SettleProgress progress;
+    /** True if this run has left a merchant out, or has found that the cause of an earlier one lasts. */
+    private boolean hasProblems;
 
     PayoutSteps(final SuanpanClient client, final Plan plan, final NightDirectory directory, final NightReport report,
         final DayPostings days, final SettleProgress progress) {
@@ -60,7 +66,7 @@ final class PayoutSteps {
 
     /** Newest book date that is settled; 1970 = none is. */
     LocalDate settled() {
-        return Channels.settled(new Books(client), plan);
+        return runs().settled();
     }
 
     /** Books an answer of the bank, unless an earlier run has booked all of it. */
@@ -103,8 +109,11 @@ final class PayoutSteps {
                 report.today(), directory.file(".notices-" + plan.controlAccount())));
     }
 
-    void listUnpaid() throws IOException {
-        new UnpaidList(plan, report).write(new Books(client), directory.file("unpaid-" + plan.controlAccount() + ".csv"));
+    /** Lists what is unpaid, given all plans of the currency. */
+    void listUnpaid(final List<Plan> all) throws IOException {
+        final Books books = new Books(client);
+        hasProblems |= new UnpaidList(plan, report).write(books, directory.file("unpaid-" + plan.controlAccount() + ".csv"),
+            new Merchants(books, all)::has);
     }
 
     void setAsideReturnedFiles() throws IOException {
@@ -117,7 +126,8 @@ final class PayoutSteps {
     /** Settles a date. For a settled one, this only delivers files that a killed run has left behind. Returns false if the date waits. */
     boolean settle(final LocalDate date) throws IOException {
         final SettleReport settled = new Settlement(client, plan, progress).reading(days).run(date);
-        final boolean waits = settled.outcome() == SettleReport.Outcome.WAITS_FOR_NIGHT;
+        final boolean waits = settled.waits();
+        hasProblems |= settled.outcome() == SettleReport.Outcome.SETTLED && settled.problems() > 0;
         if (waits || settled.outcome() == SettleReport.Outcome.SETTLED || !settled.files().isEmpty()) {
             report.add(waits ? Outcome.WAITING : Outcome.DONE, settled::print);
         }
@@ -145,6 +155,10 @@ final class PayoutSteps {
             report.audit(unexplained + ": the control totals of merchants have failed");
         }
         final Runs runs = runs();
+        if (runs.awaitsComparison()) {
+            report.stop(Step.PAID_OUT, runs.sentBeforeRestore());
+            report.task(LostPayouts.TASK, report.settleCommand(plan.file()) + LostPayouts.OPTIONS);
+        }
         for (final LocalDate date : report.dates()) {
             final Run run = runs.covering(date);
             if (run == null || run.state() == Run.State.BEGUN) {
@@ -162,13 +176,20 @@ final class PayoutSteps {
                 report.task(date + ": if the bank file is still in " + plan.output() + ", send it. Otherwise ask the bank whether it has "
                     + "arrived, and do not send it again before that", report.settleCommand(plan.file()) + " --answers FILE");
             }
-            if (isOwn && run.problems() > 0 && runs.covering(date.plusDays(1)) == null) {
+            if (isOwn && run.problems() > 0 && runs.covering(date.plusDays(1)) == null && (hasProblems || hasUnnamedProblems(runs))) {
                 report.stop(Step.SETTLED, date);
                 report.add(Outcome.STOPPED,
                     date + ": merchants that could not be settled: " + run.problems() + ". Their list is in " + plan.output()
                         + "; the next date tries them again");
             }
         }
+    }
+
+    /** A row without an account has no note in the ledger, and nor has a reserve whose age the node has forgotten. */
+    private boolean hasUnnamedProblems(final Runs runs) throws IOException {
+        final List<Merchant> unnamed = new ArrayList<>();
+        MerchantList.forEach(plan, rows -> rows.stream().filter(row -> row.account() == 0).forEach(unnamed::add));
+        return !unnamed.isEmpty() || !runs.areWhole();
     }
 
     /** The mark only saves time: the ledger takes each piece of evidence once. */

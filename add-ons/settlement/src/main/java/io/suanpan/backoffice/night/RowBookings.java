@@ -3,6 +3,7 @@ package io.suanpan.backoffice.night;
 import io.suanpan.backoffice.reconcile.Movement;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.reconcile.bill.Kind;
+import io.suanpan.backoffice.settle.stored.BilledSteps;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderEvent;
@@ -13,7 +14,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,8 +35,8 @@ final class RowBookings {
     private final ChannelPayments payments;
     private final ChannelReconciliation reconciliation;
     private final NightReport report;
-    /** Steps that stand for an item already. */
-    private final Set<UUID> claimed = new HashSet<>();
+    /** Steps that stand for an item already, each with the first date of that item. */
+    private final Map<UUID, LocalDate> claimed = new HashMap<>();
 
     /** Kind of a fact. */
     private enum Fact {
@@ -121,6 +121,11 @@ final class RowBookings {
         return isBooked;
     }
 
+    /** Notes in the ledger which steps stand for rows. */
+    void noteSteps() {
+        BilledSteps.note(books, channel.money().ledger(), claimed);
+    }
+
     /** Gives an operator the call for a payment that the run cannot book. */
     void advise(final OpenItem item) {
         if (Fact.of(item) == Fact.CAPTURE) {
@@ -147,7 +152,8 @@ final class RowBookings {
     private boolean claim(final OpenItem item, final Fact fact, final BillOrders.Found found) {
         for (final Move move : moves(found)) {
             final boolean hasNumber = item.kind() != Kind.REFUND || item.orderNo().equals(found.numberOf(move.step));
-            if (move.fact == fact && move.amount == Math.abs(item.owed()) && hasNumber && claimed.add(move.step.id())) {
+            if (move.fact == fact && move.amount == Math.abs(item.owed()) && hasNumber
+                && claimed.putIfAbsent(move.step.id(), item.since()) == null) {
                 return true;
             }
         }

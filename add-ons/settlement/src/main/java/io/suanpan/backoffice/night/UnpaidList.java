@@ -14,6 +14,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 
 /** List of all that one plan owes and has not paid: a file for people, and the end-of-day run's messages and states. For one use. */
@@ -25,14 +26,16 @@ final class UnpaidList {
     private final NightReport report;
     private final Map<String, LongSummaryStatistics> states = new TreeMap<>();
     private long urgentCount;
+    private boolean holdsBack;
 
     UnpaidList(final Plan plan, final NightReport report) {
         this.plan = plan;
         this.report = report;
     }
 
-    void write(final Books books, final Path path) throws IOException {
-        NightDirectory.write(path, COLUMNS, sheet -> new UnpaidItems(books, plan, item -> add(sheet, item)).list());
+    /** Returns true if a merchant that the newest settlement has left out still needs an operator. */
+    boolean write(final Books books, final Path path, final LongPredicate isListed) throws IOException {
+        NightDirectory.write(path, COLUMNS, sheet -> new UnpaidItems(books, plan, report.today(), item -> add(sheet, item)).list(isListed));
         if (!states.isEmpty()) {
             report.add(NightReport.Outcome.DONE, states.entrySet().stream()
                 .map(state -> state.getValue().getCount() + " " + state.getKey() + " (" + plan.money(state.getValue().getSum()) + ")")
@@ -42,6 +45,7 @@ final class UnpaidList {
             report.task("and " + (urgentCount - SHOWN) + " more in " + path + ". The next run lists their commands",
                 report.command("night"));
         }
+        return holdsBack;
     }
 
     private void add(final Sheet sheet, final UnpaidItems.Item item) throws IOException {
@@ -51,6 +55,7 @@ final class UnpaidList {
             .text(item.state()).text(item.reason()).endRow();
         states.computeIfAbsent(item.state(), state -> new LongSummaryStatistics()).accept(item.amount());
         if (item.needsPerson()) {
+            holdsBack |= item.payout() == null;
             report.stop(item.payout() == null ? NightNote.Step.SETTLED : NightNote.Step.PAID_OUT, item.since());
             if (urgentCount++ < SHOWN) {
                 addTask(item);

@@ -90,11 +90,12 @@ final class MerchantChunk {
     List<MerchantSettlement> settle(final List<Merchant> merchants, final MerchantRows recent, final int number) throws IOException {
         final List<MerchantSettlement> all = merchants.stream().map(MerchantSettlement::new).toList();
         activate(all);
+        final List<MerchantSettlement> resumed = select(all, this::isResumed);
         postings.read(all, recent, number, mode == Mode.AGAIN);
         reserves.read(select(all, each -> !each.isBooked));
         List<MerchantSettlement> left = select(all, _ -> mode != Mode.REWRITE);
         for (int tries = 1; !left.isEmpty(); tries++) {
-            prepareConfirmations(select(left, each -> confirmer.concerns(each.account)), tries);
+            prepareConfirmations(select(left, each -> confirmer.concerns(each.account) || isResumed(each)), tries);
             calculate(select(left, each -> !each.isBooked));
             left = book(select(left, MerchantSettlement::isBookable), tries);
         }
@@ -102,9 +103,15 @@ final class MerchantChunk {
             .forEach(each -> each.makeStatement(() -> Breakdown.read(books, plan.controlAccount(), number(each)), schedule.date));
         if (isBooking) {
             setLimits(all);
+            new EarlierHolds(books, schedule).check(resumed);
             writeNotes(all);
         }
         return all;
+    }
+
+    /** The bank has the file of a date that a restore has lost, so no check can stop its payouts. */
+    private boolean isResumed(final MerchantSettlement each) {
+        return mode == Mode.AGAIN && each.isBooked && each.payout() > 0 && !schedule.isLost();
     }
 
     /** Activates the merchants that this run has booked already, that have a payday, or that the run before has left unpaid. */
@@ -182,13 +189,8 @@ final class MerchantChunk {
         select(some, each -> isBooking && !each.account.has(Flag.NEEDS_CONFIRMATION)).forEach(each -> each.fail(UnpaidReason.BAD_ACCOUNT,
             "cannot get the flag needs_confirmation. Fix the number, or open an account without credits_must_not_exceed_debits"));
         select(some, MerchantSettlement::isBookable).forEach(earlier::check);
-        ask(select(some, each -> each.payout() > 0), each -> each.merchant, rows -> Payees.read(books, rows), (each, status) -> {
-            if (status == Payees.Status.CLOSED || (status == Payees.Status.UNKNOWN && each.hasNewBankAccount())) {
-                final UnpaidReason cause = status == Payees.Status.CLOSED ? UnpaidReason.CLOSED_BANK_ACCOUNT
-                    : UnpaidReason.NEW_BANK_ACCOUNT;
-                each.fail(cause, plan.money(each.payout()) + " wait, because " + cause.meaning);
-            }
-        });
+        ask(select(some, each -> each.payout() > 0), each -> each.merchant, rows -> Payees.read(books, rows),
+            (each, status) -> each.checkPayee(status, each.hasNewBankAccount(), plan));
         // The next record no longer says that settlement has set the limit.
         books.require("a set_limit",
             select(some, each -> isBooking && each.hasStaleLimit()).stream().map(each -> Command.setLimit(each.id(), 0)).toList());

@@ -11,6 +11,7 @@ import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Breakdown;
 import io.suanpan.backoffice.settle.stored.NoteAccount;
 import io.suanpan.backoffice.settle.stored.OwnCredits;
+import io.suanpan.backoffice.settle.stored.Payees;
 import io.suanpan.backoffice.settle.stored.PayoutRecord;
 import io.suanpan.backoffice.settle.stored.Step;
 import io.suanpan.backoffice.settle.stored.UnpaidReason;
@@ -54,6 +55,8 @@ final class MerchantSettlement {
     /** True if the payout's hold is captured or released. */
     boolean isEnded;
 
+    /** True if its hold is open, and the present list or evidence no longer allows it. */
+    boolean isInDoubt;
     /** True if it was booked for another bank account than the list has now. */
     boolean isPaidElsewhere;
 
@@ -114,7 +117,7 @@ final class MerchantSettlement {
      * @param unconfirmedSales sales of this statement and of earlier ones that stay unconfirmed
      */
     void calculate(final long unconfirmedSales, final long most) {
-        final Calculation.Sums sums = proceeds.sums(account, Books.free(account) - unconfirmed(), unconfirmedSales, reserveBalance(),
+        final Calculation.Sums sums = proceeds.sums(account, available(), unconfirmedSales, reserveBalance(),
             reserve == null ? 0 : matured - reserve.debitsPosted());
         figures = Calculation.of(sums, merchant.terms(), most);
         held = proceeds.held(account);
@@ -163,9 +166,12 @@ final class MerchantSettlement {
 
     /**
      * Returns true if money that is due is left for the next run, which then tries again without a payday. That includes money whose
-     * evidence has come after an interrupted run had booked the payout.
+     * evidence has come after an interrupted run had booked the payout, and a payout that was withdrawn.
      */
     boolean waits() {
+        if (isEnded && payout() > 0) {
+            return true;
+        }
         return confirmation != null && (!waiting().isEmpty() || (lacking < 0 && confirmation.change < 0)
             || (lacking != 0 && confirmation.awaitsGivenBack));
     }
@@ -207,6 +213,19 @@ final class MerchantSettlement {
             || (proceeds.previous != null && !proceeds.previousRecord.hasPayee() && account.creditLimit() == reserveBalance()));
     }
 
+    /** Holds the merchant back if its bank account is closed, or is new and not confirmed. */
+    void checkPayee(final Payees.Status status, final boolean isNew, final Plan plan) {
+        if (status == Payees.Status.CLOSED || (status == Payees.Status.UNKNOWN && isNew)) {
+            final UnpaidReason why = status == Payees.Status.CLOSED ? UnpaidReason.CLOSED_BANK_ACCOUNT : UnpaidReason.NEW_BANK_ACCOUNT;
+            fail(why, plan.money(payout()) + " wait, because " + why.meaning);
+        }
+    }
+
+    /** Money that the account has available after its confirmation. */
+    long available() {
+        return Books.free(account) - unconfirmed();
+    }
+
     /** Returns true if the payout goes to another bank account than the last one, or if nobody knows that. */
     boolean hasNewBankAccount() {
         return payout() > 0 && proceeds.lastPayee != 0 && proceeds.lastPayee != merchant.party().fingerprint();
@@ -235,7 +254,7 @@ final class MerchantSettlement {
         }
         debits.add(record(plan).id(Step.PAYOUT.id(date, id())).ledger(plan.ledger()).code(plan.codes().payout()));
         final long taken = figures.kept() + payout();
-        final long loan = Math.clamp(taken - (Books.free(account) - unconfirmed() + figures.released()), 0, unconfirmed());
+        final long loan = Math.clamp(taken - (available() + figures.released()), 0, unconfirmed());
         chain.addAll(
             OwnCredits.lend(account, Step.PAYOUT.id(date, id()), NoteAccount.account(plan.ledger()), taken == 0 ? 0 : loan, debits));
         return chain;

@@ -20,9 +20,11 @@ import java.util.UUID;
 
 /** Step of a {@link MerchantChunk}: reads the rolling reserves, and the part of each that is due for release. */
 record ReserveReader(Books books, Schedule schedule) {
-    /** Reads the reserves of some merchants. A merchant fails if its row no longer names a reserve with money. */
+    /** Reads the reserves of some merchants. One fails if its row names the reserve of another, or no longer names its own. */
     void read(final List<MerchantSettlement> some) {
         readAccounts(some);
+        ask(select(some, each -> each.reserveBalance() > 0), each -> credits(each, 0).limit(2), books::pages,
+            (each, newest) -> newest.rows().forEach(row -> requireOwn(each, row)));
         ask(select(some, each -> each.reserveBalance() > 0), each -> credits(each, maturedNs(each)).limit(1), books::pages, this::onNewest);
         ask(select(some, each -> each.proceeds.formerReserve != 0 && each.proceeds.formerReserve != each.merchant.reserveAccount()),
             each -> each.proceeds.formerReserve, books::accounts, (each, former) -> {
@@ -55,6 +57,15 @@ record ReserveReader(Books books, Schedule schedule) {
         schedule.unbilledSales.of(books, each.id()).stream().filter(each.confirmation::isConfirmedButFor)
             .forEach(sale -> byBreak.merge(sale.item(), sale.amount(), Math::max));
         return byBreak.values().stream().reduce(each.confirmation.openSales, Math::addExact);
+    }
+
+    /** No list shows the rows of other plans, so the account's own credits tell whose reserve it has. */
+    private static void requireOwn(final MerchantSettlement each, final StatementRow credit) {
+        final long owner = credit.debitAccountId();
+        if (owner != each.id() && Step.of(credit.id(), owner) == Step.KEEP && credit.creditsPosted() > each.reserve.debitsPosted()) {
+            each.fail(UnpaidReason.BAD_ACCOUNT, "reserve_account " + each.reserve.id() + " has the reserve of account " + owner
+                + ". Give each merchant a reserve_account of its own, and move its part there");
+        }
     }
 
     private String fault(final Account reserve) {
@@ -100,6 +111,7 @@ record ReserveReader(Books books, Schedule schedule) {
         List<StatementRow> rows = newest;
         while (!rows.isEmpty()) {
             for (final StatementRow row : rows) {
+                requireOwn(each, row);
                 final boolean isKept = Step.of(row.id(), each.id()) == Step.KEEP;
                 if (isKept && Step.date(row.id()).isBefore(firstKept)) {
                     return isAfterRun ? matured : row.creditsPosted();

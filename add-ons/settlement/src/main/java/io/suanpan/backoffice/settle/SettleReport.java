@@ -27,7 +27,9 @@ public final class SettleReport {
         /** Files were written again. */
         REWRITTEN,
         /** No channel has reconciled the date. The end-of-day run settles it when one has. */
-        WAITS_FOR_NIGHT
+        WAITS_FOR_NIGHT,
+        /** Nobody has compared the dates that a restore has lost with the bank's files. */
+        WAITS_FOR_COMPARISON
     }
 
     private final Outcome outcome;
@@ -55,6 +57,11 @@ public final class SettleReport {
 
     public Outcome outcome() {
         return outcome;
+    }
+
+    /** Returns true if the date cannot be settled yet. */
+    public boolean waits() {
+        return outcome == Outcome.WAITS_FOR_NIGHT || outcome == Outcome.WAITS_FOR_COMPARISON;
     }
 
     /** Number of payouts in the bank file of the date. */
@@ -87,6 +94,7 @@ public final class SettleReport {
             case REWRITTEN -> "files written again";
             case WAITS_FOR_NIGHT -> "NOT SETTLED: no bill of this date is reconciled. Run suanpan night, which then settles it. "
                 + "A plan that has no bills needs missing-bill = pay";
+            case WAITS_FOR_COMPARISON -> "NOT SETTLED: the ledger may not know all that the bank has paid before the restore";
         });
         if (pass != null) {
             for (final Line line : Line.ALL) {
@@ -135,7 +143,7 @@ public final class SettleReport {
     }
 
     private boolean paysNothing() {
-        return outcome == Outcome.COVERED || outcome == Outcome.WAITS_FOR_NIGHT;
+        return outcome == Outcome.COVERED || waits();
     }
 
     private List<String> firstProblems() {

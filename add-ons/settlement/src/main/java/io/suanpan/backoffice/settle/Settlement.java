@@ -3,6 +3,7 @@ package io.suanpan.backoffice.settle;
 import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
+import io.suanpan.backoffice.settle.bank.LostPayouts;
 import io.suanpan.backoffice.settle.bank.Outbox;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.confirm.Confirmations;
@@ -37,8 +38,8 @@ import java.util.stream.Stream;
  * <p>Every step can be killed, repeated, or done by two processes at once. One thread.
  */
 public final class Settlement {
-    /** Passes until the bank file must have all holds. Only another process at the same run makes a second one necessary. */
-    private static final int PASSES = 3;
+    /** Passes until the bank file must have all holds. Only a withdrawn payout, or another process, makes a second one necessary. */
+    private static final int PASSES = 4;
     private static final int STRAY_DAYS = 7;
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -88,6 +89,9 @@ public final class Settlement {
             return SettleReport.ofEarlier(plan, date, runs.covering(date), late);
         }
         requireReady(runs, date, newestFile);
+        if (runs.awaitsComparison()) {
+            return new SettleReport(SettleReport.Outcome.WAITS_FOR_COMPARISON, plan, date, null, null, late);
+        }
         for (final Run earlier : runs.all()) { // a slower process may have been killed before it could do that
             if (earlier.equals(runs.before(date))
                 || (earlier.wasReplanned() && earlier.bookDate().plusDays(STRAY_DAYS).isAfter(runs.last().bookDate()))) {
@@ -260,6 +264,27 @@ public final class Settlement {
         outbox.forgetNewest();
     }
 
+    /**
+     * Ends a restore that has lost dates. See {@link LostPayouts#confirm}.
+     *
+     * @param files tables with the {@code payout_id} and the {@code amount} of each payout that the bank has got for those dates
+     */
+    public void confirmRestore(final List<Path> files) throws IOException {
+        final Runs runs = knownRuns();
+        requireLostDates(runs, LocalDate.MAX);
+        if (runs.awaitsComparison()) {
+            new LostPayouts(books, plan, runs).confirm(files);
+        }
+    }
+
+    private static void requireLostDates(final Runs runs, final LocalDate date) {
+        final LocalDate sent = runs.sentBeforeRestore();
+        if (date.isAfter(sent) && sent.isAfter(runs.settled())) {
+            throw new SettleException("the bank got the file of " + sent
+                + " before the restore, and a later date would pay that money again. Settle the lost dates first, oldest first");
+        }
+    }
+
     private Runs knownRuns() {
         final Runs runs = runs();
         if (runs.mayLackRuns()) {
@@ -282,11 +307,7 @@ public final class Settlement {
     private Account requireReady(final Runs runs, final LocalDate date, final String newestFile) {
         requireTurn(runs, date);
         final Run settled = runs.before(date);
-        final LocalDate sent = runs.sentBeforeRestore();
-        if (date.isAfter(sent) && sent.isAfter(settled == null ? LocalDate.EPOCH : settled.bookDate())) {
-            throw new SettleException("the bank got the file of " + sent + " before the restore, and " + date
-                + " would pay that money again. Settle the lost dates first, oldest first");
-        }
+        requireLostDates(runs, date);
         if (newestFile.compareTo(settled == null ? "" : settled.bookDate().toString()) > 0) {
             throw new SettleException(
                 plan.output() + " has contained files of " + newestFile + ", but the ledger has not settled that date with this "
@@ -347,9 +368,10 @@ public final class Settlement {
         }
     }
 
-    /** Makes a pass, and tries to end the run. Null = another process has ended it, or the files lack a payout that the ledger has. */
+    /** Makes a pass, and tries to end the run. Null = another process has ended it, or the files do not have the right payouts. */
     private SettleReport pass(final Runs runs, final LocalDate date, final MerchantList merchants, final MerchantChunk.Mode mode)
         throws IOException {
+        runs.releaseWithdrawn(runs.of(date));
         final int nonce = nonce();
         final Confirmations confirmations = confirmations(runs.of(date).begin().bookDate());
         final SettlementPass pass = new SettlementPass(books, days, plan, runs, date, mode, confirmations.sources());
@@ -367,6 +389,9 @@ public final class Settlement {
             if (!isWhole) {
                 outbox.discard(stage);
             }
+        }
+        if (!pass.inDoubt.isEmpty()) {
+            runs.withdraw(plan, runs.of(date), pass.inDoubt.toLongArray());
         }
         if (!isWhole) {
             return null;

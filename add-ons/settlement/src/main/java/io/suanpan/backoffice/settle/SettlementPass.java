@@ -30,6 +30,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.agrona.collections.LongArrayList;
 
 /**
  * One pass of a settlement run over all merchants. Workers settle them in chunks, while the main thread writes the files in the order of
@@ -42,6 +43,8 @@ final class SettlementPass {
     Problems problems;
     /** Money that nobody reconciles, by source. */
     final Map<Long, Claim> unreconciled = new TreeMap<>();
+    /** Merchants whose payouts must be withdrawn before the run can end. */
+    final LongArrayList inDoubt = new LongArrayList();
     /** First book date whose postings the next run needs for money that waits; null = there is none. */
     LocalDate waitsSince;
     /** Fingerprint of the bank file; 0 = there is none. */
@@ -96,10 +99,10 @@ final class SettlementPass {
         }
     }
 
-    /** Whether the files of a pass that books have all payouts that the ledger holds. */
+    /** Returns true if the files of a pass that books have all payouts that the ledger holds, and none of them is in doubt. */
     boolean isWhole() throws IOException {
         final Runs.Answers holds = Workers.result(held);
-        return holds.open() == totals.payouts() && holds.openAmount() == totals.total();
+        return inDoubt.isEmpty() && holds.open() == totals.payouts() && holds.openAmount() == totals.total();
     }
 
     private void settle(final MerchantList merchants, final StatementFiles statements, final BankFile payouts,
@@ -159,6 +162,9 @@ final class SettlementPass {
 
     private void onSettlement(final MerchantSettlement settlement, final StatementFiles statements, final BankFile payouts)
         throws IOException {
+        if (settlement.isInDoubt) {
+            inDoubt.addLong(settlement.id());
+        }
         Confirmations.addUnreconciled(settlement.waiting(), unreconciled);
         if (settlement.waits()) { // only the money of a source needs its postings again; a claim has its amount
             onWaiting(schedule.date.plusDays(1));

@@ -7,7 +7,6 @@ import io.suanpan.backoffice.settle.plan.MerchantList;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Decision;
-import io.suanpan.backoffice.settle.stored.Payees;
 import io.suanpan.backoffice.settle.stored.Payout;
 import io.suanpan.backoffice.settle.stored.PayoutBook;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
@@ -19,15 +18,11 @@ import io.suanpan.backoffice.settle.stored.Step;
 import io.suanpan.backoffice.settle.stored.UnpaidReason;
 import io.suanpan.client.Account;
 import io.suanpan.client.Reason;
-import io.suanpan.client.Statement;
-import io.suanpan.client.StatementRow;
 import io.suanpan.client.Transfer;
 import java.io.IOException;
 import java.time.LocalDate;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
+import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
 /** Amounts that a plan owes and has not paid, read from the ledger: payouts in transit, and merchants that were skipped. For one use. */
@@ -35,6 +30,7 @@ public final class UnpaidItems {
     private final Books books;
     private final Plan plan;
     private final Runs runs;
+    private final LocalDate today;
     private final Listener listener;
     private boolean needsReview;
     private long failed;
@@ -57,26 +53,36 @@ public final class UnpaidItems {
         void onItem(Item item) throws IOException;
     }
 
-    /** Prepares the list. */
-    public UnpaidItems(final Books books, final Plan plan, final Listener listener) {
+    /**
+     * Prepares the list.
+     *
+     * @param today current book date
+     */
+    public UnpaidItems(final Books books, final Plan plan, final LocalDate today, final Listener listener) {
+        this.today = today;
         this.books = books;
         this.plan = plan;
         this.runs = new Runs(books, plan.controlAccount());
         this.listener = listener;
     }
 
-    /** Passes on all items. It finishes bookings that were left half done, and marks the runs that it need not read again. */
-    public void list() throws IOException {
+    /**
+     * Passes on all items. It finishes bookings that were left half done, and marks the runs that it need not read again.
+     *
+     * @param isListed true for an account that any plan has in its list
+     */
+    public void list(final LongPredicate isListed) throws IOException {
         final PayoutBook book = new PayoutBook(books, plan);
         for (final Run run : runs.all()) {
             final boolean isWatched = runs.isWatched(run, RunAttribute.CLOSED);
             needsReview = false;
             failed = 0;
             if (run.state() == Run.State.SETTLED || isWatched) {
+                final boolean isUnheard = runs.isUnheard(plan, run, today); // one task stands for the whole file
                 book.walk(runs, run, payouts -> {
                     book.write(runs, payouts);
                     for (final Payout payout : payouts) {
-                        onPayout(run, payout);
+                        onPayout(run, payout, isUnheard);
                     }
                 });
                 if (isWatched && failed != runs.attribute(run, RunAttribute.FAILED)) {
@@ -90,24 +96,28 @@ public final class UnpaidItems {
                 }
             }
         }
-        listHeldBack();
+        new HeldBackMerchants(books, plan, runs, isListed).list(cause -> cause != UnpaidReason.WAITING, listener);
         if (plan.terms().stream().anyMatch(UnpaidItems::isPaused)) {
             MerchantList.forEach(plan, this::listPaused);
         }
     }
 
-    private void onPayout(final Run run, final Payout payout) throws IOException {
+    private void onPayout(final Run run, final Payout payout, final boolean isUnheard) throws IOException {
         final PayoutState state = payout.state() == PayoutState.WRITTEN && runs.attribute(run, RunAttribute.ACCEPTED) >= 0
             ? PayoutState.ACCEPTED
             : payout.state();
-        final String problem = payout.problem();
+        final boolean isOpen = !state.freesMoney() && state != PayoutState.PAID && state != PayoutState.DEBITED;
+        String problem = payout.problem();
+        List<Decision> choices = payout.choices();
+        if (problem == null && isOpen && !isUnheard && plan.isOverdue((state.isPlain() ? run.begin() : payout.note).bookDate(), today)) {
+            problem = state.meaning + ", and wait-days have passed, so ask the bank";
+            choices = List.of(Decision.PAID, state == PayoutState.RETURNING ? Decision.RETURNED : Decision.REJECTED);
+        }
         failed += state.isPlain() ? 0 : payout.hold.amount();
-        if (problem != null || (state.freesMoney() ? !isSettledAgain(payout) : state != PayoutState.PAID && state != PayoutState.DEBITED)) {
+        if (problem != null || isOpen || (state.freesMoney() && !isSettledAgain(payout))) {
             needsReview = true;
-            listener
-                .onItem(new Item(payout.number.account(), payout.number, payout.hold.amount() - payout.fee(), run.bookDate(), state.text(),
-                    problem == null ? state.meaning : problem, problem != null, payout.choices(),
-                    null));
+            listener.onItem(new Item(payout.number.account(), payout.number, payout.hold.amount() - payout.fee(), run.bookDate(),
+                state.text(), problem == null ? state.meaning : problem, problem != null, choices, null));
         }
     }
 
@@ -119,53 +129,6 @@ public final class UnpaidItems {
         final long backNs = (back == null ? payout.hold : back).timestampNs();
         return Books.free(books.accounts(account).get(0)) <= 0 || books.records(runs.all().stream().filter(run -> run.begunNs() > backNs)
             .map(run -> Step.PAYOUT.id(run.bookDate(), account)).toList()).stream().anyMatch(record -> record.result() == Reason.OK);
-    }
-
-    /** Passes on the merchants that the newest settlement has not paid. */
-    public void listHeldBack() throws IOException {
-        final Run run = runs.lastEnded();
-        if (run == null || !runs.hasUnpaidMerchants(run)) {
-            return;
-        }
-        final Map<Long, Item> ofPayees = new HashMap<>();
-        for (Statement next = Statement.of(plan.controlAccount()).debitsOnly().fromNs(run.begunNs()); next != null;) {
-            final Statement.Page page = books.read(next);
-            final List<StatementRow> notes = page.rows().stream()
-                .filter(row -> row.id().equals(Step.ARREARS.id(run.bookDate(), Step.account(row.id())))
-                    && UnpaidReason.of(row) != UnpaidReason.WAITING)
-                .toList();
-            final Iterator<Account> accounts = books.accounts(notes.stream().mapToLong(note -> Step.account(note.id())).toArray())
-                .iterator();
-            for (final StatementRow note : notes) {
-                final Account account = accounts.next();
-                final Item item = new Item(Step.account(note.id()), null, account == null ? 0 : Math.max(0, Books.free(account)),
-                    UnpaidReason.since(note), "held back", UnpaidReason.of(note).meaning, true, List.of(), null);
-                if (UnpaidReason.of(note).isOfPayee()) {
-                    ofPayees.put(item.account, item);
-                } else {
-                    listener.onItem(item);
-                }
-            }
-            next = page.next();
-        }
-        listPayees(ofPayees);
-    }
-
-    /** An operator can have confirmed a bank account since the run, or entered another. */
-    private void listPayees(final Map<Long, Item> items) throws IOException {
-        for (final Merchant merchant : items.isEmpty() ? List.<Merchant>of()
-            : MerchantList.find(plan, row -> items.containsKey(row.account()))) {
-            final Item item = items.get(merchant.account());
-            final Payees.Status status = Payees.read(books, List.of(merchant)).getFirst();
-            final String reason = switch (status) {
-                case UNKNOWN -> UnpaidReason.NEW_BANK_ACCOUNT.meaning;
-                case CLOSED -> UnpaidReason.CLOSED_BANK_ACCOUNT.meaning;
-                case CONFIRMED -> "its bank account is confirmed, and the next settlement pays it";
-            };
-            final boolean isOpen = status != Payees.Status.CONFIRMED;
-            listener.onItem(new Item(item.account, null, item.amount, item.since, item.state, reason, isOpen, List.of(),
-                isOpen ? " --confirm-payee " + item.account + " --bank-account NUMBER" : null));
-        }
     }
 
     private void listPaused(final List<Merchant> rows) throws IOException {

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.night.Breaks.Choice;
 import io.suanpan.backoffice.settle.Tap;
-import io.suanpan.backoffice.settle.plan.Plan;
-import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.client.Account;
 import io.suanpan.client.Chain;
@@ -379,7 +377,13 @@ class MisbehavingChannelTest {
                 night();
                 decide(2);
             }
-            case 9 -> killedNight();
+            case 9 -> {
+                if (random.nextBoolean()) {
+                    killedNight();
+                } else {
+                    replaceAfterTheHolds();
+                }
+            }
             case 10, 11 -> {
                 night();
                 decide(Integer.MAX_VALUE);
@@ -434,6 +438,15 @@ class MisbehavingChannelTest {
         night();
     }
 
+    /** A run is killed before its bank file, and the channel then corrects the newest bills. */
+    private void replaceAfterTheHolds() throws IOException {
+        tell("killed after the holds");
+        shop.killedNight();
+        replace(today - 1);
+        replace(Math.max(0, today - 2));
+        night();
+    }
+
     private boolean isRepeat(final Break each) {
         return each.owed() > 0 && repeated.contains(each.subject().substring(each.subject().lastIndexOf(' ') + 1));
     }
@@ -472,7 +485,7 @@ class MisbehavingChannelTest {
     }
 
     private boolean isSettled() {
-        return Channels.settled(new Books(shop.client), Plan.read(shop.home.resolve("plan.conf"))).equals(Shop.day(today - 1));
+        return shop.settled().equals(Shop.day(today - 1));
     }
 
     private void run(final boolean readsBills) throws IOException {

@@ -8,6 +8,7 @@ import io.suanpan.backoffice.settle.confirm.Confirmations;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.settle.stored.SettleException;
+import io.suanpan.client.Command;
 import io.suanpan.engine.acts.NightNote;
 import io.suanpan.engine.file.FileTree;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nights after a payout of 9.00. */
 class PayoutLifeTest {
@@ -76,7 +78,7 @@ class PayoutLifeTest {
             day(word.startsWith("?") ? word.substring(1) : word.matches("-?\\d+") ? word + ' ' + Shop.payout(0) : "0");
         }
         FileTree.delete(shop.home.resolve("nights"));
-        assertEquals("unclear".equals(state) || "mismatched".equals(state),
+        assertEquals("unclear".equals(state) || "mismatched".equals(state) || "rejected".equals(state), // that one is overdue
             shop.night().json().contains("plan.conf --decide " + Shop.payout(0) + " --as STATE"));
         final Map<Boolean, List<List<String>>> rows = shop.unpaid().stream()
             .collect(Collectors.partitioningBy(row -> row.get(1).equals(Shop.payout(0))));
@@ -175,6 +177,76 @@ class PayoutLifeTest {
         shop.merchants("12001,New,002,monthly,");
         assertEquals(NightReport.Outcome.DONE, day("0").outcome());
         assertEquals(70, shop.held());
+    }
+
+    /** The bank has paid the other payout of the file, or accepted the file, so it is not silent. */
+    @ParameterizedTest
+    @CsvSource({"written, paid or rejected", "accepted, paid or rejected", "returning, paid or returned"})
+    void shouldAskAboutAPayoutThatTheBankNeverFinishes(final String state, final String choices) throws IOException {
+        settleTwo();
+        if (!state.equals("written")) {
+            shop.answer(1, state.equals("accepted") ? state : "returned");
+        }
+        shop.statement(day++, "-70 20200107-12001", state.equals("returning") ? "-30 " + Shop.payout(1) : "0");
+        shop.cut();
+        assertEquals(List.of(NightReport.Outcome.DONE, NightReport.Outcome.DONE), List.of(shop.night().outcome(), day("0").outcome()));
+        day("0");
+        day("0");
+        final String report = day("0").json();
+
+        assertTrue(report.matches(".*payout " + Shop.payout(1) + " is " + state + ".*STATE is " + choices + "\".*"), report);
+    }
+
+    @Test
+    void shouldKeepADecisionOnAPayoutOfAnAcceptedFileWithoutTheDirectory() throws IOException {
+        shop.write("answers/0.xml", SimulatedBank.report(FILE, "ACCP"));
+        day("0");
+        shop.decide(Shop.payout(0), Decision.REJECTED);
+        day("0");
+        FileTree.delete(shop.home.resolve("nights"));
+        shop.pay(2, 300);
+        shop.move(Shop.BANK, Shop.CHANNEL, 300, 20);
+
+        assertEquals(List.of(NightReport.Outcome.DONE, Map.of(Shop.MERCHANT, 300L)), List.of(day("300").outcome(), shop.bankFile(3)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"frozen", "bad row", "row without account", "unclear payout", "unlisted"})
+    void shouldEndTheTaskOfAnUnpaidMerchantWithItsCause(final String cause) throws IOException {
+        shop.account(12_001);
+        shop.merchants("12001,New,002,default,");
+        shop.move(Shop.CHANNEL, 12_001, 70, 1);
+        shop.pay(2, 30);
+        switch (cause) {
+            case "frozen" -> shop.send(Command.freeze(12_001, Command.Side.DEBIT));
+            case "bad row" -> shop.merchants("12001,New,002,misspelt,");
+            case "row without account" -> shop.merchants("12001,New,002,default,", "x,New,003,default,");
+            case "unlisted" -> shop.merchants();
+            default -> shop.write("answers/0.csv", "payout_id,status,amount\n" + Shop.payout(0) + ",paid,1.00");
+        }
+        shop.move(Shop.BANK, Shop.CHANNEL, 100, 20);
+        shop.statement(day++, "100", cause.equals("unclear payout") ? "-1 " + Shop.payout(0) : "0", "1");
+        shop.cut();
+        assertEquals(List.of(NightReport.Outcome.STOPPED, NightReport.Outcome.STOPPED),
+            List.of(shop.night().outcome(), shop.night().outcome()));
+
+        shop.send(Command.unfreeze(12_001, Command.Side.DEBIT));
+        shop.merchants("12001,New,002,default,");
+        shop.decide(Shop.payout(0), Decision.REJECTED);
+        final NightReport report = shop.night();
+        assertEquals(NightReport.Outcome.DONE, report.outcome(), report::json);
+    }
+
+    /** Settles the second day, with payouts of 0.30 and 0.70. */
+    private void settleTwo() throws IOException {
+        shop.account(12_001);
+        shop.merchants("12001,New,002,default,");
+        shop.move(Shop.CHANNEL, 12_001, 70, 1);
+        shop.pay(2, 30);
+        shop.move(Shop.BANK, Shop.CHANNEL, 100, 20);
+        shop.statement(day++, "-900 " + Shop.payout(0), "100");
+        shop.cut();
+        shop.night();
     }
 
     private NightReport day(final String entry) throws IOException {

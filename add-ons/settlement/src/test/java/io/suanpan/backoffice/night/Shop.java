@@ -12,6 +12,7 @@ import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
+import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
@@ -32,11 +33,14 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Acquirer with one channel, one merchant and one bank account, on a ledger of its own. Days count from 0; order numbers are decimal. */
 final class Shop implements AutoCloseable {
@@ -246,13 +250,50 @@ final class Shop implements AutoCloseable {
         return night(client, options);
     }
 
+    /** Ends a run after it has reserved its payouts, and before any file exists. Does nothing special if it settles no date. */
+    void killedNight() throws IOException {
+        try {
+            night(client, run -> run, (_, _) -> {
+                throw new CancellationException();
+            });
+        } catch (final CancellationException _) {
+            // This is the kill.
+        }
+    }
+
+    /** Amounts in the bank file of a day, by merchant; empty = there is no such file. */
+    Map<Long, Long> bankFile(final int day) throws IOException {
+        final String file = "out/payouts-" + day(day) + ".csv";
+        return !Files.exists(home.resolve(file)) ? Map.of()
+            : rows(file).stream().collect(
+                Collectors.toMap(row -> PayoutNumber.parse(row.getFirst()).account(), row -> Long.valueOf(row.get(5).replace(".", ""))));
+    }
+
+    /** Lets bills have the columns kind, no, step and amount, and match by order numbers. */
+    void sellByOrders(final String settings) throws IOException {
+        plan(SETTLES + "channels.pay.key = user_data_128\n" + settings);
+        write("map.conf", """
+            columns { merchant-no = no, refund-no = step, dispute-no = step, amount = amount, kind = kind }
+            unit = minor, refunds = negative, kinds { P = payment, R = refund, C = chargeback }
+            """);
+    }
+
+    /** Writes such a bill, with rows such as {@code P,A1,,100}. */
+    void orderBill(final int day, final String... rows) throws IOException {
+        write("bill-" + day(day) + ".csv", "kind,no,step,amount\n" + Stream.of(rows).map(row -> row + '\n').collect(Collectors.joining()));
+    }
+
     NightReport night(final SuanpanClient through, final UnaryOperator<NightRun> options) throws IOException {
+        return night(through, options, SettleProgress.NONE);
+    }
+
+    private NightReport night(final SuanpanClient through, final UnaryOperator<NightRun> options, final SettleProgress progress)
+        throws IOException {
         return options.apply(new NightRun(through,
             (currency, code, onlyInDebit, found) -> found.accept(accounts.stream().mapToLong(id -> id)
                 .filter(id -> id % 10_000 == code).toArray()),
             _ -> found -> found.accept(accounts.stream().mapToLong(id -> id).toArray()),
-            NightPlan.read(home.resolve("night.conf")), day(today), (task, rows, part, whole) -> {},
-            SettleProgress.NONE)).run();
+            NightPlan.read(home.resolve("night.conf")), day(today), (task, rows, part, whole) -> {}, progress)).run();
     }
 
     /** Settlement as the command line makes it. */
@@ -260,6 +301,11 @@ final class Shop implements AutoCloseable {
         final Plan plan = Plan.read(home.resolve("plan.conf"));
         final DayPostings days = new DayPostings(home.resolve("cache"), ReconcileProgress.NONE);
         return new Settlement(client, plan, SettleProgress.NONE).reading(days);
+    }
+
+    /** Newest book date that is settled; 1970 = none is. */
+    LocalDate settled() {
+        return Runs.read(client, 2909).settled();
     }
 
     Breaks breaks() {

@@ -19,8 +19,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Bank with books of its own, which never reads the ledger. It pays each file once, however often it gets it. Its answers come late, twice,
- * out of order, in unknown words or never; its statements are true, but can be late, cut ids and lose texts.
+ * Bank with books of its own, which never reads the ledger. It pays each file once, however often it gets it, and can skip a payout
+ * without a word. Its answers come late, twice, out of order, in unknown words or never; its statements are true, but can be late, cut ids
+ * and lose texts.
  */
 final class SimulatedBank {
     /** Money that has left for good on behalf of each merchant. */
@@ -121,9 +122,11 @@ final class SimulatedBank {
     private void execute(final String file, final List<Order> orders) {
         final boolean isBatch = oneIn(4);
         final String good = oneIn(2) ? "accepted" : "paid";
-        answer(table(orders, order -> order.isRefused() ? "rejected" : good));
+        final List<Order> skipped = orders.stream().filter(order -> !isBatch && !order.isRefused() && oneIn(12)).toList();
+        skipped.forEach(order -> fates.put(order.id(), Decision.REJECTED));
+        answer(table(orders, order -> order.isRefused() ? "rejected" : skipped.contains(order) ? "accepted" : good));
         long sum = 0;
-        for (final Order order : orders.stream().filter(each -> !each.isRefused()).toList()) {
+        for (final Order order : orders.stream().filter(each -> !each.isRefused() && !skipped.contains(each)).toList()) {
             paid.merge(order.merchant(), order.amount(), Long::sum);
             sum += order.amount();
             if (!isBatch) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.backoffice.settle.Tap;
 import io.suanpan.client.Flag;
 import io.suanpan.engine.acts.NightNote;
+import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Nights against a {@link SimulatedBank}, with kills, changed terms, bad rows and a bank account that is short at times. */
+/** Nights against a {@link SimulatedBank}, with kills, lost folders, changed terms, bad rows and a bank account that is short. */
 @Tag(Campaign.SCALED)
 class SimulatedBankTest {
     private static final long MIRROR = 11_002;
@@ -51,6 +52,9 @@ class SimulatedBankTest {
                 if (random.nextInt(6) == 0) {
                     decide();
                 }
+                if (random.nextInt(10) == 0) {
+                    FileTree.delete(shop.home.resolve("nights"));
+                }
             }
             bank.calmDown();
             fund();
@@ -61,6 +65,12 @@ class SimulatedBankTest {
                 assertTrue(owed.get(merchant).equals(bank.paid.getOrDefault(merchant, 0L))
                     || shop.unpaid().stream().anyMatch(row -> Long.parseLong(row.get(0)) / 10 == merchant / 10),
                     merchant + " is paid or named");
+            }
+            final String tasks = shop.night().json().replaceFirst(".*\"tasks\"", "");
+            for (final List<String> row : shop.unpaid()) {
+                assertTrue(row.get(1).isEmpty() || List.of("given back", "returned").contains(row.get(5)) || tasks.contains(row.get(1))
+                    || tasks.contains(row.get(3) + ": if the bank file") || tasks.contains(" more in ") || Long.parseLong(row.get(4)) < 5,
+                    () -> row + " is open, and has no task in " + tasks);
             }
             decide();
             terms.replaceAll((merchant, old) -> "default");

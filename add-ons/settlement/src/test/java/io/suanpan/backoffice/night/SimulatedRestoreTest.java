@@ -15,7 +15,6 @@ import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.backoffice.settle.stored.Step;
 import io.suanpan.client.Command;
 import io.suanpan.client.OrderCommand;
-import io.suanpan.client.Transfer;
 import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
@@ -208,7 +207,7 @@ class SimulatedRestoreTest {
         sinceBackup.forEach(Runnable::run);
         assertTrue(assertThrows(SettleException.class, () -> shop.settlement().run(Shop.day(today - 1))).getMessage().contains("restored"));
         final int sent = paid.isEmpty() ? -1 : paid.lastKey();
-        final int known = (int) Math.max(-1, Channels.settled(new Books(shop.client), plan()).toEpochDay() - Shop.FIRST.toEpochDay());
+        final int known = (int) Math.max(-1, shop.settled().toEpochDay() - Shop.FIRST.toEpochDay());
         shop.settlement().afterRestore(sent < 0 ? null : Shop.day(sent));
         for (int day = Math.max(0, Math.min(known + 1, backupDay - 1)); day <= today; day++) {
             delete(folder + '/' + Shop.day(day));
@@ -216,33 +215,70 @@ class SimulatedRestoreTest {
                 delete("out/" + name + Shop.day(day) + ".csv");
             }
         }
-        for (final int day : IntStream.rangeClosed(known + 1, sent).toArray()) {
+        final int[] lost = IntStream.rangeClosed(known + 1, sent).toArray();
+        final boolean isCareful = random.nextBoolean();
+        for (final int day : lost) {
             final NightReport report = shop.night(run -> run.until(Shop.day(day)));
-            assertEquals(Shop.day(day), Channels.settled(new Books(shop.client), plan()), () -> report.json() + story);
+            assertEquals(Shop.day(day), shop.settled(), () -> report.json() + story);
             assertFalse(Files.exists(bankFile(day)), story::toString);
-            for (final long merchant : MERCHANTS) {
-                bookAgain(day, merchant);
+            if (isCareful) {
+                bookAgain(day);
             }
         }
+        if (!isCareful) {
+            tell("compares only when a task says so");
+            night();
+            assertEquals(lost.length > 0, shop.night().json().contains("--confirm-restore"), story::toString);
+            assertEquals(IntStream.of(lost).allMatch(day -> MERCHANTS.stream().allMatch(each -> reserved(day, each) == real(day, each))),
+                confirmRestore(), story::toString);
+            for (final int day : lost) {
+                bookAgain(day);
+            }
+        }
+        assertTrue(confirmRestore(), story::toString);
         night(); // the ledger has lost what the later bills deny
         if (random.nextBoolean()) {
             backUp();
         }
     }
 
-    private void bookAgain(final int day, final long merchant) throws IOException {
-        final Transfer record = new Books(shop.client).record(Step.PAYOUT.id(Shop.day(day), merchant));
-        final long real = paid.getOrDefault(day, Map.of()).getOrDefault(merchant, 0L);
-        if (record.amount() == real) {
-            answer(day, merchant, real);
-            return;
+    /** Gives the ledger all files that the bank has ever got. Returns false if it finds a difference. */
+    private boolean confirmRestore() throws IOException {
+        final StringBuilder table = new StringBuilder("payout_id,amount\n");
+        paid.forEach((day, file) -> file
+            .forEach((merchant, amount) -> table.append(number(day, merchant) + ',' + AmountForm.text(amount, 2) + '\n')));
+        try {
+            shop.settlement().confirmRestore(List.of(shop.write("sent.csv", table.toString())));
+            return true;
+        } catch (final SettleException e) {
+            tell(e.getMessage());
+            return false;
         }
-        tell("payout " + number(day, merchant) + " is " + record.amount() + " for " + real);
-        if (record.amount() > 0) {
-            assertEquals(0, shop.decide(number(day, merchant), Decision.REJECTED).problems(), story::toString);
-        }
-        if (real > 0) {
-            shop.send(OrderCommand.pay(number(day, merchant), merchant, Shop.BANK, real).code(11).byChannel());
+    }
+
+    private long reserved(final int day, final long merchant) {
+        return new Books(shop.client).record(Step.PAYOUT.id(Shop.day(day), merchant)).amount();
+    }
+
+    private long real(final int day, final long merchant) {
+        return paid.getOrDefault(day, Map.of()).getOrDefault(merchant, 0L);
+    }
+
+    private void bookAgain(final int day) throws IOException {
+        for (final long merchant : MERCHANTS) {
+            final long reserved = reserved(day, merchant);
+            final long real = real(day, merchant);
+            if (reserved == real) {
+                answer(day, merchant, real);
+                continue;
+            }
+            tell("payout " + number(day, merchant) + " is " + reserved + " for " + real);
+            if (reserved > 0) {
+                assertEquals(0, shop.decide(number(day, merchant), Decision.REJECTED).problems(), story::toString);
+            }
+            if (real > 0) {
+                shop.send(OrderCommand.pay(number(day, merchant), merchant, Shop.BANK, real).code(11).byChannel());
+            }
         }
     }
 

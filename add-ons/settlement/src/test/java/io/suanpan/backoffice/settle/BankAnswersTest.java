@@ -159,6 +159,18 @@ class BankAnswersTest extends OnLedger {
         assertEquals(List.of(problems, paid, held), List.of(found, books.paid(), books.held()));
     }
 
+    /** A payee check comes before the payment, so even a match says nothing about the money. */
+    @ParameterizedTest
+    @CsvSource({"RCVC, RCVC, 0", "RVNC, , 0", "RVCM, RVNM, 1", "RVCM, RVMC, 1", "RVCM, RVNA, 1", "RVCM, , 1"})
+    void shouldNameWhatAPayeeCheckDoubtsAndMoveNoMoney(final String group, final String first, final long problems) throws IOException {
+        final AnswerReport check = books.answer(report(group, 2, first));
+        assertEquals(List.of(problems, 0L, 300L), List.of(check.problems(), books.paid(), books.held()));
+        assertEquals(problems > 0 && first != null, check.json().contains(books.number(date, 1)), check::json);
+
+        books.answer(report("ACSC", 2, null));
+        assertEquals(List.of(0L, 300L), List.of(books.answer(report(group, 2, first)).problems(), books.paid()));
+    }
+
     @Test
     void shouldCompareTheCountOfAReport() throws IOException {
         assertEquals(1, books.answer(report("RJCT", 3, null)).problems());
@@ -416,7 +428,7 @@ class BankAnswersTest extends OnLedger {
 
     private List<Long> tasks() throws IOException {
         final List<UnpaidItems.Item> items = new ArrayList<>();
-        new UnpaidItems(new Books(books.client), books.plan(), items::add).list();
+        new UnpaidItems(new Books(books.client), books.plan(), date, items::add).list(_ -> false);
         return items.stream().filter(UnpaidItems.Item::needsPerson).map(UnpaidItems.Item::account).distinct().toList();
     }
 

@@ -31,6 +31,7 @@ import io.suanpan.engine.stream.Seeds;
 import io.suanpan.testkit.TestLedger;
 import io.suanpan.text.JsonBytes;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
@@ -464,6 +465,8 @@ class ConfirmationTest {
         assertEquals(SettleReport.Outcome.WAITS_FOR_NIGHT, shop.settlement().run(lost).outcome());
         report(shop.channel);
         assertEquals(List.of(100L, 20L), List.of(shop.settlement().run(lost).total(), shop.settlement().run(lost.plusDays(1)).total()));
+        shop.settlement().confirmRestore(List.of(Files.writeString(shop.home.resolve("sent.csv"),
+            "payout_id,amount\n" + shop.number(lost, 1) + ",1.00\n" + shop.number(lost.plusDays(1), 1) + ",0.20\n")));
         assertEquals(List.of(Map.of(), 0L, Map.of()), List.of(shop.payouts(lost), unconfirmed(1), night()));
     }
 

@@ -537,11 +537,30 @@ class SettlementTest extends OnLedger {
 
     private static List<String> tasks(final Acquirer books) throws IOException {
         final List<String> options = new ArrayList<>();
-        new UnpaidItems(new Books(books.client), books.plan(), item -> {
+        new UnpaidItems(new Books(books.client), books.plan(), books.today, item -> {
             if (item.needsPerson()) {
                 options.add(item.options());
             }
-        }).listHeldBack();
+        }).list(_ -> false);
         return options;
+    }
+
+    @Test
+    void shouldRefuseAReserveAccountThatHasTheReserveOfAnotherPlansMerchant() throws IOException {
+        final String terms = "terms.default { cycle = \"T+0\", reserve { percent = 10, days = %d } }";
+        final Acquirer books = acquirer(terms.formatted(90)).merchant("default", true).merchant("default", true);
+        books.list(books.rows().subList(0, 1));
+        books.pay(1, 1_000);
+        books.pay(2, 100);
+        books.night();
+        books.move(terms.formatted(1));
+        books.list(List.of(books.account(2) + ",Other,002,default," + books.reserve(1)));
+        for (int i = 0; i < 3; i++) {
+            final SettleReport report = books.settlement().run(books.cut());
+            assertTrue(report.total() == 0 && report.json(Map.of()).contains("reserve of account " + books.account(1)));
+        }
+
+        books.list(books.rows().subList(1, 2));
+        assertEquals(List.of(Map.of(2, 90L), 100L), List.of(books.night(), books.free(books.reserve(1))));
     }
 }

@@ -36,7 +36,9 @@ import java.util.stream.Stream;
 public final class AnswerFile implements Closeable {
     private static final Set<String> PENDING = Set.of("ACCC", "ACCP", "ACFC", "ACIS", "ACPD", "ACSC", "ACSP", "ACTC", "ACWC", "ACWP",
         "BLCK",
-        "PART", "PATC", "PDNG", "PRES", "RCVC", "RCVD");
+        "PART", "PATC", "PDNG", "PRES", "RCVC", "RCVD", "RVNC");
+    /** Results of a Verification of Payee: the file has mismatches; a close match; no check is possible; no match. */
+    private static final Set<String> UNMATCHED = Set.of("RVCM", "RVMC", "RVNA", "RVNM");
     /** Part of the name of each column that can say why a payout was rejected. */
     private static final Pattern REASON = Pattern.compile("reason|error|message|code|原因", Pattern.CASE_INSENSITIVE);
 
@@ -208,8 +210,10 @@ public final class AnswerFile implements Closeable {
 
     /** A final status of a whole file counts for the payouts that the report does not list. */
     private void addScope(final Scope scope) throws IOException {
-        final Evidence status = !scope.listsPending || !scope.status.isFinal() ? scope.status
-            : scope.status == Evidence.PAID ? Evidence.ACCEPTED : Evidence.PENDING;
+        final Evidence status = !scope.listsPending ? scope.status : switch (scope.status) {
+            case PAID, ACCEPTED -> Evidence.ACCEPTED;
+            default -> Evidence.PENDING;
+        };
         final PayoutNumber number = PayoutNumber.parse(scope.id);
         final Scope group = scope.group == null ? scope : scope.group;
         final long exceptions = Math.max(scope.exceptions, group.status == status ? group.exceptions : 0);
@@ -239,6 +243,9 @@ public final class AnswerFile implements Closeable {
         }
         if (code.text().equals("RJCT") || code.text().equals("CANC")) {
             return Evidence.REJECTED;
+        }
+        if (UNMATCHED.contains(code.text())) {
+            return Evidence.UNMATCHED_PAYEE;
         }
         if (!PENDING.contains(code.text())) {
             throw code.bad("is not a status of ISO 20022, such as ACSC, RJCT or PDNG");

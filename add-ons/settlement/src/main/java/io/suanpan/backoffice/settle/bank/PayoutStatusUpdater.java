@@ -242,6 +242,8 @@ final class PayoutStatusUpdater implements Closeable {
             problem(reported, "no such bank file was written");
         } else if (reported.status().isOfStatement()) {
             onBatch(run, reported);
+        } else if (reported.status() == Evidence.UNMATCHED_PAYEE) {
+            onUnmatchedPayee(reported, run.state() == Run.State.SETTLED);
         } else {
             final String fault = fault(run, reported);
             if (fault != null) {
@@ -271,14 +273,23 @@ final class PayoutStatusUpdater implements Closeable {
             + " holds of that run, and the file only " + run.payouts() + ". Answer its payouts one by one, in CSV";
     }
 
-    /** One mark stands for all payouts. Only those that were rejected get a note. */
+    /**
+     * One mark stands for all payouts. Only those that were rejected get a note. The mark also says that this news has counted, so a
+     * repeat of the answer cannot overrule a later decision.
+     */
     private void accept(final Run run, final ReportedStatus reported) throws IOException {
         if (runs.attribute(run, RunAttribute.ACCEPTED) < 0) {
+            contradictRejections(run, reported);
             runs = runs.with(plan, run, RunAttribute.ACCEPTED, 0);
+            contradictRejections(run, reported); // another process can have noted one without seeing the mark
         }
+    }
+
+    private void contradictRejections(final Run run, final ReportedStatus reported) throws IOException {
         if (!isPlain(run)) {
-            applyToAll(run, reported, payout -> payout.has(Evidence.REJECTED) && payout.reach() != Payout.Reach.EXCEPTION
-                && !payout.has(Evidence.ACCEPTED), payout -> payout.apply(Evidence.ACCEPTED));
+            applyToAll(run, reported,
+                payout -> payout.has(Evidence.REJECTED) && payout.reach() != Payout.Reach.EXCEPTION && !payout.has(Evidence.ACCEPTED),
+                payout -> payout.apply(Evidence.ACCEPTED));
         }
     }
 
@@ -347,12 +358,23 @@ final class PayoutStatusUpdater implements Closeable {
             count(Effect.OF_OTHER_PLANS);
         } else if (run == null || run.state() == Run.State.BEGUN) {
             problem(reported, "its settlement is not finished, so no bank file has it");
+        } else if (reported.status() == Evidence.UNMATCHED_PAYEE) {
+            onUnmatchedPayee(reported, hold.isOpen());
         } else if (reported.status() == Evidence.PENDING && fits(reported, hold)) {
             count(Effect.PENDING);
         } else {
             return true;
         }
         return false;
+    }
+
+    private void onUnmatchedPayee(final ReportedStatus reported, final boolean isOpen) throws IOException {
+        if (isOpen) {
+            problem(reported, "the bank's payee check has not matched a name with its bank account. Check both before you authorise the "
+                + "file at the bank, and then remove this answer");
+        } else {
+            count(Effect.REPEATED);
+        }
     }
 
     private static boolean isPayout(final Transfer hold) {

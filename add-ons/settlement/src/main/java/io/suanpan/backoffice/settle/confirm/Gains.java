@@ -49,6 +49,8 @@ public final class Gains {
     /** Gains that are not due, and the part of them that has gone back, out of money that was available. */
     Map<Key, Long> notDue = new HashMap<>();
     Map<Key, Long> givenBack = new HashMap<>();
+    /** True if a recent chain has confirmed a date whose bill is now in doubt. */
+    public boolean hasRetractedDate;
     /** Newest row of a chain; null = there is none. */
     StatementRow chainRow;
     /** Null = the node has no row. */
@@ -234,6 +236,7 @@ public final class Gains {
         }
         if (Checkpoint.dateOf(row) != null) {
             add(open, new Key(Checkpoint.dateOf(row), row.debitAccountId()), row.unconfirmedChange());
+            hasRetractedDate |= row.unconfirmedChange() < 0 && sources.hasRetracted(row.debitAccountId(), Checkpoint.dateOf(row));
         }
     }
 

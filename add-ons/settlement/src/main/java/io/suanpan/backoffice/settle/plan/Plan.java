@@ -219,6 +219,11 @@ public final class Plan {
         return day;
     }
 
+    /** Returns true if news of a day should have led to the next by now. The statement of its last chance has a day to arrive. */
+    public boolean isOverdue(final LocalDate day, final LocalDate today) {
+        return today.isAfter(lastChance(day).plusDays(1));
+    }
+
     /** Name of the sender of statements, and further lines such as its address. */
     public String issuer() {
         return issuer;

@@ -153,6 +153,15 @@ public final class Books implements Records {
         return inBatches(ids, some -> read(Account.readAll(some.stream().mapToLong(Long::longValue).toArray())));
     }
 
+    /** Passes on all rows of a statement, from pages as in {@link #read(Statement)}. */
+    public <E extends Exception> void forEach(final Statement first, final RowReader<E> reader) throws E {
+        for (Statement.Page page = read(first); page != null; page = page.next() == null ? null : read(page.next())) {
+            for (final StatementRow row : page.rows()) {
+                reader.onRow(row);
+            }
+        }
+    }
+
     /** Passes on the rows of a statement. Returns whether the node still has all of them. */
     <E extends Exception> boolean walk(final Statement first, final RowReader<E> reader) throws E {
         boolean isWhole = true;

@@ -25,7 +25,9 @@ public enum Evidence {
     /** The merchant's bank account is closed or wrong. This comes with a rejection or a return. */
     BAD_ACCOUNT,
     /** An operator says that no transfer by hand was its return. */
-    OTHER_MONEY;
+    OTHER_MONEY,
+    /** The bank's check of the payee has not found the name on the account. It says nothing about the money, and no note has it. */
+    UNMATCHED_PAYEE;
 
     private static final Pattern DUPLICATE = Pattern.compile("\\b(AM05|DU0[1-5])\\b|dupl|doppel|重复", Pattern.CASE_INSENSITIVE);
 
@@ -35,7 +37,7 @@ public enum Evidence {
     }
 
     public boolean isFinal() {
-        return this != ACCEPTED && this != PENDING;
+        return this != ACCEPTED && this != PENDING && this != UNMATCHED_PAYEE;
     }
 
     public boolean isOfStatement() {

@@ -8,8 +8,8 @@ import java.util.List;
 
 /** Reads the state of payouts from their notes and their money. */
 public final class PayoutReader {
-    /** {@code user_data_32} of a release for which the bank has rejected a whole file. */
-    private static final int OF_FILE = 1;
+    /** {@code user_data_32} of a release that does not blame a bank account: the payout was withdrawn, or its whole file rejected. */
+    static final int OF_FILE = 1;
 
     private final Records books;
 

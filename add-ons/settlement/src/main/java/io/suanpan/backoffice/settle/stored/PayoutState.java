@@ -35,7 +35,7 @@ public enum PayoutState {
             case RETURNED, ODD_RETURN -> to(RETURNING, WRITTEN, ACCEPTED, PAID, DEBITED, UNCLEAR);
             case DEBIT -> to(DEBITED, WRITTEN, ACCEPTED, REJECTED, GIVEN_BACK, PAID, UNCLEAR);
             case CREDIT -> RETURNED;
-            case ODD_LINE, PENDING, BAD_ACCOUNT, OTHER_MONEY -> this;
+            case ODD_LINE, PENDING, BAD_ACCOUNT, OTHER_MONEY, UNMATCHED_PAYEE -> this;
         };
     }
 

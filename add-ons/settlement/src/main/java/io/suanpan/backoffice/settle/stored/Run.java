@@ -7,7 +7,7 @@ import java.time.LocalDate;
  * Settlement of one book date, as the marks in the ledger show it.
  *
  * @param begin     its first mark
- * @param turn      its newest mark that changed the plan or ended it; null = there is none
+ * @param turn      its newest mark that changed the plan, withdrew payouts or ended it; null = there is none
  * @param paidOutNs time at which the bank had answered all payouts; 0 = not yet
  */
 public record Run(Transfer begin, Transfer turn, long paidOutNs) {
@@ -67,7 +67,7 @@ public record Run(Transfer begin, Transfer turn, long paidOutNs) {
         return turn == null ? 0 : turn.userData32();
     }
 
-    /** Whether the run has ended, and can have had another plan before. */
+    /** Returns true if the run has ended, and can have had another plan or other payouts before. */
     public boolean wasReplanned() {
         return nonce() != 0 && Step.attempt(turn.id()) > 0;
     }

@@ -34,7 +34,9 @@ public enum RunAttribute {
     /** Number of merchants whose control totals have failed. */
     UNEXPLAINED,
     /** Money that is due waits. The number is the first epoch day whose postings the next run needs for it. */
-    WAITING;
+    WAITING,
+    /** The payouts of the dates that a restore has lost agree with the bank's files. */
+    COMPARED;
 
     private static final RunAttribute[] ALL = values();
 

@@ -5,6 +5,7 @@ import io.suanpan.backoffice.settle.calculation.Totals;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.client.Command;
 import io.suanpan.client.Outcome;
+import io.suanpan.client.Reason;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import io.suanpan.client.SuanpanClient;
@@ -23,12 +24,16 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
 /**
  * All settlements of one plan. Each leaves marks in the ledger: transfers of 0 that credit the plan's control account. Two processes that
  * make the next mark use the same id, so the ledger decides between them. Immutable.
  */
 public final class Runs {
+    /** Prefix of the notes that list withdrawn payouts. */
+    private static final long WITHDRAWN = 0x5E772D;
+
     private final Books books;
     private final long control;
     /** False if the node has forgotten the oldest runs. */
@@ -43,6 +48,10 @@ public final class Runs {
     private Transfer withholding;
     /** Newest mark of {@link Step#RESTORED}; null = there is none. */
     private Transfer restored;
+    /** First such mark since the ledger last agreed with the bank's files; null = there is none. */
+    private Transfer uncompared;
+    /** Newest date that was settled at that mark. */
+    private LocalDate known = LocalDate.EPOCH;
 
     public Runs(final Books books, final long control) {
         this.books = books;
@@ -100,7 +109,12 @@ public final class Runs {
         return runs.descendingMap().values().stream().filter(run -> run.state() != Run.State.BEGUN).findFirst().orElse(null);
     }
 
-    /** Whether the ledger was restored, and can lack runs about which no operator has told it. */
+    /** Newest book date that is settled; 1970 = none is. */
+    public LocalDate settled() {
+        return lastEnded() == null ? LocalDate.EPOCH : lastEnded().bookDate();
+    }
+
+    /** Returns true if the ledger was restored, and can lack runs about which no operator has told it. */
     public boolean mayLackRuns() {
         return books.epochNs() > Math.max(restoredNs(), runs.isEmpty() ? 0 : last().begunNs());
     }
@@ -110,7 +124,22 @@ public final class Runs {
         return LocalDate.ofEpochDay(restored == null ? 0 : restored.userData32());
     }
 
-    /** Whether the bank file of a run is known to have appeared. */
+    /** Returns true if a restore has lost dates, they are settled again, and nobody has compared them with the bank's files. */
+    public boolean awaitsComparison() {
+        return uncompared != null && sentBeforeRestore().isAfter(known) && !settled().isBefore(sentBeforeRestore());
+    }
+
+    /** Newest date that the restore has not lost, if it {@link #awaitsComparison}. */
+    public LocalDate knownAtRestore() {
+        return known;
+    }
+
+    /** Time from which an operator can have booked payouts of the lost dates, if it {@link #awaitsComparison}. */
+    public long uncomparedNs() {
+        return Math.min(uncompared.timestampNs(), books.epochNs() == 0 ? Long.MAX_VALUE : books.epochNs());
+    }
+
+    /** Returns true if the bank file of a run is known to have appeared. */
     public boolean isDelivered(final Run run) {
         return delivered.contains(run.bookDate()) || run.paidOutNs() != 0 || !run.bookDate().isAfter(sentBeforeRestore());
     }
@@ -123,7 +152,29 @@ public final class Runs {
 
     /** Tries to give an unfinished run another plan. A process with the old plan can then no longer end it. */
     public Runs replan(final Plan plan, final Run run, final long fingerprint) {
+        releaseWithdrawn(run);
         return mark(plan, run.bankAccount(), nextTurn(run).userData64(fingerprint));
+    }
+
+    /**
+     * Tries to take the payouts of some merchants out of an unfinished run. The mark names their list. No process that has read the run
+     * before can then end it, and every other one first calls {@link #releaseWithdrawn}. So no bank file has a released hold.
+     */
+    public Runs withdraw(final Plan plan, final Run run, final long[] merchants) {
+        final long series = UUID.randomUUID().getLeastSignificantBits();
+        books.require("a note to account " + NoteAccount.account(plan.ledger()),
+            NoteAccount.notes(id -> NoteAccount.note(plan, id), NoteAccount.ids(WITHDRAWN, series), merchants));
+        return mark(plan, run.bankAccount(), nextTurn(run).userData64(run.plan()).userData128(new UUID(0, series)));
+    }
+
+    /** Releases the holds that the newest mark of an unfinished run has withdrawn. */
+    public void releaseWithdrawn(final Run run) {
+        final long series = run.state() == Run.State.BEGUN && run.turn() != null ? run.turn().userData128().getLeastSignificantBits() : 0;
+        final long[] merchants = series == 0 ? null : NoteAccount.numbers(books, control, NoteAccount.ids(WITHDRAWN, series));
+        if (merchants != null) {
+            books.send(LongStream.of(merchants).mapToObj(merchant -> Command.release(Step.PAYOUT.id(run.bookDate(), merchant))
+                .id(Step.GIVE_BACK.id(run.bookDate(), merchant)).userData32(PayoutReader.OF_FILE)).toList());
+        }
     }
 
     /** Tries to end a run with the files of this process. */
@@ -186,7 +237,7 @@ public final class Runs {
 
     /** Returns true if the bank should have executed the file of a run before a day, and has said nothing about it. */
     public boolean isUnheard(final Plan plan, final Run run, final LocalDate today) throws IOException {
-        return run.state() == Run.State.SETTLED && today.isAfter(plan.lastChance(plan.executionDate(run.begin().bookDate())).plusDays(1))
+        return run.state() == Run.State.SETTLED && plan.isOverdue(run.begin().bookDate(), today)
             && isUnanswered(plan, run);
     }
 
@@ -237,9 +288,13 @@ public final class Runs {
         return mark(plan, run.bankAccount(), attributeMark(plan, run, attribute, number));
     }
 
-    /** Passes on the holds of a run's payouts, with their present status. */
+    /** Passes on the holds of the payouts in a run's bank file, with their present status. */
     public <E extends Exception> void payouts(final Run run, final Books.RowReader<E> reader) throws E {
-        holds(run, run.begunNs(), run.settledNs(), reader);
+        this.<E>holds(run, run.begunNs(), run.settledNs(), hold -> {
+            if (!wasWithdrawn(run, hold)) {
+                reader.onRow(hold);
+            }
+        });
     }
 
     /** Passes on the holds that a slower process has made after the run was settled. No bank file has them. */
@@ -272,6 +327,14 @@ public final class Runs {
         }
     }
 
+    private boolean wasWithdrawn(final Run run, final Transfer hold) {
+        if (!run.wasReplanned() || !hold.status().equals("released")) {
+            return false;
+        }
+        final Transfer release = books.record(Step.GIVE_BACK.id(run.bookDate(), hold.debitAccountId()));
+        return release.result() == Reason.OK && release.timestampNs() < run.settledNs();
+    }
+
     private Command nextTurn(final Run run) {
         final int first = run.turn() == null ? 0 : Step.attempt(run.turn().id()) + 1;
         return Command.transfer().id(books.attempt(Step.TURN, run.bookDate(), control, first).id());
@@ -293,6 +356,9 @@ public final class Runs {
         final Step step = Step.of(row.id(), control);
         if (step == Step.BEGIN) {
             runs.put(LocalDate.ofEpochDay(row.userData32()), new Run(row, null, 0));
+            if (LocalDate.ofEpochDay(row.userData32()).isAfter(sentBeforeRestore())) { // earlier releases have compared nothing
+                uncompared = null;
+            }
         } else if (step == Step.TURN) {
             runs.computeIfPresent(Step.date(row.id()), (date, run) -> new Run(run.begin(), row, 0));
         } else if (step == Step.PAID_OUT) {
@@ -301,12 +367,19 @@ public final class Runs {
             delivered.add(Step.date(row.id()));
         } else if (step == Step.RESTORED) {
             restored = row;
+            if (uncompared == null) {
+                uncompared = row;
+                known = settled();
+            }
         } else if (row.id().equals(Step.ATTRIBUTE.id(LocalDate.EPOCH, Step.account(row.id()), RunAttribute.WITHHELD.ordinal()))) {
             withholding = row;
         } else if (Step.of(row.id()) == Step.ATTRIBUTE && RunAttribute.of(row.id()) != null) {
             final RunAttribute attribute = RunAttribute.of(row.id());
             attributes.computeIfAbsent(Step.date(row.id()), _ -> new EnumMap<>(RunAttribute.class)).put(attribute, row);
             watches.merge(Step.date(row.id()), attribute == RunAttribute.WATCHED ? 1L : 0L, Long::sum);
+            if (attribute == RunAttribute.COMPARED) {
+                uncompared = null;
+            }
         }
     }
 

@@ -121,6 +121,12 @@ public record Sources(long version, List<Range> ranges, List<Claim> claims, List
         return ranges.stream().anyMatch(range -> range.source == source && !date.isBefore(range.first) && date.isBefore(range.next));
     }
 
+    /** Returns true if a channel had reconciled a date, and its bill is now in doubt. */
+    public boolean hasRetracted(final long source, final LocalDate date) {
+        return !covers(source, date)
+            && channels().anyMatch(range -> range.source == source && !date.isBefore(range.next) && date.isBefore(range.reached));
+    }
+
     /** Ranges of the sources that an end-of-day run has had. */
     public Stream<Range> channels() {
         return ranges.stream().filter(Range::isOfChannel);

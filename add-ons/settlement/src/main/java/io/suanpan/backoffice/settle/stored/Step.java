@@ -31,7 +31,7 @@ public enum Step {
     RETURN,
     /** Mark: a run begins. The id has the date of the run before, so only one run can follow that one. */
     BEGIN,
-    /** Mark: a run changes its plan, or ends. The attempts count these marks, so only one of two processes can make the next. */
+    /** Mark: a run changes its plan, withdraws payouts, or ends. The attempts count them, so only one process can make the next. */
     TURN,
     /** Mark: the bank has answered all payouts of a run. */
     PAID_OUT,
