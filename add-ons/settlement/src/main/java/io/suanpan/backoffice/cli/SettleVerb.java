@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.cli;
 
 import io.suanpan.backoffice.day.DayPostings;
+import io.suanpan.backoffice.night.NightPlan;
 import io.suanpan.backoffice.settle.HeldBackMerchants;
 import io.suanpan.backoffice.settle.SettleReport;
 import io.suanpan.backoffice.settle.Settlement;
@@ -26,7 +27,6 @@ import io.suanpan.text.JsonBytes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -110,9 +110,9 @@ public final class SettleVerb extends Verb {
     @Override
     public Integer call() throws IOException, InterruptedException {
         checkOptions();
-        final LocalDate date = bookDate == null ? null : date("--book-date", bookDate);
-        final LocalDate sentDate = sent == null || sent.equals("none") ? null : date("--after-restore", sent);
-        final LocalDate last = until == null ? null : date("--until", until);
+        final LocalDate date = date("--book-date", bookDate);
+        final LocalDate sentDate = "none".equals(sent) ? null : date("--after-restore", sent);
+        final LocalDate last = date("--until", until);
         final Plan plan = source == null ? Plan.read(planFile) : null;
         try (SuanpanClient client = node.connect()) {
             if (source != null) {
@@ -171,16 +171,12 @@ public final class SettleVerb extends Verb {
         return ExitCode.OK;
     }
 
+    /** Null = the option is left out. */
     private LocalDate date(final String option, final String text) {
-        try {
-            final LocalDate date = LocalDate.parse(text);
-            if (date.isAfter(LocalDate.EPOCH) && text.length() == LocalDate.EPOCH.toString().length()) {
-                return date;
-            }
-        } catch (final DateTimeParseException e) {
-            // the message below says what is expected
+        if (text != null && NightPlan.date(text) == null) {
+            throw usage(option + ": must be a date such as 2026-11-24, is " + text);
         }
-        throw usage(option + ": must be a date such as 2026-11-24, is " + text);
+        return text == null ? null : NightPlan.date(text);
     }
 
     private int settle(final SuanpanClient client, final Plan plan, final LocalDate date) throws IOException {

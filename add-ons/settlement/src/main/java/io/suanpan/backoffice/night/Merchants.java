@@ -2,7 +2,6 @@ package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.settle.plan.AccountKinds;
-import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.MerchantList;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
@@ -11,7 +10,6 @@ import io.suanpan.client.Flag;
 import io.suanpan.client.Statement;
 import io.suanpan.client.Transfer;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,15 +51,10 @@ final class Merchants {
 
     /** Those of some accounts that are {@linkplain #isPayee payees}. */
     SortedSet<Long> payees(final Set<Long> some) {
-        final SortedSet<Long> found = new TreeSet<>();
-        final long[] ids = some.stream().mapToLong(Long::longValue).toArray();
-        for (int first = 0; first < ids.length; first += Books.BATCH) {
-            books.accounts(Arrays.copyOfRange(ids, first, Math.min(ids.length, first + Books.BATCH))).stream().filter(Objects::nonNull)
-                .filter(account -> account.has(Flag.NEEDS_CONFIRMATION) || accounts().contains(account.id())
-                    || plans.stream().anyMatch(plan -> plan.kinds().isMerchant(account.code())))
-                .forEach(account -> found.add(account.id()));
-        }
-        return found;
+        return books.accounts(List.copyOf(some)).stream().filter(Objects::nonNull)
+            .filter(account -> account.has(Flag.NEEDS_CONFIRMATION) || accounts().contains(account.id())
+                || plans.stream().anyMatch(plan -> plan.kinds().isMerchant(account.code())))
+            .map(Account::id).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Those of some account codes that a plan names, or that its merchants or their reserves have. */
@@ -72,16 +65,10 @@ final class Merchants {
             final Set<Integer> allowed = some.stream().filter(code -> kinds.isMerchant(code) || kinds.isReserve(code))
                 .collect(Collectors.toSet());
             allowed.stream().filter(code -> kinds.merchants().contains(code) || kinds.reserves().contains(code)).forEach(found::add);
-            if (found.containsAll(allowed)) {
-                continue;
-            }
-            try (MerchantList list = MerchantList.read(plan)) {
-                list.rewind();
-                for (List<Merchant> rows = list.next(Books.BATCH / 2); !rows.isEmpty(); rows = list.next(Books.BATCH / 2)) {
-                    books.accounts(rows.stream().flatMapToLong(row -> LongStream.of(row.account(), row.reserveAccount()))
-                        .filter(id -> id != 0).toArray()).stream().filter(Objects::nonNull).map(Account::code).filter(allowed::contains)
-                        .forEach(found::add);
-                }
+            if (!found.containsAll(allowed)) {
+                MerchantList.forEach(plan, rows -> books.accounts(rows.stream()
+                    .flatMapToLong(row -> LongStream.of(row.account(), row.reserveAccount())).filter(id -> id != 0).toArray()).stream()
+                    .filter(Objects::nonNull).map(Account::code).filter(allowed::contains).forEach(found::add));
             }
         }
         return found;

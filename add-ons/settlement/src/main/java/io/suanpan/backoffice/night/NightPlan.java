@@ -14,7 +14,6 @@ import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.plan.Section;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -82,11 +81,8 @@ public final class NightPlan {
 
     /** Reads a book date; null = the text is none. */
     public static LocalDate date(final String text) {
-        try {
-            return text.matches("[0-9]{4}-.*") && LocalDate.parse(text).isAfter(LocalDate.EPOCH) ? LocalDate.parse(text) : null;
-        } catch (final DateTimeParseException e) {
-            return null;
-        }
+        final LocalDate date = Plan.date(text);
+        return date != null && date.isAfter(LocalDate.EPOCH) ? date : null;
     }
 
     Path file() {
@@ -149,7 +145,7 @@ public final class NightPlan {
         } catch (final BadInputException e) {
             given.require(false, "format", e.getMessage().replaceAll("(^| )--(?=[a-z])", "$1"));
         }
-        final SortedSet<Integer> codes = given.list("codes", List.of(), NightPlan::code, CODES);
+        final SortedSet<Integer> codes = given.list("codes", List.of(), Plan::code, CODES);
         final int correctionCode = (int) given.number("correction-code", "70", 1, MOST_CODE);
         given.require(!codes.contains(correctionCode), "codes", "has the code of corrections");
         final long suspense = given.has("suspense") ? given.number("suspense", null, 1, Long.MAX_VALUE) : 0;
@@ -178,7 +174,7 @@ public final class NightPlan {
             final String name = kind.text() + "-codes";
             final List<Integer> usual = ReconcileSettings.USUAL_KINDS.keySet().stream()
                 .filter(code -> ReconcileSettings.USUAL_KINDS.get(code) == kind).toList();
-            given.list(name, usual, NightPlan::code, CODES)
+            given.list(name, usual, Plan::code, CODES)
                 .forEach(code -> given.require(kinds.put(code, kind) == null, name, "has a code of another kind"));
             if (kind.isSummed() && book.has(kind.text() + 's')) {
                 accounts.put(kind, book.number(kind.text() + 's', null, 1, Long.MAX_VALUE));
@@ -209,8 +205,8 @@ public final class NightPlan {
             StatementFormat.of(given.has("map") ? given.value("map", null, this::path, PATH) : null),
             given.list("accounts", List.of(), text -> text.replace(" ", ""), "must be the bank's numbers of accounts"),
             (int) given.number("code", "1002", 1, MOST_CODE),
-            given.list("customer-codes", List.of(2001, 2002, 2003, 2004, 2005), NightPlan::code, CODES),
-            given.list("receivable-codes", List.of(1001), NightPlan::code, CODES), (int) given.number("transit-days", "7", 0, MOST_DAYS),
+            given.list("customer-codes", List.of(2001, 2002, 2003, 2004, 2005), Plan::code, CODES),
+            given.list("receivable-codes", List.of(1001), Plan::code, CODES), (int) given.number("transit-days", "7", 0, MOST_DAYS),
             given.has("book") ? bankRules(given.section("book", "from", "charges", "interest", "remittances", "mirror", "code"), ledger)
                 : null);
         given.require(!bank.statements().isEmpty(), "statements", "needs at least one file, such as [\"bank/camt-{date}.xml\"]");
@@ -246,10 +242,6 @@ public final class NightPlan {
         return given.value(name, otherwise,
             text -> Stream.of(choices).filter(each -> each.name().equalsIgnoreCase(text)).findFirst().orElse(null),
             Stream.of(choices).map(each -> each.name().toLowerCase(Locale.ROOT)).collect(Collectors.joining(", ", "must be one of ", "")));
-    }
-
-    private static Integer code(final String text) {
-        return text.matches("[1-9][0-9]{0,4}") && Integer.parseInt(text) <= MOST_CODE ? Integer.valueOf(text) : null;
     }
 
     private Path path(final String name) {

@@ -35,6 +35,7 @@ import java.util.stream.Stream;
 /** Steps of an end-of-day run for one settlement plan. Their state is in the ledger. */
 final class PayoutSteps {
     private final SuanpanClient client;
+    private final Books books;
     private final Plan plan;
     private final NightDirectory directory;
     private final NightReport report;
@@ -47,6 +48,7 @@ final class PayoutSteps {
         final DayPostings days, final SettleProgress progress) {
         this.days = days;
         this.client = client;
+        this.books = new Books(client);
         this.plan = plan;
         this.directory = directory;
         this.report = report;
@@ -105,13 +107,12 @@ final class PayoutSteps {
     /** Tells the console the plan, once for each book date. See {@link PlanPublisher#publish}. */
     void publish(final List<Plan> all) throws IOException {
         once("notices/", report.today().toString(),
-            () -> new PlanPublisher(new Books(client), plan).publish(all.indexOf(plan) + 1, all.size(),
+            () -> new PlanPublisher(books, plan).publish(all.indexOf(plan) + 1, all.size(),
                 report.today(), directory.file(".notices-" + plan.controlAccount())));
     }
 
     /** Lists what is unpaid, given all plans of the currency. */
     void listUnpaid(final List<Plan> all) throws IOException {
-        final Books books = new Books(client);
         hasProblems |= new UnpaidList(plan, report).write(books, directory.file("unpaid-" + plan.controlAccount() + ".csv"),
             new Merchants(books, all)::has);
     }

@@ -306,9 +306,8 @@ public final class Settlement {
     /** Returns the bank's account. */
     private Account requireReady(final Runs runs, final LocalDate date, final String newestFile) {
         requireTurn(runs, date);
-        final Run settled = runs.before(date);
         requireLostDates(runs, date);
-        if (newestFile.compareTo(settled == null ? "" : settled.bookDate().toString()) > 0) {
+        if (newestFile.compareTo(runs.settled().toString()) > 0) {
             throw new SettleException(
                 plan.output() + " has contained files of " + newestFile + ", but the ledger has not settled that date with this "
                     + "plan. If the ledger was restored, the bank may have paid them: see \"After a restore\" in docs/operate/settle.md. "

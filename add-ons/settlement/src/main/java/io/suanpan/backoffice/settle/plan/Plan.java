@@ -319,7 +319,8 @@ public final class Plan {
         return calendar;
     }
 
-    private static Integer code(final String text) {
+    /** Reads an account code or a transfer code; null = the text is none. */
+    public static Integer code(final String text) {
         return Section.number(text, 1, MOST_CODE) == null ? null : Integer.valueOf(text);
     }
 
@@ -359,7 +360,8 @@ public final class Plan {
             ? Section.number(new BigDecimal(percent).movePointRight(PPM_DIGITS).toPlainString(), 0, Terms.MILLION) : null;
     }
 
-    private static LocalDate date(final String text) {
+    /** Null = the text is no date. */
+    public static LocalDate date(final String text) {
         try {
             return text.matches("[0-9]{4}-.*") ? LocalDate.parse(text) : null;
         } catch (final DateTimeParseException e) {

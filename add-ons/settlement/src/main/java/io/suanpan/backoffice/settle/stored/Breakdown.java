@@ -88,7 +88,6 @@ public record Breakdown(Map<Line, Long> lines, long withheld, List<Claim> claims
     }
 
     private static UUID id(final PayoutNumber number, final int part) {
-        return new UUID(PREFIX << 40 | number.bookDate().toEpochDay() << 16 | 8L << 12 | (long) part << 1 | number.account() >>> 62,
-            number.holdId().getLeastSignificantBits());
+        return Checkpoint.id(PREFIX, (int) number.bookDate().toEpochDay(), part, number.account());
     }
 }

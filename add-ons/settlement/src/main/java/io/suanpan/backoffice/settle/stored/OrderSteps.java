@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
 /** Orders and steps of the rows of a statement. The record of a step has no scope, so its order is that of the record that it refers to. */
@@ -64,10 +65,8 @@ public final class OrderSteps {
             .filter(record -> !record.kind().equals("transfer") && !record.kind().equals("hold"))
             .map(Transfer::otherId).distinct().toList();
         final Map<UUID, Transfer> read = new HashMap<>();
-        for (int first = 0; first < ids.size(); first += RECORDS_A_READ) {
-            books.read(Transfer.readAllNamed(ids.subList(first, Math.min(ids.size(), first + RECORDS_A_READ)))).stream()
-                .filter(record -> record.result() == Reason.OK).forEach(record -> read.put(record.id(), record));
-        }
+        ids.stream().gather(Gatherers.windowFixed(RECORDS_A_READ)).flatMap(some -> books.read(Transfer.readAllNamed(some)).stream())
+            .filter(record -> record.result() == Reason.OK).forEach(record -> read.put(record.id(), record));
         final Map<UUID, Transfer> next = new HashMap<>();
         records.forEach((row, record) -> next.computeIfAbsent(row, id -> read.get(record.otherId())));
         return next;

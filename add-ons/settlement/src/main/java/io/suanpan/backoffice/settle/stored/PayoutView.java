@@ -123,8 +123,7 @@ public final class PayoutView {
             return;
         }
         final Terms terms = found.terms();
-        final Run last = new Runs(books, found.control(), MARKS).lastEnded();
-        final LocalDate settled = last == null ? LocalDate.EPOCH : last.bookDate();
+        final LocalDate settled = new Runs(books, found.control(), MARKS).settled();
         json.name("terms").startObject().name("cycle").text(word(terms.cycle().kind())).name("number").plain(terms.cycle().number());
         amount("minimum", terms.minimum());
         json.name("reserve_ppm").plain(terms.reservePpm()).name("reserve_days").plain(terms.reserveDays());

@@ -87,9 +87,7 @@ public final class PlanPublisher {
     }
 
     static UUID id(final Kind kind, final long subject, final long block, final int version) {
-        return new UUID(
-            PREFIX << 40 | (long) version << 16 | 8L << 12 | (long) kind.ordinal() << 10 | (block % BLOCKS) << 1 | subject >>> 62,
-            Long.MIN_VALUE | (subject & -1L >>> 2));
+        return Checkpoint.id(PREFIX, version, kind.ordinal() * BLOCKS + (int) (block % BLOCKS), subject);
     }
 
     /** Days before and after a date that decide the paydays of a cycle with a number. */
