@@ -46,7 +46,7 @@ public record BankFiles(StatedCharset charset, Map<String, String> balances) {
         return new BankFiles(table.stated(), USUAL.balances);
     }
 
-    /** Whether a file begins like one of these formats. */
+    /** Returns true if a file begins like one of these formats. */
     public static boolean isOne(final Path file) throws IOException {
         final String start = InputFile.start(USUAL.parts(file).get(0));
         return Mt940File.isOne(start) || (start.startsWith("<") && start.contains("BkToCstmr"));

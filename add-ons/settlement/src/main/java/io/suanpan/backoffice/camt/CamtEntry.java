@@ -36,7 +36,7 @@ final class CamtEntry {
     private String firstBatchId;
     private long transactions;
     private long passedOn;
-    /** Whether the transactions may differ from the entry: one has charges, or no amount. */
+    /** True if the transactions may differ from the entry: one has charges, or no amount. */
     private boolean mayDiffer;
 
     CamtEntry(final XmlFile xml, final Function<XmlElement, CamtAccount> account, final Consumer<BankEntry> listener) {

@@ -58,7 +58,7 @@ final class Mt940File {
     /** Null = no statement is open. */
     private Balance opening;
     private boolean isOnPage;
-    /** Whether blanks fill its lines, as that of its balance shows. Otherwise a blank at the end of a line is a part of the text. */
+    /** True if blanks fill its lines, as that of its balance shows. Otherwise a blank at the end of a line is a part of the text. */
     private boolean isPadded;
     private long balance;
     private long entries;

@@ -48,7 +48,7 @@ final class BankReconciliation {
     /** Newest date whose figures were right in this run. */
     private LocalDate passed = LocalDate.EPOCH;
     private LocalDate firstOpen;
-    /** Whether equal balances are not enough, because they would free money. */
+    /** True if equal balances are not enough, because they would free money. */
     private boolean readsAllLines;
     private LocalDate agreed = LocalDate.EPOCH;
 

@@ -67,7 +67,7 @@ final class ChannelReconciliation {
         return next;
     }
 
-    /** Whether the results before {@link #next} are known to be those of the present bills. */
+    /** Returns true if the results before {@link #next} are known to be those of the present bills. */
     boolean isChecked() {
         return isChecked;
     }

@@ -73,7 +73,7 @@ final class DuplicatePayments {
         return found;
     }
 
-    /** Whether some references were not searched. */
+    /** Returns true if some references were not searched. */
     boolean hasGivenUp() {
         return hasGivenUp;
     }

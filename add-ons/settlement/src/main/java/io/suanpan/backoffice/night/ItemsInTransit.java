@@ -101,7 +101,7 @@ final class ItemsInTransit {
         return directory.file(date, "open-lines-" + bank.money().ledger() + ".csv");
     }
 
-    /** Whether the first postings after the date that repeat lines of the bank add up to an amount, with or without remittances. */
+    /** Returns true if the first postings after the date that repeat lines of the bank add up to an amount, with or without remittances. */
     boolean isBookedLater(final BigInteger amount) throws IOException {
         final Map<Long, Integer> lines = new HashMap<>(others);
         List<Long> late = remittances.stream().filter(remittance -> !take(lines, remittance)).toList();

@@ -76,17 +76,17 @@ record Match(MatchOutcome outcome, Row ours, Row theirs, boolean duplicate, int 
         return theirs == null ? 0 : theirs.amount();
     }
 
-    /** Whether a person should look at it. */
+    /** Returns true if a person should look at it. */
     boolean isDifference() {
         return (outcome != MatchOutcome.EQUAL || duplicate) && !isUnsettled();
     }
 
-    /** Whether a side is pending. Pending movements end by waiting or by a capture, never by a correction. */
+    /** Returns true if a side is pending. Pending movements end by waiting or by a capture, never by a correction. */
     boolean isPending() {
         return has(ours, Status.PENDING) || has(theirs, Status.PENDING);
     }
 
-    /** Whether money has moved on a side. */
+    /** Returns true if money has moved on a side. */
     boolean hasMoved() {
         return has(ours, Status.SUCCESS) || has(theirs, Status.SUCCESS) || has(ours, Status.UNDONE) || has(theirs, Status.UNDONE);
     }

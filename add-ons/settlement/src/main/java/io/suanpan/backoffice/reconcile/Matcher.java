@@ -30,7 +30,7 @@ final class Matcher {
     private final Side ours;
     private final Side theirs;
     private final Match.Listener listener;
-    /** Whether a {@link CarryOver} gets the differences. A sale and its failure can then each end an item of an earlier date. */
+    /** True if a {@link CarryOver} gets the differences. A sale and its failure can then each end an item of an earlier date. */
     private final boolean isCarried;
     private long unsettled;
     private int place;

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.reconcile;
 
+import io.suanpan.backoffice.reconcile.OrderNumber;
 import io.suanpan.backoffice.reconcile.bill.KeyParts;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
@@ -185,7 +186,7 @@ public final class OpenItem {
         return match.ours() == null && match.hasMoved() ? match.theirs().reference() : null;
     }
 
-    /** Whether a later bill or book date is likely to end it: one side lacks it, or has it as pending. */
+    /** Returns true if a later bill or book date is likely to end it: one side lacks it, or has it as pending. */
     public boolean mayArrive() {
         return (match.ours() == null && !kind().isDispute() && kind() != Kind.OTHER && !isUndoneSale()) || match.theirs() == null
             || match.isPending();
@@ -215,7 +216,7 @@ public final class OpenItem {
         return match;
     }
 
-    /** Whether a row of a later date can take the place of its side, on which no money has moved so far. */
+    /** Returns true if a row of a later date can take the place of its side, on which no money has moved so far. */
     boolean awaits(final Match lone) {
         final Row own = lone.ours() == null ? match.theirs() : match.ours();
         final boolean isSameWay = match.hasMoved() && isUndoing(match) == isUndoing(lone);

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.reconcile;
 
+import io.suanpan.backoffice.reconcile.OrderNumber;
 import io.suanpan.backoffice.reconcile.bill.Bill;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
@@ -46,7 +47,7 @@ public record ReconcileSettings(
         /** Hashes of the merchant's numbers in {@code user_data_128}. */
         public static final Keys USUAL = new Keys(KeyField.USER_DATA_128, OrderNumber.HASH, false, false, null);
 
-        /** Whether the reference of a posting, if it has one, is the number that is compared. */
+        /** Returns true if the reference of a posting, if it has one, is the number that is compared. */
         public boolean comparesReferences() {
             return field == KeyField.USER_DATA_128 && form == OrderNumber.HASH && !byChannelNo;
         }
@@ -83,7 +84,7 @@ public record ReconcileSettings(
         return isDebit == (status == Status.UNDONE) ? Kind.REFUND : Kind.PAYMENT;
     }
 
-    /** Whether a bill can contain transfers with a code. */
+    /** Returns true if a bill can contain transfers with a code. */
     boolean compares(final int code) {
         return code != correctionCode && (codes.isEmpty() || codes.contains(code));
     }

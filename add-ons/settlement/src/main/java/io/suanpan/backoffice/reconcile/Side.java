@@ -44,7 +44,7 @@ final class Side {
         return row;
     }
 
-    /** Whether the next row has the same key. */
+    /** Returns true if the next row has the same key. */
     boolean repeats() {
         return row != null && next != null && next.key().equals(row.key());
     }

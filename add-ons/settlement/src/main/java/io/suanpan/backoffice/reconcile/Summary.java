@@ -46,7 +46,7 @@ public record Summary(Map<Group, Tally> tallies, boolean isComplete, long ourRow
             .reduce(BigInteger.ZERO, BigInteger::add);
     }
 
-    /** Whether everything matches: no differences and no duplicate keys. */
+    /** Returns true if everything matches: no differences and no duplicate keys. */
     public boolean isEqual() {
         return duplicates() == 0 && tallies.keySet().stream().allMatch(group -> group.outcome == MatchOutcome.EQUAL);
     }

@@ -111,7 +111,7 @@ final class Schedule {
         return run == null ? record.timestampNs() : run.begunNs();
     }
 
-    /** Whether all postings before a time are known to have a book date that is not after the cutoff. */
+    /** Returns true if all postings before a time are known to have a book date that is not after the cutoff. */
     boolean isDue(final long timeNs, final LocalDate cutoff) {
         return dueNs(cutoff) >= timeNs;
     }

@@ -121,7 +121,7 @@ public final class UnpaidItems {
         }
     }
 
-    /** Whether a later run has settled the merchant since the money came back, or the money has gone another way. */
+    /** Returns true if a later run has settled the merchant since the money came back, or the money has gone another way. */
     private boolean isSettledAgain(final Payout payout) {
         final long account = payout.number.account();
         final Transfer back = books.attempt(payout.isCaptured() ? Step.RETURN : Step.GIVE_BACK, payout.number.bookDate(), account, 0)

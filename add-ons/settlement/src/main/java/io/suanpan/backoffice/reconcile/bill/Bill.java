@@ -35,22 +35,22 @@ public interface Bill {
         return null;
     }
 
-    /** Whether a bill of this type has the movements of a kind, after it was read. For disputes, also before. */
+    /** Returns true if a bill of this type has the movements of a kind, after it was read. For disputes, also before. */
     default boolean covers(final Kind kind) {
         return !kind.isDispute();
     }
 
-    /** Whether neither totals nor a checksum have shown that it is whole, after it was read. */
+    /** Returns true if neither totals nor a checksum have shown that it is whole, after it was read. */
     default boolean isOpenEnded() {
         return false;
     }
 
-    /** Whether fees in another currency were left out, after it was read. */
+    /** Returns true if fees in another currency were left out, after it was read. */
     default boolean hasForeignFees() {
         return false;
     }
 
-    /** Whether its disputes match by their own numbers, instead of those of their orders. */
+    /** Returns true if its disputes match by their own numbers, instead of those of their orders. */
     default boolean numbersDisputes() {
         return false;
     }

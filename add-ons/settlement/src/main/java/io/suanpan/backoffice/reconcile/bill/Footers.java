@@ -77,7 +77,7 @@ final class Footers implements Frame {
         totals.add(cells);
     }
 
-    /** Whether a total or count follows the last row. */
+    /** Returns true if a total or count follows the last row. */
     boolean isVerified() {
         return verified;
     }

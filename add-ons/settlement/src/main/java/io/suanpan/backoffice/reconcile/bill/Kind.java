@@ -42,7 +42,7 @@ public enum Kind {
         throw new IllegalArgumentException("no kind has the letter " + letter);
     }
 
-    /** Whether its rows belong to orders, and match by their numbers. Only the others can have negative amounts. */
+    /** Returns true if its rows belong to orders, and match by their numbers. Only the others can have negative amounts. */
     public boolean isOfOrder() {
         return this == PAYMENT || this == REFUND || isDispute();
     }
@@ -51,7 +51,7 @@ public enum Kind {
         return this == CHARGEBACK || this == CHARGEBACK_REVERSAL;
     }
 
-    /** Whether only the sum of a day is compared. */
+    /** Returns true if only the sum of a day is compared. */
     public boolean isSummed() {
         return this == FEE || this == REMITTANCE;
     }

@@ -32,7 +32,7 @@ public record StatementFormat(BankFiles files, ColumnMap table, String essence) 
         });
     }
 
-    /** Whether a file is read with the column map. */
+    /** Returns true if a file is read with the column map. */
     public boolean isTable(final Path file) throws IOException {
         return table != null && !BankFiles.isOne(file);
     }

@@ -315,7 +315,7 @@ public final class AnswerFile implements Closeable {
             }
         }
 
-        /** Whether this is our block under a message id that is not ours, so that it can be a second copy. */
+        /** Returns true if this is our block under a message id that is not ours, so that it can be a second copy. */
         boolean isInOtherMessage() {
             return group != null && id != null && PayoutNumber.parse(id) != null && !id.equalsIgnoreCase(group.id);
         }

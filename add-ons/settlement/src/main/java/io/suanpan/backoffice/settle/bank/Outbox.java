@@ -48,7 +48,7 @@ public final class Outbox {
         this.directory = plan.output();
     }
 
-    /** Whether a file is a bank file, or a part of one. */
+    /** Returns true if a file is a bank file, or a part of one. */
     public static boolean isBankFile(final Path file) {
         return file.getFileName().toString().startsWith(PAYOUTS);
     }

@@ -385,7 +385,7 @@ final class PayoutStatusUpdater implements Closeable {
         return reported.number().isFile() || reported.amount() == -1 || reported.amount() == hold.amount();
     }
 
-    /** Whether no payout of a run has left its usual way. */
+    /** Returns true if no payout of a run has left its usual way. */
     private boolean isPlain(final Run run) {
         return runs.attribute(run, RunAttribute.WATCHED) < 0 && !noted.contains(run.bookDate());
     }

@@ -18,7 +18,7 @@ public record Terms(String name, Cycle cycle, long minimum, long reservePpm, int
         return payments / MILLION * reservePpm + payments % MILLION * reservePpm / MILLION;
     }
 
-    /** Whether settlement sets the credit limit of the merchant's account. */
+    /** Returns true if settlement sets the credit limit of the merchant's account. */
     public boolean setsLimit() {
         return refundsFromReserve || refundsAdvance >= 0;
     }

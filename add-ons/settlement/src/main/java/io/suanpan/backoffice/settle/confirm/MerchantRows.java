@@ -40,7 +40,7 @@ public final class MerchantRows implements Closeable {
     private final Long2LongHashMap places = new Long2LongHashMap(NONE);
     /** Time of the first posting of each epoch day. */
     private final NavigableMap<Integer, Long> beginnings = new TreeMap<>();
-    /** Whether the pass begins with the first record of the books, for all merchants. */
+    /** True if the pass begins with the first record of the books, for all merchants. */
     private boolean hasAll;
     private boolean isRead;
     private LocalDate first = LocalDate.MAX;

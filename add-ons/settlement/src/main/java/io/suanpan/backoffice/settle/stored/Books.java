@@ -191,7 +191,7 @@ public final class Books implements Records {
         }
     }
 
-    /** Whether a book date is over. */
+    /** Returns true if a book date is over. */
     public boolean isClosed(final long account, final LocalDate date) {
         return readClosed(() -> read(Balances.at(account, date)) != null, why -> why.contains(Reason.BOOK_DATE_FORGOTTEN.text()));
     }

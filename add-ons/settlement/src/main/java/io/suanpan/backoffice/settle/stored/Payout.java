@@ -44,7 +44,7 @@ public final class Payout {
 
     /** Transfers by hand that can be its return. */
     List<UUID> byHand = List.of();
-    /** Whether the ledger does not know yet that the bank has refused the merchant's bank account. */
+    /** True if the ledger does not know yet that the bank has refused the merchant's bank account. */
     boolean closesAccount;
     private PayoutState state = PayoutState.WRITTEN;
     private Reach reach = Reach.ALONE;

@@ -39,12 +39,12 @@ public enum PayoutState {
         };
     }
 
-    /** Whether the books must show the money as gone to the bank. */
+    /** Returns true if the books must show the money as gone to the bank. */
     public boolean takesMoney() {
         return this == PAID || this == DEBITED || this == RETURNING;
     }
 
-    /** Whether the merchant's account must have the money again. */
+    /** Returns true if the merchant's account must have the money again. */
     public boolean freesMoney() {
         return this == GIVEN_BACK || this == RETURNED;
     }
@@ -53,7 +53,7 @@ public enum PayoutState {
         return this == UNCLEAR || this == MISMATCHED;
     }
 
-    /** Whether the payout is on its usual way. */
+    /** Returns true if the payout is on its usual way. */
     public boolean isPlain() {
         return this == WRITTEN || this == ACCEPTED || this == PAID || this == DEBITED;
     }

@@ -262,7 +262,7 @@ public final class Runs {
         return attributes.getOrDefault(run.bookDate(), Map.of()).get(attribute);
     }
 
-    /** Whether a payout of the run has left its usual way since the last review with an end. */
+    /** Returns true if a payout of the run has left its usual way since the last review with an end. */
     public boolean isWatched(final Run run, final RunAttribute end) {
         return attribute(run, RunAttribute.WATCHED) > Math.max(attribute(run, end), attribute(run, RunAttribute.CLOSED));
     }

@@ -18,7 +18,7 @@ public final class StatementLineId {
         return ((day == null ? NO_DAY : day.toEpochDay()) << HASH_BITS | hash >>> HASH_BITS) << INDEX_BITS;
     }
 
-    /** Whether two places are known to be of different lines; 0 = no line. */
+    /** Returns true if two places are known to be of different lines; 0 = no line. */
     static boolean areTwo(final long first, final long second) {
         return first != 0 && first != second && (first >>> INDEX_BITS == second >>> INDEX_BITS
             || (day(first) != null && day(second) != null && !day(first).equals(day(second))));
