@@ -8,7 +8,6 @@ import io.suanpan.client.Command;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.stream.Campaign;
-import io.suanpan.node.SuanpanCommand;
 import io.suanpan.node.cli.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -190,7 +190,8 @@ final class PayoutSteps {
     private boolean hasUnnamedProblems(final Runs runs) throws IOException {
         final List<Merchant> unnamed = new ArrayList<>();
         MerchantList.forEach(plan, rows -> rows.stream().filter(row -> row.account() == 0).forEach(unnamed::add));
-        return !unnamed.isEmpty() || !runs.areWhole();
+        return !unnamed.isEmpty() || (!runs.areWhole()
+            && plan.terms().stream().anyMatch(terms -> runs.before(runs.settled().minusDays(terms.reserveDays() - 1L)) == null));
     }
 
     /** The mark only saves time: the ledger takes each piece of evidence once. */

@@ -1,6 +1,5 @@
 package io.suanpan.backoffice.reconcile;
 
-import io.suanpan.backoffice.reconcile.OrderNumber;
 import io.suanpan.backoffice.reconcile.bill.Bill;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;

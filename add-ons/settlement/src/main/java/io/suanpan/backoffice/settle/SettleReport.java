@@ -108,6 +108,10 @@ public final class SettleReport {
         if (pass != null && pass.totals.withheld() > 0) {
             out.println("Of what is carried forward, " + plan.money(pass.totals.withheld()) + " is withheld, because it is not confirmed.");
         }
+        if (pass != null && pass.withdrawn > 0) {
+            out.println("Payouts that the interrupted run had reserved, and that are not in the bank file: " + pass.withdrawn
+                + ". Their bank accounts or bills have changed since. The next date pays what is right.");
+        }
         files.forEach(file -> out.println("wrote " + file));
         if (outcome == Outcome.ALREADY_SETTLED && run.state() == Run.State.SETTLED && files.isEmpty()) {
             out.println("The bank file is written only once. If it was lost before the bank got it, use --rewrite bank-file.");

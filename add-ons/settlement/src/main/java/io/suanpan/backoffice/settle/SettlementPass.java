@@ -45,6 +45,8 @@ final class SettlementPass {
     final Map<Long, Claim> unreconciled = new TreeMap<>();
     /** Merchants whose payouts must be withdrawn before the run can end. */
     final LongArrayList inDoubt = new LongArrayList();
+    /** Number of payouts that an earlier pass has withdrawn. */
+    long withdrawn;
     /** First book date whose postings the next run needs for money that waits; null = there is none. */
     LocalDate waitsSince;
     /** Fingerprint of the bank file; 0 = there is none. */
@@ -165,6 +167,7 @@ final class SettlementPass {
         if (settlement.isInDoubt) {
             inDoubt.addLong(settlement.id());
         }
+        withdrawn += mode == MerchantChunk.Mode.AGAIN && settlement.isEnded && settlement.payout() > 0 ? 1 : 0;
         Confirmations.addUnreconciled(settlement.waiting(), unreconciled);
         if (settlement.waits()) { // only the money of a source needs its postings again; a claim has its amount
             onWaiting(schedule.date.plusDays(1));

@@ -62,7 +62,7 @@ class ResumedNightTest {
         """)
     void shouldNotPayWhatAReplacedBillDenies(final String rows, final long confirmed) throws IOException {
         shop.orderBill(0, (rows + " P,B,,50").split(" "));
-        shop.night();
+        assertTrue(shop.night().json().contains("not in the bank file: 1"));
         assertEquals(List.of(50L, Map.of(Shop.MERCHANT, 50L)), List.of(shop.held(), shop.bankFile(0)));
 
         shop.write("answers/all.csv", "payout_id,status\n20200106-C2909,paid\n");
