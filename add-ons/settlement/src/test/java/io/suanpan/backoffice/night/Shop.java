@@ -256,7 +256,7 @@ final class Shop implements AutoCloseable {
             night(client, run -> run, (_, _) -> {
                 throw new CancellationException();
             });
-        } catch (final CancellationException _) {
+        } catch (CancellationException _) {
             // This is the kill.
         }
     }
