@@ -129,6 +129,8 @@ public final class SettleVerb extends Verb {
             }
             if (sent != null) {
                 new Settlement(client, plan, SettleProgress.NONE).afterRestore(sentDate);
+                err().println("If the ledger has declined a withdrawal that you sent again, book it by a pay_order by_channel before you "
+                    + "settle. Otherwise its money is paid twice.");
             }
             if (showsStatus || sent != null) {
                 return status(Runs.read(client, plan.controlAccount()));

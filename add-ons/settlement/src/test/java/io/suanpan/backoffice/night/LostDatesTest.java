@@ -23,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A restore loses settlements whose files the bank has paid, and the repeated ones come out differently. */
 class LostDatesTest {
@@ -92,9 +94,10 @@ class LostDatesTest {
         assertEquals(Map.of(OTHER, 500L), shop.bankFile(1));
     }
 
-    /** The ledger declines the withdrawal, so the operator books it as the task says. */
-    @Test
-    void shouldCountAWithdrawalWhoseConfirmationIsLost() throws IOException {
+    /** The ledger declines the withdrawal. The operator books it at once, as the manual says, or only when the task reminds of it. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldCountAWithdrawalWhoseConfirmationIsLost(final boolean isBookedAtOnce) throws IOException {
         shop.terms("terms.default.minimum = 1000");
         sell("A", OTHER, 700);
         sell("B", Shop.MERCHANT, 2_000);
@@ -102,12 +105,18 @@ class LostDatesTest {
         final Command withdrawal = shop.posting(Command.transfer(), OTHER, Shop.BANK, 700, 4);
         shop.send(withdrawal);
         lost.add(() -> assertEquals(Reason.EXCEEDS_CREDITS, shop.client.execute(withdrawal).reason()));
+        final Runnable fact = () -> shop.send(OrderCommand.pay("withdrawal", OTHER, Shop.BANK, 700).code(4).byChannel());
+        if (isBookedAtOnce) {
+            lost.add(fact);
+        }
         final List<Path> files = restore(0);
         sell("C", OTHER, 1_000);
 
         assertTrue(day("P,C,,1000").json().contains("each withdrawal that the ledger has declined"));
         assertEquals(Map.of(), shop.bankFile(1));
-        shop.send(OrderCommand.pay("withdrawal", OTHER, Shop.BANK, 700).code(4).byChannel());
+        if (!isBookedAtOnce) {
+            fact.run();
+        }
         shop.settlement().confirmRestore(files);
         shop.night();
         assertEquals(Map.of(OTHER, 1_000L), shop.bankFile(1));

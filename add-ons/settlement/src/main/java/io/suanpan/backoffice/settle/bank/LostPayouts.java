@@ -128,7 +128,7 @@ public final class LostPayouts {
         for (final Map.Entry<Long, Long> each : lacking.entrySet()) {
             if (each.getValue() != 0) {
                 problems.add("account " + each.getKey(), "the files have paid it " + plan.money(Math.abs(each.getValue()))
-                    + (each.getValue() < 0 ? " less than you have booked. Refund that"
+                    + (each.getValue() < 0 ? " less than you have booked. Refund that. A withdrawal needs another code"
                         : " more than the ledger has booked. Book that by a pay_order by_channel to account " + plan.bankAccount()
                             + ", with the code " + plan.codes().payout()));
             }
