@@ -95,7 +95,8 @@ final class LostDayTest {
         operator.run(0, ofGateway + " --incomplete");
         serve(0, "second");
         reopen();
-        settle("--book-date 2024-03-04");
+        settle(4, "--book-date 2024-03-04");
+        settle("--confirm-restore @sent.csv");
         settle("--answers @answers.csv");
         requireOnePayout();
     }
@@ -147,7 +148,7 @@ final class LostDayTest {
         send("{'op':'day_cut','book_date':'2024-03-05'}");
         send(sale(3, 6));
         settle("--book-date 2024-03-04");
-        Files.delete(home.resolve("payouts/payouts-2024-03-04.csv"));
+        Files.move(home.resolve("payouts/payouts-2024-03-04.csv"), home.resolve("sent.csv"));
         assertEquals("exceeds_credits", send(REFUND).get("result").asText());
         settle("--answers @answers.csv");
         final long last = send(sale(4, 2)).get("sequence").asLong();
@@ -201,7 +202,11 @@ final class LostDayTest {
     }
 
     private void settle(final String options) {
-        operator.run(0, "settle --plan @plan --node 127.0.0.1:" + port(0, STEP - 2) + ' ' + options);
+        settle(0, options);
+    }
+
+    private void settle(final int code, final String options) {
+        operator.run(code, "settle --plan @plan --node 127.0.0.1:" + port(0, STEP - 2) + ' ' + options);
     }
 
     /** Starts a node in each directory. A standalone node has 0 members. */
