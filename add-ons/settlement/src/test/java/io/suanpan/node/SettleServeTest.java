@@ -83,10 +83,15 @@ class SettleServeTest {
         assertSays(1, "Settle the lost dates first", "--book-date", "2024-11-26");
         assertSays(75, "NOT SETTLED", "--book-date", "2024-11-25");
         assertSays(0, "confirmed", "--confirm-source", "10010001", "--until", "2024-11-25");
-        assertSays(0, "No bank file was written", "--book-date", "2024-11-25");
+        assertSays(4, "No bank file was written", "--book-date", "2024-11-25");
         assertSays(1, "would pay twice", "--book-date", "2024-11-25", "--rewrite", "bank-file");
         assertFalse(Files.exists(home.resolve("payouts/payouts-2024-11-25.csv")));
         assertSays(0, "1 paid", "--answers", answer("20241125-20010001,paid"));
+        assertSays(4, "--confirm-restore FILE", "--book-date", "2024-11-26");
+        final Path sent = Files.writeString(home.resolve("sent.csv"), "payout_id,amount\n20241125-20010001,49.00\n");
+        assertSays(1, "is 50.00 CNY in the ledger, and 49.00 CNY in its file", "--confirm-restore", sent.toString());
+        Files.writeString(sent, "payout_id,amount\n20241125-20010001,50.00\n");
+        assertSays(0, "confirmed", "--confirm-restore", sent.toString());
         assertSays(4, "--confirm-source 10010001 --until 2024-11-26", "--book-date", "2024-11-26");
         assertSays(0, "confirmed", "--confirm-source", "10010001", "--until", "2024-11-26");
         assertSays(0, "nothing is paid again", "--book-date", "2024-11-26");

@@ -1,11 +1,13 @@
 package io.suanpan.backoffice.cli;
 
 import io.suanpan.backoffice.day.DayPostings;
+import io.suanpan.backoffice.night.NightPlan;
+import io.suanpan.backoffice.settle.HeldBackMerchants;
 import io.suanpan.backoffice.settle.SettleReport;
 import io.suanpan.backoffice.settle.Settlement;
-import io.suanpan.backoffice.settle.UnpaidItems;
 import io.suanpan.backoffice.settle.bank.AnswerReport;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
+import io.suanpan.backoffice.settle.bank.LostPayouts;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.confirm.Confirmations;
 import io.suanpan.backoffice.settle.plan.Plan;
@@ -14,6 +16,7 @@ import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
+import io.suanpan.backoffice.settle.stored.UnpaidReason;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.NodeAddresses;
@@ -24,7 +27,6 @@ import io.suanpan.text.JsonBytes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -101,12 +103,16 @@ public final class SettleVerb extends Verb {
         description = "Let a restored ledger settle again. D is the newest book date whose file the bank has received.")
     private String sent;
 
+    @Option(names = "--confirm-restore", order = Verb.RARE, paramLabel = "FILE", arity = "1..*",
+        description = "Compare the dates that a restore has lost with these bank files, and resume the payouts if they agree.")
+    private List<Path> sentFiles;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         checkOptions();
-        final LocalDate date = bookDate == null ? null : date("--book-date", bookDate);
-        final LocalDate sentDate = sent == null || sent.equals("none") ? null : date("--after-restore", sent);
-        final LocalDate last = until == null ? null : date("--until", until);
+        final LocalDate date = date("--book-date", bookDate);
+        final LocalDate sentDate = "none".equals(sent) ? null : date("--after-restore", sent);
+        final LocalDate last = date("--until", until);
         final Plan plan = source == null ? Plan.read(planFile) : null;
         try (SuanpanClient client = node.connect()) {
             if (source != null) {
@@ -117,8 +123,14 @@ public final class SettleVerb extends Verb {
                 new Settlement(client, plan, SettleProgress.NONE).confirmPayee(payee, bankAccount);
                 return confirmed("bank account " + bankAccount + " of account " + payee);
             }
+            if (sentFiles != null) {
+                new Settlement(client, plan, SettleProgress.NONE).confirmRestore(sentFiles);
+                return confirmed("the payouts before the restore");
+            }
             if (sent != null) {
                 new Settlement(client, plan, SettleProgress.NONE).afterRestore(sentDate);
+                err().println("If the ledger has declined a withdrawal that you sent again, book it by a pay_order by_channel before you "
+                    + "settle. Otherwise its money is paid twice.");
             }
             if (showsStatus || sent != null) {
                 return status(Runs.read(client, plan.controlAccount()));
@@ -132,8 +144,10 @@ public final class SettleVerb extends Verb {
     }
 
     private void checkOptions() {
-        if (Stream.of(bookDate, answers, decided, payee, source, sent).filter(Objects::nonNull).count() != (showsStatus ? 0 : 1)) {
-            throw usage("specify one of --book-date, --answers, --decide, --confirm-payee, --confirm-source, --status and --after-restore");
+        if (Stream.of(bookDate, answers, decided, payee, source, sent, sentFiles).filter(Objects::nonNull).count()
+            != (showsStatus ? 0 : 1)) {
+            throw usage("specify one of --book-date, --answers, --decide, --confirm-payee, --confirm-source, --status, --after-restore "
+                + "and --confirm-restore");
         }
         if ((payee == null) != (bankAccount == null) || (source == null) != (until == null)) {
             throw usage("--confirm-payee goes with --bank-account, and --confirm-source with --until");
@@ -159,16 +173,12 @@ public final class SettleVerb extends Verb {
         return ExitCode.OK;
     }
 
+    /** Null = the option is left out. */
     private LocalDate date(final String option, final String text) {
-        try {
-            final LocalDate date = LocalDate.parse(text);
-            if (date.isAfter(LocalDate.EPOCH) && text.length() == LocalDate.EPOCH.toString().length()) {
-                return date;
-            }
-        } catch (final DateTimeParseException e) {
-            // the message below says what is expected
+        if (text != null && NightPlan.date(text) == null) {
+            throw usage(option + ": must be a date such as 2026-11-24, is " + text);
         }
-        throw usage(option + ": must be a date such as 2026-11-24, is " + text);
+        return text == null ? null : NightPlan.date(text);
     }
 
     private int settle(final SuanpanClient client, final Plan plan, final LocalDate date) throws IOException {
@@ -213,11 +223,15 @@ public final class SettleVerb extends Verb {
         final Map<String, String> tasks = new LinkedHashMap<>();
         new Confirmations(books, plan.ledger(), List.of(plan), date.plusDays(1)).unreconciled()
             .forEach(each -> tasks.put(each.text(plan.money(each.amount())), command + each.options()));
-        new UnpaidItems(books, plan, item -> {
+        final Runs runs = new Runs(books, plan.controlAccount());
+        if (runs.awaitsComparison()) {
+            tasks.put(LostPayouts.TASK, command + LostPayouts.OPTIONS);
+        }
+        new HeldBackMerchants(books, plan, runs, _ -> false).list(UnpaidReason::isOfPayee, item -> {
             if (item.options() != null) {
                 tasks.put("account " + item.account() + " is not paid: " + item.reason(), command + item.options());
             }
-        }).listHeldBack();
+        });
         return tasks;
     }
 
