@@ -28,7 +28,16 @@ tests:
       - {series: 'suanpan_cluster_members{cluster="main", instance="b"}', values: 3x30}
       - {series: 'suanpan_cluster_day_cuts_differ{cluster="main", instance="b"}', values: 1x30}
       - {series: 'suanpan_cluster_standbys_silent{cluster="main", instance="b"}', values: 1x30}
+      - {series: 'suanpan_cluster_lost_members_refusing{cluster="main", instance="b"}', values: 0x5 1x25}
     alert_rule_test:
+      - {eval_time: 4m, alertname: SuanpanLostSiteMayPay}
+      - eval_time: 10m
+        alertname: SuanpanLostSiteMayPay
+        exp_alerts:
+          - exp_labels: {cluster: main, severity: critical}
+            exp_annotations:
+              summary: The site that main has replaced runs, and refuses the call to stop paying
+              runbook: docs/operate/monitor.md#suanpanlostsitemaypay
       - {eval_time: 4m, alertname: SuanpanStandbySilent}
       - eval_time: 10m
         alertname: SuanpanStandbySilent

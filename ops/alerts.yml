@@ -89,6 +89,14 @@ groups:
           summary: "A standby of {{ $labels.cluster }} does not call its members"
           runbook: docs/operate/monitor.md#suanpanstandbysilent
 
+      - alert: SuanpanLostSiteMayPay
+        expr: max by (cluster) (suanpan_cluster_lost_members_refusing) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The site that {{ $labels.cluster }} has replaced runs, and refuses the call to stop paying"
+          runbook: docs/operate/monitor.md#suanpanlostsitemaypay
+
       - alert: SuanpanFeedBehind
         # The second part: the feed has all that its node has, but the node lacks what another had a minute ago.
         expr: |

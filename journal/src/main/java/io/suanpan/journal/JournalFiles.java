@@ -3,6 +3,7 @@ package io.suanpan.journal;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.journal.archive.ArchiveEnd;
 import io.suanpan.journal.archive.ArchivedFile;
+import io.suanpan.journal.archive.JoinedFiles;
 import io.suanpan.journal.entry.DamagedJournalException;
 import io.suanpan.journal.entry.JournalPlace;
 import io.suanpan.journal.file.CycleFiles;
@@ -52,17 +53,17 @@ public record JournalFiles(Path directory, List<Path> archives, long covered) {
                 throw new DamagedJournalException(new JournalPlace(archive, 0, 0, 0), foreign);
             }
         }
-        return ArchivedFile.merge(CycleFiles.list(queue()), archives).stream().map(JournalFile::new).toList();
+        return JoinedFiles.of(queue(), archives).files();
     }
 
     /**
-     * Archived files. A file without a manifest is ignored if the data directory has its original, because its
+     * Files of the journal's own archives. A file without a manifest is ignored if the data directory has its original, because its
      * archiving was interrupted.
      *
      * @return oldest first, directory by directory
      */
     List<ArchivedFile> archived() {
-        return archives.stream().flatMap(archive -> ArchivedFile.list(archive).stream())
+        return JoinedFiles.of(queue(), archives).own().stream().flatMap(archive -> ArchivedFile.list(archive).stream())
             .filter(archived -> FileLookup.exists(archived.manifest()) || !FileLookup.exists(queue().resolve(archived.name()))).toList();
     }
 

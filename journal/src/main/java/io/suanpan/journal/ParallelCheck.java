@@ -37,18 +37,27 @@ final class ParallelCheck implements AutoCloseable {
         this.progress = progress;
     }
 
-    Future<RollSummary> rollFile(final JournalFile file) {
-        return threads.submit(() -> RollCheck.of(file, this::checked));
+    /** Checks a file. Of a part of an archived file, the whole is compared with its manifest. */
+    Future<RollSummary> file(final JournalFile file) {
+        return threads.submit(() -> {
+            if (!JournalFile.isArchived(file.path())) {
+                return RollCheck.of(file, this::checked);
+            }
+            final RollSummary whole = check(ArchivedFile.of(file.path()));
+            return whole.fault() == null && file.isPart() ? RollCheck.of(file, bytes -> {}) : whole;
+        });
     }
 
     Future<RollSummary> archive(final ArchivedFile file) {
-        return threads.submit(() -> {
-            try {
-                return archiveCheck.check(file, this::checked);
-            } catch (final DamagedJournalException e) {
-                return RollSummary.damaged(file.archive(), e.reason(), e.place());
-            }
-        });
+        return threads.submit(() -> check(file));
+    }
+
+    private RollSummary check(final ArchivedFile file) {
+        try {
+            return archiveCheck.check(file, this::checked);
+        } catch (final DamagedJournalException e) {
+            return RollSummary.damaged(file.archive(), e.reason(), e.place());
+        }
     }
 
     private synchronized void checked(final long bytes) {

@@ -55,8 +55,7 @@ public final class StructureVerifier {
     public VerifyReport verify() {
         final List<JournalFile> all = files.list();
         try (ParallelCheck checks = new ParallelCheck(key, totalBytes(all), progress)) {
-            final List<Future<RollSummary>> results = all.stream().map(file -> JournalFile.isArchived(file.path())
-                ? checks.archive(ArchivedFile.of(file.path())) : checks.rollFile(file)).toList();
+            final List<Future<RollSummary>> results = all.stream().map(checks::file).toList();
             for (int i = 0; i < all.size() && fault == null; i++) {
                 add(ParallelCheck.await(results.get(i)), i == all.size() - 1);
             }

@@ -14,6 +14,7 @@ import io.suanpan.journal.archive.ArchiveSettings;
 import io.suanpan.journal.archive.ArchivedFile;
 import io.suanpan.journal.archive.JournalArchiver;
 import io.suanpan.journal.file.JournalFile;
+import io.suanpan.journal.file.JournalWalk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node writes only to its own archive. The journals "old" and "new" have the same entries in other files, as members do. */
@@ -124,6 +126,39 @@ class ArchiveIdentityTest {
         assertEquals(end, ArchiveEnd.of(earlier).sequence());
         assertWhole("none", earlier, 0);
         assertRefused("old", MEMBER, "another archive");
+    }
+
+    /** The journal is that of a replacement or a backup, which begins within a file of the archive, or at the end of one. */
+    @ParameterizedTest
+    @CsvSource({"1, false", "2, false", "1, true", "2, true"})
+    void shouldReadTheArchiveOfAnotherMemberBeforeTheJournal(final int deleted, final boolean isPutAside) throws IOException {
+        write("old", 14, COMMANDS);
+        archiver("old").catchUp(MEMBER);
+        write("new", 30, COMMANDS);
+        for (final JournalFile file : JournalFile.list(home.resolve("new/journal")).subList(0, deleted)) {
+            Files.delete(file.path());
+        }
+        if (isPutAside) {
+            assertNotNull(archiver("new").catchUp(MEMBER));
+        }
+
+        assertWhole("new", archive, 0);
+        long next = 1;
+        try (JournalWalk walk = new JournalWalk(new JournalFiles(home.resolve("new"), List.of(archive), 0).list())) {
+            for (; walk.next(); next += COMMANDS) {
+                assertEquals(next, walk.entry().firstSequence());
+            }
+            assertNull(walk.fault());
+        }
+        assertEquals(30 * COMMANDS + 1, next);
+    }
+
+    @Test
+    void shouldNotJoinAnArchiveWithOtherEntries() throws IOException {
+        write("new", 32, COMMANDS / 2);
+        Files.delete(JournalFile.list(home.resolve("new/journal")).getFirst().path());
+        assertNotNull(new StructureVerifier(new JournalFiles(home.resolve("new"), List.of(archive), 0), null, (d, s, b, t) -> {}).verify()
+            .fault());
     }
 
     @Test

@@ -138,7 +138,8 @@ class AlertsTest {
         breakCluster();
         // alerts-test.yml raises them
         fired.addAll(List.of("SuanpanRestarting", "SuanpanLogCut", "SuanpanNoneReady", "SuanpanArchiveLags", "SuanpanMemberBehind",
-            "SuanpanDayCutsDiffer", "SuanpanIndexOutgrowsMemory", "SuanpanIndexLags", "SuanpanLeaderGaveWay", "SuanpanStandbySilent"));
+            "SuanpanDayCutsDiffer", "SuanpanIndexOutgrowsMemory", "SuanpanIndexLags", "SuanpanLeaderGaveWay", "SuanpanStandbySilent",
+            "SuanpanLostSiteMayPay"));
         assertEquals(new TreeSet<>(alerts()), fired);
     }
 

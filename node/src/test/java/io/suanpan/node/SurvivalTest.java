@@ -2,6 +2,7 @@ package io.suanpan.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.FlatJson;
@@ -236,15 +237,17 @@ class SurvivalTest {
         assertTrue(audit.exitCode() == 0 && audit.out().contains("EQUAL"), audit::toString);
     }
 
-    /** Each member has a leader, and still takes no payment. */
+    /** Each member has a leader, and still is not ready, and takes no command. */
     private void requireRefusal(final List<Integer> members, final String cause) {
         for (final int member : members) {
-            awaitReady(member);
+            NightShift.until(member + " has a leader", () -> "true".equals(status(member, "/v1/cluster", "has_leader")));
             NightShift.until(member + " says: " + cause, () -> {
                 final String answer = machines.answer(member, NightShift.payment(UNUSED_ID));
                 assertFalse(answer.contains("\"result\""), answer);
                 return answer.contains(cause);
             });
+            assertNull(machines.get(member, "/health/ready"));
+            assertTrue(machines.answer(member, "{\"op\":\"freeze\",\"account_id\":1,\"side\":\"debit\"}").contains(cause));
         }
     }
 }

@@ -7,11 +7,13 @@ import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
 import io.suanpan.journal.file.LineageNote;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +31,19 @@ public record ArchiveIdentity(Path queue, Path archive) {
     /** Hidden, so that it stays if a script moves the archived files on. */
     private static final String FILE = ".archive-id";
     private static final String NOTE = "archive-id";
+    private static final String ASIDE = "until-";
+
+    /** Directories in an archive with the files of the nodes that its owner has replaced. */
+    static Stream<Path> putAside(final Path archive) {
+        if (!FileLookup.isDirectory(archive)) {
+            return Stream.empty();
+        }
+        try (Stream<Path> entries = Files.list(archive)) {
+            return entries.filter(entry -> entry.getFileName().toString().matches(ASIDE + "[0-9]+")).toList().stream();
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot list " + archive, e);
+        }
+    }
 
     /** Returns true if the directory is the archive that the node has claimed. */
     public boolean isClaimed() throws IOException {
@@ -90,7 +105,7 @@ public record ArchiveIdentity(Path queue, Path archive) {
                 return false;
             }
             if (own.equals(end) || files.get(0).firstSequence() > end.nextSequence()) {
-                setAside(archive.resolve("until-" + newest.lastSequence()));
+                setAside(archive.resolve(ASIDE + newest.lastSequence()));
                 return true;
             }
         }

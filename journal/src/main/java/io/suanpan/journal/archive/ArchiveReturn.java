@@ -115,7 +115,8 @@ public final class ArchiveReturn {
         }
         final Path last = earlier.get(earlier.size() - 1);
         final RollSummary own = RollCheck.of(new JournalFile(last), bytes -> {});
-        return own.fault() == null && begin.equals(own.end()) && last.getFileName().toString().compareTo(files.get(0).name()) < 0;
+        return own.fault() == null && begin.equals(own.end()) && last.getFileName().toString().compareTo(files.get(0).name()) < 0
+            && JoinedFiles.isOwn(earlier.stream().map(JournalFile::new).toList(), archive);
     }
 
     /** Files of a journal, up to the last one that begins before these. */

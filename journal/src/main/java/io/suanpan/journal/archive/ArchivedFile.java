@@ -7,11 +7,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
 import java.util.NavigableSet;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -85,21 +82,5 @@ public record ArchivedFile(String name, Path directory) {
             throw new UncheckedIOException("cannot list " + directory, e);
         }
         return names;
-    }
-
-    /**
-     * Sorts the files of a journal and its archives. If both have a file, the journal's is returned.
-     *
-     * @param files    files of the journal
-     * @param archives directories; if several have a file, the first is returned
-     * @return oldest first
-     */
-    public static List<Path> merge(final List<Path> files, final Collection<Path> archives) {
-        final SortedMap<String, Path> all = new TreeMap<>();
-        files.forEach(file -> all.put(file.getFileName().toString(), file));
-        for (final Path directory : archives) {
-            list(directory).forEach(archived -> all.putIfAbsent(archived.name(), archived.archive()));
-        }
-        return List.copyOf(all.values());
     }
 }

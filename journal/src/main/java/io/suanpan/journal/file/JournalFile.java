@@ -29,6 +29,7 @@ public final class JournalFile {
     private final MessageDigest archiveHash;
     private final MessageDigest rawHash;
     private long firstSequence = NOT_READ;
+    private long endSequence = Long.MAX_VALUE;
     private long timestampBefore;
 
     /**
@@ -101,6 +102,22 @@ public final class JournalFile {
 
     private boolean isInJournal() {
         return !isArchived(path) && firstSequence() != UNKNOWN;
+    }
+
+    /** The part of this file before a sequence, at which another journal continues it. */
+    public JournalFile before(final long sequence) {
+        final JournalFile part = new JournalFile(path);
+        part.endSequence = sequence;
+        return part;
+    }
+
+    /** Returns true if this is the result of {@link #before}. */
+    public boolean isPart() {
+        return endSequence != Long.MAX_VALUE;
+    }
+
+    long endSequence() {
+        return endSequence;
     }
 
     /** Path of the file. */

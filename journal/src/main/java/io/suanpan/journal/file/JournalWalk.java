@@ -29,6 +29,7 @@ public final class JournalWalk implements AutoCloseable {
     private JournalPoint begin;
     private JournalPlace beginPlace;
     private int fileIndex = -1;
+    private long endSequence;
     private long previousEnd;
     private boolean previousEnded;
     private long bytesBefore;
@@ -60,7 +61,7 @@ public final class JournalWalk implements AutoCloseable {
     /** Moves to the next entry of commands; false = the end, or a fault. */
     public boolean next() {
         while (fault == null) {
-            if (fileIndex >= 0 && scanner.next()) {
+            if (fileIndex >= 0 && order.nextSequence() != endSequence && scanner.next()) {
                 if (take()) {
                     return true;
                 }
@@ -102,6 +103,7 @@ public final class JournalWalk implements AutoCloseable {
         previousEnded = ended();
         bytesBefore += previousEnd;
         scanner.open(files.get(++fileIndex));
+        endSequence = files.get(fileIndex).endSequence();
         return true;
     }
 

@@ -89,7 +89,7 @@ public final class ClusterCopy implements AutoCloseable {
     }
 
     private void follow() {
-        log = LogBackup.launch(context);
+        log = LogBackup.launch(context.sourceCheck(books::require));
         log.keepFrom(0);
         final BytePace pace = new BytePace(context.bytesPerSecond());
         history = new HistoryFetch(nodes, context.directory().resolve(MemberParts.HISTORY)).pace(pace);

@@ -17,6 +17,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Check that a backup or standby continues the copy in its directory: the cluster has the same identity, and was not restored since. */
 public final class SourceBooks {
@@ -27,6 +28,8 @@ public final class SourceBooks {
     private final List<URI> nodes;
     private final Path directory;
     private final NodeClient client = new NodeClient();
+    /** Newest epoch of the cluster that has passed. A new copy replays older epochs on its way there. */
+    private final AtomicLong accepted = new AtomicLong();
 
     /** Creates the check of a directory, with the HTTP addresses of the members. */
     public SourceBooks(final List<URI> nodes, final Path directory) {
@@ -64,10 +67,11 @@ public final class SourceBooks {
         if (foreign != null) {
             throw new StateException(foreign + ". Correct --from and --nodes, or name another directory");
         }
-        if (own.identity() != 0 && own.epoch() < cluster.epoch()) {
+        if (own.identity() != 0 && Math.max(own.epoch(), accepted.get()) < cluster.epoch()) {
             throw new StateException(directory + " is from before the restore of " + cluster.describe()
                 + ". Keep it, because it can have payments that the cluster has lost. Name another directory");
         }
+        accepted.accumulateAndGet(cluster.epoch(), Math::max);
     }
 
     private Lineage ask(final Duration limit) {

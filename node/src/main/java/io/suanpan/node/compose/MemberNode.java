@@ -4,7 +4,6 @@ import io.suanpan.access.AccessKey;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Role;
 import io.suanpan.engine.command.CommandBatch;
-import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.host.CommandSource;
 import io.suanpan.engine.host.Resend;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -93,7 +92,7 @@ public final class MemberNode extends WatchedNode {
     private final class WayToLeader implements CommandSource {
         @Override
         public Submission submit(final CommandBatch batch, final ResultHandler handler) {
-            if (peers.siteRefusal() != null && (batch.operations() & Operation.BOOKINGS) != 0) {
+            if (peers.siteRefusal() != null) {
                 return Submission.READ_ONLY;
             }
             return holdsPayments() && Resend.areChanges(batch.operations()) ? Submission.OVERLOADED : client.submit(batch, handler);
@@ -330,6 +329,10 @@ public final class MemberNode extends WatchedNode {
         final String obstacle = clusterObstacle();
         if (obstacle != null) {
             return obstacle;
+        }
+        final String refusal = peers.siteRefusal();
+        if (refusal != null) {
+            return refusal;
         }
         return holdsPayments() ? "it waits for the other members, to switch to the newest rules" : super.obstacle();
     }

@@ -70,7 +70,8 @@ public final class StandbyRole extends NodeRole {
         if (LineageNote.ofData(run.data()).identity() != 0) {
             books.require();
         }
-        calls = SiteCalls.ofStandby(nodes, backup.address().ingress(), () -> LineageNote.ofData(run.data()));
+        backup.sourceCheck(books::require);
+        calls = SiteCalls.ofStandby(nodes, backup.address().ingress(), () -> LineageNote.ofData(run.data()), System::nanoTime);
         final List<BooksOffer> offers = hasBooks() ? List.of() : reach.ask();
         settings = offers.isEmpty() ? run.settings() : run.settings().withSizes(offers.getFirst().parameters());
         if (!fetched.exists() && !CopyReach.isPurged(offers)) {

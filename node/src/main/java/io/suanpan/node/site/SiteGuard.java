@@ -94,7 +94,7 @@ public final class SiteGuard {
     /** Takes the call of a standby that was not promoted. */
     synchronized void onStandby(final String address, final long identity, final long epoch) {
         final Lineage own = books.get();
-        if (identity != own.identity() || epoch > own.epoch()) {
+        if (identity != own.identity() || epoch != own.epoch()) {
             throw new RefusedActException("this member has other books: " + own.describe());
         }
         if (standbys.size() >= MOST_STANDBYS && !standbys.contains(address)) {

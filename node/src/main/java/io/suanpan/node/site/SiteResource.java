@@ -39,9 +39,9 @@ public final class SiteResource extends ChangeResource<Runnable> {
     }
 
     /** Path and query of a call; a null address is that of a promoted cluster. */
-    public static String call(final String standby, final Lineage books) {
+    public static String call(final String standby, final long identity, final long epoch) {
         return PATH + '?' + (standby == null ? "successor=true" : "standby=" + URLEncoder.encode(standby, StandardCharsets.UTF_8))
-            + "&identity=" + books.identityText() + "&epoch=" + books.epoch();
+            + "&identity=" + Lineage.text(identity) + "&epoch=" + epoch;
     }
 
     @Override

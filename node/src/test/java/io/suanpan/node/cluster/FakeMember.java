@@ -24,10 +24,12 @@ final class FakeMember implements AutoCloseable {
     volatile long term = 1;
     final AtomicInteger snapshots = new AtomicInteger();
     volatile String obstacle;
-    /** Of the last request for sizes. */
+    /** Of the last request for sizes, or the last call of another site. */
     volatile String query;
     /** Number of answers that stop after their headers. */
     final AtomicInteger stalls = new AtomicInteger();
+    /** Status of the answers to the calls of other sites. */
+    volatile int siteStatus = 200;
     final AtomicInteger asked = new AtomicInteger();
     /** Runs when the member has accepted a request for a snapshot. */
     volatile Runnable onSnapshot = () -> {};
@@ -40,6 +42,10 @@ final class FakeMember implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         server.createContext("/v1/cluster", this::tell);
+        server.createContext("/v1/cluster/site", exchange -> {
+            query = exchange.getRequestURI().getQuery();
+            answer(exchange, siteStatus, "{\"member\":" + id + ",\"members\":3}");
+        });
         server.createContext("/v1/snapshots", this::snapshot);
         server.createContext("/v1/sizes", this::checkSizes);
         server.setExecutor(threads);

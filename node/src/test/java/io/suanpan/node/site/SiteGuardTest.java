@@ -64,6 +64,7 @@ class SiteGuardTest {
         assertThrows(RefusedActException.class, () -> guard.onStandby("a", IDENTITY + 1, 0));
         assertThrows(RefusedActException.class, () -> guard.onStandby("a", 0, 0));
         assertThrows(RefusedActException.class, () -> guard.onStandby("a", IDENTITY, 11));
+        assertThrows(RefusedActException.class, () -> guard.onStandby("a", IDENTITY, 9));
         assertEquals(List.of(), guard.standbys());
         play("successor 11");
         assertThrows(RefusedActException.class, () -> guard.forget(false));

@@ -12,6 +12,7 @@ public final class BackupContext extends LogContext<BackupContext> {
     private String key = "";
     private long queryIntervalNs = TimeUnit.SECONDS.toNanos(5);
     private long bytesPerSecond = BytePace.UNLIMITED;
+    private Runnable sourceCheck = () -> {};
 
     /**
      * Sets the address at which members reach this backup. It uses the ports for consensus, catch-up and archive
@@ -59,5 +60,16 @@ public final class BackupContext extends LogContext<BackupContext> {
     @Internal
     public long bytesPerSecond() {
         return bytesPerSecond;
+    }
+
+    /** Sets a check that throws if the cluster's log no longer continues the copy. It runs before each new connection, and may block. */
+    @Internal
+    public BackupContext sourceCheck(final Runnable value) {
+        sourceCheck = value;
+        return this;
+    }
+
+    Runnable sourceCheck() {
+        return sourceCheck;
     }
 }

@@ -22,14 +22,16 @@ final class BackupEvents implements ClusterBackupEventsListener {
     record Failures(long count, String last) {}
 
     private final SnapshotEnds ends;
+    private final SourceCheck check;
     private final Queue<Long> discarded = new ConcurrentLinkedQueue<>();
     private volatile Source source;
     private volatile long termPosition = -1;
     private volatile long snapshot = -1;
     private volatile Failures failures = new Failures(0, null);
 
-    BackupEvents(final SnapshotEnds ends) {
+    BackupEvents(final SnapshotEnds ends, final SourceCheck check) {
         this.ends = ends;
+        this.check = check;
     }
 
     /**
@@ -53,12 +55,14 @@ final class BackupEvents implements ClusterBackupEventsListener {
 
     @Override
     public void onPossibleFailure(final Exception failure) {
+        check.onFailure(failure);
         failures = new Failures(failures.count + 1, failure.getMessage());
     }
 
     @Override
     public void onBackupResponse(
         final ClusterMember[] members, final ClusterMember logSource, final List<RecordingLog.Snapshot> snapshotsToRetrieve) {
+        check.require();
         source = new Source(logSource.id(), logSource.archiveEndpoint());
     }
 

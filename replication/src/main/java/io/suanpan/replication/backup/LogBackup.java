@@ -59,7 +59,7 @@ public final class LogBackup implements AutoCloseable {
         this.context = context.conclude();
         this.local = new CopyArchive(this.context, ERRORS, this::onDamage);
         this.parts = local.parts;
-        this.events = new BackupEvents(new SnapshotEnds(local.clusterDirectory()));
+        this.events = new BackupEvents(new SnapshotEnds(local.clusterDirectory()), new SourceCheck(context.sourceCheck()));
     }
 
     /** Ends the backup, because readers of a damaged copy would wait forever. */
