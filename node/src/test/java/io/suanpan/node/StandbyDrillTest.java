@@ -140,7 +140,8 @@ class StandbyDrillTest {
         assertEquals("ok", post(node, "[{\"op\":\"open_account\",\"id\":1,\"ledger\":156,\"code\":1},"
             + "{\"op\":\"open_account\",\"id\":2,\"ledger\":156,\"code\":1}]").get("1.result"));
         final Path copy = home.resolve("copy");
-        final Process standby = start("standby", "standby", "--from", "localhost:" + BASE_PORT, "--nodes", node, "--at", "localhost:" + STANDBY_PORT, "--config", settings.toString(), "--data", copy.toString());
+        final Process standby = start("standby", "standby", "--from", "localhost:" + BASE_PORT, "--nodes", node, "--at",
+            "localhost:" + STANDBY_PORT, "--config", settings.toString(), "--data", copy.toString());
         final String far = awaitReady("standby", standby);
         Await.until("the standby has the accounts", () -> {
             try {

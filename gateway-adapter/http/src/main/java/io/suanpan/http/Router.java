@@ -232,6 +232,8 @@ final class Router implements Listener.Handler {
             exchange.problem(Problem.notReady(status.fault()));
         } else if (!node.leads()) {
             exchange.problem(Problem.doesNotLead(node.leader()));
+        } else if (node.obstacle() instanceof String obstacle) {
+            exchange.problem(Problem.notReady(obstacle));
         } else {
             sendHealth(exchange, "leader", true);
         }

@@ -58,7 +58,8 @@ public final class SiteCalls implements AutoCloseable {
     }
 
     /** Begins the calls of the standby with an address. */
-    public static SiteCalls ofStandby(final List<URI> nodes, final String address, final Supplier<Lineage> books, final LongSupplier clock) {
+    public static SiteCalls ofStandby(final List<URI> nodes, final String address, final Supplier<Lineage> books,
+        final LongSupplier clock) {
         return new SiteCalls(nodes, () -> {
             final Lineage own = books.get();
             return SiteResource.call(address, own.identity(), own.epoch());
@@ -86,7 +87,8 @@ public final class SiteCalls implements AutoCloseable {
 
     /** Lets the members that start from a directory call the members that they replace. */
     public static void noteLost(final Path data, final List<URI> nodes) throws IOException {
-        DurableFiles.write(data.resolve(LOST), nodes.stream().map(node -> node + "\n").collect(Collectors.joining("", Instant.now() + "\n", "")));
+        DurableFiles.write(data.resolve(LOST),
+            nodes.stream().map(node -> node + "\n").collect(Collectors.joining("", Instant.now() + "\n", "")));
     }
 
     private void call(final URI node, final Supplier<String> path) {

@@ -207,8 +207,9 @@ public final class MemberRole extends NodeRole {
             roster::areDayCutsDifferent));
         http.meter(Meter.gauge("suanpan_cluster_standbys_silent", "Standbys that this member knows, and that have not called for 30 s.",
             () -> roster.site().silent().size()));
-        http.meter(Meter.gauge("suanpan_cluster_lost_members_refusing", "Members of the lost site that run, and refuse the call to stop paying.",
-            calls::refusing));
+        http.meter(
+            Meter.gauge("suanpan_cluster_lost_members_refusing", "Members of the lost site that run, and refuse the call to stop paying.",
+                calls::refusing));
         SnapshotMeters.of(node.trim()).forEach(http::meter);
         new NodeMeters(http).ring(run.settings().cluster().client().ringCommands());
     }

@@ -145,8 +145,9 @@ public final class SiteGuard {
         clearOthers = Collections.frequency(answers.values(), SiteState.CLEAR);
         majority = needed;
         decide();
-        if (!Objects.equals(refusal, told) && (state == SiteState.REPLACED || (state == SiteState.WAITS && clock.getAsLong() - startNs > TELL_NS)
-            || refusal == null)) {
+        if (!Objects.equals(refusal, told)
+            && (state == SiteState.REPLACED || (state == SiteState.WAITS && clock.getAsLong() - startNs > TELL_NS)
+                || refusal == null)) {
             told = refusal;
             if (told == null) {
                 LOG.info("No other site pays, so this member accepts payments");

@@ -17,7 +17,8 @@ public final class SiteResource extends ChangeResource<Runnable> {
     /** Path of the resource. */
     public static final String PATH = "/v1/cluster/site";
 
-    private static final Pattern CALL = Pattern.compile("(?:standby=([^&]{1,300})|successor=true)&identity=([0-9a-f]{16})&epoch=([0-9]{1,19})");
+    private static final Pattern CALL = Pattern
+        .compile("(?:standby=([^&]{1,300})|successor=true)&identity=([0-9a-f]{16})&epoch=([0-9]{1,19})");
     private static final String FORGET = "forget=standbys";
     private static final String FORCED = FORGET + "&force=true";
 

@@ -55,6 +55,7 @@ class BuildWatchTest {
     private static Build sent(final Build build) {
         final Roster roster = Roster.first(1, State.VOTER, 1, MemberAddress.local(3, 9_100), List.of());
         return RosterCodec
-            .standing(RosterCodec.encode(new Standing(roster, Place.FOLLOWER, 1, 0, 0, "", "", build, false, SiteState.RUNS, List.of()))).build();
+            .standing(RosterCodec.encode(new Standing(roster, Place.FOLLOWER, 1, 0, 0, "", "", build, false, SiteState.RUNS, List.of())))
+            .build();
     }
 }
