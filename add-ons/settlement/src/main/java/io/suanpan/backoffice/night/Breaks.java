@@ -120,6 +120,9 @@ public final class Breaks {
         }
         if (choice == Choice.MERCHANT) {
             require(found.rows() == null || !found.rows().isPending(), shown, "one side is still pending");
+            require(!review.isGuess(found.item()), shown, "no merchant is known for each part of it, because it was mixed with other money "
+                + "and passed on. Let it wait, or book the step on its order. Without an order, reverse the sale and what it has passed "
+                + "on, close the date, and decide both breaks --as us");
             require(!shown.dues().isEmpty() || (shown.withheld() == 0 && !shown.id().equals(found.item())), shown,
                 "no merchant is known for it. Book its counterpart yourself, or put back its bill, or decide it --as us");
             channels.withholdGains(review, found, days);

@@ -76,6 +76,15 @@ final class ChannelReview {
         boolean isOpen() {
             return !isDecided && !isBooked;
         }
+
+        boolean isGuess() {
+            return loss != 0 && shares != null && shares.isGuess();
+        }
+
+        /** Amounts that a decision may move. */
+        Map<Long, Long> knownDues() {
+            return isGuess() ? Map.of() : dues;
+        }
     }
 
     ChannelReview(final Books books, final ChannelReconciliation reconciliation, final NightReport report) {
@@ -123,6 +132,11 @@ final class ChannelReview {
     boolean book(final UUID item) {
         return entries.stream().filter(entry -> entry.id.equals(item) && entry.history.records().isEmpty()
             && decisions.taken(item).isEmpty()).anyMatch(entry -> bookings.book(entry.item, unconfirmed(entry)));
+    }
+
+    /** Returns true if the postings of an item do not tell how much of it each merchant has. */
+    boolean isGuess(final UUID item) {
+        return entries.stream().anyMatch(entry -> entry.id.equals(item) && entry.isGuess());
     }
 
     /** Writes the list of open items for people, and shows the booked rows in the sheets of their bills. */
@@ -235,7 +249,7 @@ final class ChannelReview {
         final String subject = item.describe() + (entry.history.records().isEmpty() ? "" : " after its correction")
             + (stops ? ", whose merchant is not known" : "");
         return new Finding(new Break(entry.history.next(), channel.name(), isCarried ? Break.State.CARRIED : Break.State.DIFFERENCE,
-            item.since(), subject, channel.money().ledger(), shownAmount(entry), entry.dues, Claim.sum(claims),
+            item.since(), subject, channel.money().ledger(), shownAmount(entry), entry.knownDues(), Claim.sum(claims),
             entry.isWaiting && !stops),
             entry.id, item, item.owed() - entry.history.amount(), claims, stops);
     }
@@ -246,7 +260,7 @@ final class ChannelReview {
         final boolean hasAllDues = entry.dues.entrySet().stream()
             .allMatch(due -> entry.withheld.getOrDefault(due.getKey(), 0L) >= due.getValue());
         entry.withheld.forEach((account, amount) -> {
-            final long due = hasAllDues ? entry.dues.getOrDefault(account, 0L) : 0;
+            final long due = hasAllDues ? entry.knownDues().getOrDefault(account, 0L) : 0;
             claims.add(claim(entry, isCarried, account, due, entry.item.owed()));
             claims.add(claim(entry, isCarried, account, amount - due, 0));
         });

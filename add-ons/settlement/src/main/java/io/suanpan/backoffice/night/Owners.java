@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the accounts that have the money of an item, and divides its amount among them. */
@@ -38,8 +39,10 @@ record Owners(Books books, BillOrders orders, long channel) {
      * @param charged   parts that a decision moves
      * @param withheld  most that each account can lose, however the item is booked
      * @param order     null = the money is of no order
+     * @param isGuess   true if the postings do not tell who has how much. No decision may then move these parts
      */
-    record Shares(UUID posting, LocalDate date, Map<Long, Long> charged, Map<Long, Long> withheld, BillOrders.Found order) {
+    record Shares(UUID posting, LocalDate date, Map<Long, Long> charged, Map<Long, Long> withheld, BillOrders.Found order,
+        boolean isGuess) {
         /** Returns true if an item takes all that its order has captured. */
         boolean isWholeSale(final OpenItem item) {
             if (item.isUndoneSale()) {
@@ -73,12 +76,17 @@ record Owners(Books books, BillOrders orders, long channel) {
             return null;
         }
         final Transfer sale = payments.getFirst();
+        final List<Transfer> legs = Stream.concat(books.legs(sale.id()).stream(), payments.stream())
+            .collect(Collectors.toMap(Transfer::id, leg -> leg, (leg, _) -> leg, LinkedHashMap::new)).values().stream().toList();
+        final List<Transfer> all = Origins.follow(books, legs);
+        if (item.isUndoneSale()) {
+            return divide(item, amount, sale, legs.stream().filter(this::isOfChannel).toList(), all, null);
+        }
         final Map<Long, Long> charged = Map.of(other(sale), amount);
         final Map<Long, Long> withheld = new LinkedHashMap<>(charged);
-        Weights.ofAll(Origins.follow(books, Stream.concat(books.legs(sale.id()).stream(), payments.stream()).toList()), Set.of(channel),
-            Set.of())
+        Weights.ofAll(all, Set.of(channel), Set.of())
             .forEach((account, got) -> withheld.putIfAbsent(account, Weights.part(Math.min(amount, sale.amount()), got, sale.amount())));
-        return new Shares(sale.id(), date(sale.bookDate()), charged, withheld, null);
+        return new Shares(sale.id(), date(sale.bookDate()), charged, withheld, null, false);
     }
 
     /** The same for money out whose order another channel has paid. */
@@ -134,17 +142,32 @@ record Owners(Books books, BillOrders orders, long channel) {
         }
         final boolean isAlone = Math.abs(moved(legs)) > item.ourAmount() && own.amount() == item.ourAmount();
         final List<Transfer> ours = isAlone ? List.of(own) : legs.stream().filter(this::isOfChannel).toList();
-        final boolean isSale = own.debitAccountId() == channel && !item.kind().isDispute();
         final List<Transfer> read = isAlone ? ours : legs;
         // The legs of an order are all that its command has passed on, and it cannot be in a chain.
-        final List<Transfer> all = isSale && (found == null || isAlone) ? Origins.follow(books, read) : read;
+        return divide(item, amount, own, ours, isSale(item, own) && (found == null || isAlone) ? Origins.follow(books, read) : read, found);
+    }
+
+    /**
+     * Divides an amount as some postings have done. If they have mixed it with other money and passed some on, the payees alone would pay
+     * for what the receivers keep.
+     *
+     * @param ours postings of the item on the channel's account
+     * @param all  these, and all that have passed their money on or were mixed with it
+     */
+    private Shares divide(final OpenItem item, final long amount, final Transfer own, final List<Transfer> ours, final List<Transfer> all,
+        final BillOrders.Found found) {
         final Map<Long, Long> net = Weights.positive(Weights.ofAll(all, Set.of(channel), Set.of(other(own))));
         final Map<Long, Long> gross = Weights.positive(Weights.ofAll(ours, Set.of(channel), Set.of(other(own))));
         final boolean isMixed = moved(all) != moved(ours)
             || (found != null ? found.order().payers().size() > 1 : net.values().stream().anyMatch(part -> part < 0));
         final Map<Long, Long> parts = Weights.divide(amount,
             Weights.sum(gross) == 0 ? Map.of(other(own), 1L) : isMixed || item.kind().isDispute() ? gross : net);
-        return new Shares(id, date(own.bookDate()), parts, isSale && isMixed ? Weights.mostHeld(all, parts) : parts, found);
+        return new Shares(own.id(), date(own.bookDate()), parts, isSale(item, own) && isMixed ? Weights.mostHeld(all, parts) : parts, found,
+            isMixed && !item.kind().isDispute() && Weights.passesOn(all));
+    }
+
+    private boolean isSale(final OpenItem item, final Transfer posting) {
+        return posting.debitAccountId() == channel && !item.kind().isDispute();
     }
 
     /** Postings that make up our side of an item; null = not all are found. With {@code add-legs}, several commands have made them. */
@@ -183,7 +206,8 @@ record Owners(Books books, BillOrders orders, long channel) {
         if (item.kind() != Kind.PAYMENT || (sales.size() > 1 && gross.size() > 1)) { // the row does not say which seller it concerns
             before.forEach((account, part) -> withheld.put(account, Math.max(part, Math.min(amount, left.get(account)))));
         }
-        return new Shares(steps.getFirst().id(), date(steps.getFirst().bookDate()), returnsFees ? after : before, withheld, found);
+        return new Shares(steps.getFirst().id(), date(steps.getFirst().bookDate()), returnsFees ? after : before, withheld, found,
+            false);
     }
 
     /** A capture has its own fees. If a later one has shared a fee with it, all pay in proportion. */

@@ -50,6 +50,12 @@ final class Weights {
         return held;
     }
 
+    /** Returns true if an account both gets and gives money in some postings. */
+    static boolean passesOn(final List<Transfer> postings) {
+        final Set<Long> credited = postings.stream().map(Transfer::creditAccountId).collect(Collectors.toSet());
+        return postings.stream().map(Transfer::debitAccountId).anyMatch(credited::contains);
+    }
+
     /** The same weights, with the sign that makes their sum positive. */
     static Map<Long, Long> positive(final Map<Long, Long> weights) {
         final long sign = Long.signum(sum(weights));

@@ -1,8 +1,10 @@
 package io.suanpan.backoffice.night;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.settle.confirm.Confirmations;
 import io.suanpan.backoffice.settle.confirm.Confirmer;
 import io.suanpan.backoffice.settle.plan.Plan;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -86,6 +89,74 @@ class ChainsTest {
         shop.night();
 
         assertEquals(paid, MERCHANTS.stream().map(account -> paid(account) - 5_000 + "").collect(Collectors.joining(" ")));
+    }
+
+    /** The first bill has the sale S1 as given, and the second can take it back. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # chain                   | first bill         | second bill | decided | paid
+        PA1000 AB100              |                    |             | true    | 0 0 0
+        PA1000 AB100              | S1,1000            | S1,1000,no  | true    | 0 0 0
+        PA1000 WA10               |                    |             | true    | 10 0 0
+        PA1000 WA10 AB100         |                    |             | false   | 0 0 0
+        PA1000 WA10 AB100         | S1,700             |             | false   | 610 0 0
+        PA1000 WA10 AB100         | S1,1000            | S1,1000,no  | false   | 0 0 0
+        PA1000 PA1000 AB900 AC900 | S1,1000,no S2,1000 |             | false   | -800 900 0
+        """)
+    void shouldReleaseNoShareOfASaleThatIsChargedToTheMerchants(final String chain, final String first, final String second,
+        final boolean isDecided, final String paid) throws IOException {
+        MERCHANTS.forEach(account -> shop.move(Shop.WALLET, account, 5_000, 1));
+        send(chain);
+        shop.end(first == null ? new String[0] : first.split(" "));
+        shop.end(second == null ? new String[0] : second.split(" "));
+        shop.night();
+        final boolean hasDecided = chargeTheMerchants();
+        MERCHANTS.forEach(account -> shop.move(Shop.WALLET, account, 5_000, 1));
+        shop.end();
+        shop.night();
+
+        assertEquals(paid, MERCHANTS.stream().map(account -> paid(account) - 10_000 + "").collect(Collectors.joining(" ")));
+        assertEquals(isDecided, hasDecided);
+    }
+
+    /** This is the way that the refusal names. */
+    @Test
+    void shouldEndTheBreakOfAMixedSaleThatIsReversed() throws IOException {
+        final Command sale = transfer("PA1000").id(new UUID(1, 1)).reference("S");
+        final Command share = transfer("AB100").id(new UUID(1, 2));
+        shop.send(Chain.of(List.of(sale, transfer("WA10"), share)));
+        shop.end();
+        shop.night();
+        assertFalse(chargeTheMerchants());
+
+        shop.send(Chain.of(List.of(Command.reverse(new UUID(1, 2)).id(new UUID(2, 2)), Command.reverse(new UUID(1, 1)).id(new UUID(2, 1)))));
+        shop.end();
+        shop.night();
+        shop.decideAll(Breaks.Choice.US);
+        shop.end();
+        shop.night();
+
+        assertEquals(List.of(10L, 0L, 0L), MERCHANTS.stream().map(this::paid).toList());
+        assertEquals(List.of(0L, 0L), Stream.of(Shop.CHANNEL, Shop.SUSPENSE).map(shop.ledger::balance).toList());
+        assertEquals(List.of(), shop.breaks().list());
+    }
+
+    @Test
+    void shouldNotChargeASellerTheCommissionOfAnOrderWithSeveralPayers() throws IOException {
+        shop.move(Shop.WALLET, MERCHANTS.get(0), 5_000, 1);
+        shop.send(Command.setRule("agent", Fee.to(MERCHANTS.get(1), 30).ratePpm(700_000)));
+        shop.send(OrderCommand.pay("1", 1_900).payer(Shop.CHANNEL, 900).payer(Shop.WALLET, 1_000).payee(MERCHANTS.get(0), 1_900)
+            .rule("agent").code(1));
+        shop.end("1,900,no");
+        shop.night();
+        assertFalse(chargeTheMerchants());
+
+        shop.send(OrderCommand.reverse("1", "V").payer(Shop.CHANNEL).amount(900));
+        shop.end();
+        shop.night();
+
+        assertEquals(List.of(5_300L, 700L, 0L), MERCHANTS.stream().map(this::paid).toList());
+        assertEquals(List.of(), shop.breaks().list());
     }
 
     /** The usual merchant gets its flag only with its first settlement, as all do in books of release 0.7. */
@@ -189,6 +260,20 @@ class ChainsTest {
             shop.end(rows.toArray(String[]::new));
             shop.night();
             assertTrue(shop.held() <= confirmed, story::toString);
+        }
+    }
+
+    /** Decides the only break. Returns false if that is refused. */
+    private boolean chargeTheMerchants() throws IOException {
+        final List<Break> open = shop.breaks().list();
+        assertEquals(1, open.size(), open::toString);
+        try {
+            shop.breaks().decide(open.getFirst().id().toString(), Breaks.Choice.MERCHANT);
+            return true;
+        } catch (final BadInputException e) {
+            assertTrue(e.getMessage().contains("mixed with other money"), e::getMessage);
+            assertEquals(Map.of(), open.getFirst().dues());
+            return false;
         }
     }
 

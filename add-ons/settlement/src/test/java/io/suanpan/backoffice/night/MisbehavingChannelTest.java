@@ -53,7 +53,7 @@ class MisbehavingChannelTest {
     private static final List<Trouble> PLAIN_TROUBLES = List.of(Trouble.NONE, Trouble.FAILS, Trouble.IS_NEXT_DAY, Trouble.IS_SMALLER,
         Trouble.IS_LACKING, Trouble.CHARGEBACK);
     private static final List<Trouble> CHAIN_TROUBLES = List.of(Trouble.NONE, Trouble.FAILS, Trouble.IS_NEXT_DAY, Trouble.IS_SMALLER,
-        Trouble.IS_LACKING);
+        Trouble.IS_LACKING, Trouble.FAILS_LATER);
     private static final List<Long> MERCHANTS = List.of(Shop.MERCHANT, SLOW, MARKET, PLAIN);
     private static final long PRICE = 1_000;
     private static final long PART = 300;
