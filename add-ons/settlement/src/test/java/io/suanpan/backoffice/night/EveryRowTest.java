@@ -170,6 +170,30 @@ class EveryRowTest {
         assertEquals(List.of(), shop.items());
     }
 
+    /** Stripe still owes what it keeps as the minimum balance, and releases it with a later report. */
+    @Test
+    void shouldBookOnlyAPayoutAsMoneyAtTheBank() throws IOException {
+        shop.plan(PLAN + "channels.pay.book { from = 2020-01-06, fees = 5001, remittances = 1002 }");
+        night(0, SALE, ",,payout_minimum_balance_hold,-2.50,0", "po_1,,payout,-7.50,0");
+        assertEquals(List.of(-250L, -750L), Stream.of(Shop.CHANNEL, Shop.BANK).map(shop.ledger::balance).toList());
+
+        shop.cut();
+        night(1, ",,payout_minimum_balance_release,2.50,0", "po_1,,payout_reversal,7.50,0");
+        assertEquals(List.of(-1_000L, 0L), Stream.of(Shop.CHANNEL, Shop.BANK).map(shop.ledger::balance).toList());
+        assertEquals(List.of(), shop.items());
+    }
+
+    @Test
+    void shouldLeaveStripesOtherMovementsToAnOperator() throws IOException {
+        shop.plan(PLAN + "channels.pay.book { from = 2020-01-06, fees = 5001, remittances = 1002 }");
+        final List<String> categories = List.of("currency_conversion", "fee_credit_funding", "payment_network_reserve_hold",
+            "payment_network_reserve_release", "revenue_share", "reward", "stripe_balance_payment_debit",
+            "stripe_balance_payment_debit_reversal", "tax_fund", "tax_withholding", "unreconciled_customer_funds");
+        night(0, Stream.concat(Stream.of(SALE), categories.stream().map(word -> word + ",," + word + ",-0.01,0")).toArray(String[]::new));
+
+        assertEquals(List.of(categories.size(), 0L), List.of(shop.items().size(), shop.ledger.balance(Shop.BANK)));
+    }
+
     @Test
     void shouldNotWaitForTheBillOfAnotherCurrency() throws IOException {
         shop.send(Command.openAccount(5).ledger(840).code(1));

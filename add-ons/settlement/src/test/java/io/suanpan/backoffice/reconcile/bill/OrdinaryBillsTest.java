@@ -87,6 +87,8 @@ class OrdinaryBillsTest {
         assertRefused(BillFormat.STRIPE, null, "USD", STRIPE.replace("96.80", "96.08"),
             "line 2: net: must be the amount less the fee, 96.80");
         assertRefused(BillFormat.STRIPE, null, "USD", STRIPE.replace("dispute", "news"), "or be added to kinds in the map; is 'news'");
+        assertRefused(BillFormat.STRIPE, null, "USD", STRIPE.replace("payout", "payout_news"), "in the map; is 'payout_news'");
+        assertRefused(BillFormat.STRIPE, null, "USD", STRIPE.replace("dispute", "dispute_news"), "in the map; is 'dispute_news'");
     }
 
     @Test
