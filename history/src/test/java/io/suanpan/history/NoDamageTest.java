@@ -1,6 +1,7 @@
 package io.suanpan.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.ledger.books.RecordTable;
@@ -18,7 +19,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,6 +77,31 @@ class NoDamageTest {
         Files.write(log, bytes);
         try (DiskHistory history = open(place)) {
             assertEquals(ROWS, history.durable());
+        }
+    }
+
+    /** A table ends with the version of its format, and a magic number. */
+    @Test
+    void shouldKeepFilesWhoseFormatIsNewerThanItsRocksDb() throws Exception {
+        final Path place = directory.resolve("history");
+        final Map<Path, byte[]> tables = new HashMap<>();
+        try (Stream<Path> all = Files.list(place)) {
+            for (final Path table : all.filter(file -> file.toString().endsWith(".sst")).toList()) {
+                final byte[] bytes = Files.readAllBytes(table);
+                tables.put(table, bytes.clone());
+                bytes[bytes.length - Long.BYTES - Integer.BYTES] = 12;
+                Files.write(table, bytes);
+            }
+        }
+
+        final HistoryException refusal = assertThrows(HistoryException.class, () -> open(place).close());
+        assertTrue(refusal.getMessage().contains("newer RocksDB"), refusal::getMessage);
+
+        for (final Map.Entry<Path, byte[]> table : tables.entrySet()) {
+            Files.write(table.getKey(), table.getValue());
+        }
+        try (DiskHistory history = open(place)) {
+            assertEquals(ROWS, found(history));
         }
     }
 

@@ -454,6 +454,10 @@ public final class BlockFiles implements AutoCloseable {
         if (RocksFaults.isShortage(cause)) {
             throw unusable("cannot be read now: " + reason + ". Increase the limits of this process", cause);
         }
+        if (RocksFaults.isLaterFormat(cause)) {
+            throw unusable("has files of a newer RocksDB than " + RocksDB.rocksdbVersion() + ": " + reason
+                + ". Open it with the version that has written it", cause);
+        }
         if (RocksFaults.isFailedRead(cause)) {
             throw unusable("cannot be read now: " + reason + ". Check the disk, and try again. If the fault stays, stop the node, move this"
                 + " directory away, and run `suanpan history rebuild`", cause);

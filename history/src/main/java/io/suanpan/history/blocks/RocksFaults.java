@@ -8,6 +8,7 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.rocksdb.RocksDBException;
@@ -16,6 +17,8 @@ import org.rocksdb.Status;
 /** Faults of RocksDB that look like damage, but are none. */
 public final class RocksFaults {
     private static final List<String> SHORTAGES = List.of("Too many open files", "Cannot allocate memory");
+    /** The formats that will follow 7. One flipped bit cannot turn a 6 or a 7 into any of them. */
+    private static final Pattern LATER_FORMAT = Pattern.compile("unsupported format_version:? (8|9|1[0-3])\\b");
     private static final int SECTOR_BYTES = 512;
     /** RocksDB's log consists of blocks with records. The header of a record has a checksum, its length and its type. */
     private static final int BLOCK_BYTES = 1 << 15;
@@ -26,6 +29,11 @@ public final class RocksFaults {
     /** Whether the operating system lacks something for a moment. The files are whole then. */
     static boolean isShortage(final Exception fault) {
         return fault instanceof RocksDBException && SHORTAGES.stream().anyMatch(String.valueOf(fault.getMessage())::contains);
+    }
+
+    /** Returns true if a newer RocksDB has written a file. RocksDB reports that as corruption. */
+    static boolean isLaterFormat(final Exception fault) {
+        return fault instanceof RocksDBException && LATER_FORMAT.matcher(String.valueOf(fault.getMessage())).find();
     }
 
     /**

@@ -9,6 +9,8 @@ import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.host.ThreadEnd;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.stages.Ring;
+import io.suanpan.history.HistoryException;
+import io.suanpan.history.RocksLibrary;
 import io.suanpan.journal.file.MemberMark;
 import io.suanpan.settings.SettingsException;
 import io.suanpan.snapshot.SnapshotOutcome;
@@ -112,8 +114,14 @@ public final class EmbeddedNode implements AutoCloseable {
             return opened;
         } catch (final SettingsException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
-        } catch (final OpeningException | IOException e) {
+        } catch (final OpeningException | HistoryException | IOException e) {
             throw new IllegalStateException(e.getMessage(), e);
+        } catch (final OutOfMemoryError e) {
+            if (!String.valueOf(e.getMessage()).contains("direct buffer memory")) {
+                throw e;
+            }
+            throw new IllegalStateException("the node has too little direct memory: " + e.getMessage() + ". Raise or remove "
+                + "-XX:MaxDirectMemorySize, whose default is the size of the heap, and restart the process", e);
         }
     }
 
@@ -124,6 +132,9 @@ public final class EmbeddedNode implements AutoCloseable {
         }
         if (FileLookup.isRegularFile(data.resolve(MemberMark.TERMS))) {
             throw new IllegalStateException(data + " belongs to a cluster. Use SuanpanClient.connect, or name another directory");
+        }
+        if (!settings.refusesHistory() || FileLookup.isDirectory(data.resolve("history"))) {
+            RocksLibrary.load(); // before any file changes: the application chooses the version
         }
         final NodePorts ports = NodePorts.find(settings);
         final EngineOpening opening = new EngineOpening(settings).keptIn(data, settings.durability()).takingSnapshots().usingAllCores()
