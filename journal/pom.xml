@@ -26,6 +26,19 @@
             <groupId>net.openhft</groupId>
             <artifactId>chronicle-queue</artifactId>
         </dependency>
+        <!-- Chronicle brings other versions of these three. A program that embeds a node gets ours only if they are declared. -->
+        <dependency>
+            <groupId>net.openhft</groupId>
+            <artifactId>chronicle-core</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>com.github.jnr</groupId>
+            <artifactId>jnr-ffi</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.ow2.asm</groupId>
+            <artifactId>asm</artifactId>
+        </dependency>
         <dependency>
             <groupId>net.openhft</groupId>
             <artifactId>zero-allocation-hashing</artifactId>

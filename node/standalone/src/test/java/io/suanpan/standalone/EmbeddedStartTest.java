@@ -50,7 +50,8 @@ class EmbeddedStartTest {
             version.set(null, new RocksDB.Version((byte) 10, (byte) 1, (byte) 3));
         }
         try {
-            EmbeddedNode.open(Path.of(arguments[0]), "ledger { accounts = 100, transfers = 2000, holds = 100 }, journal.ring-bytes = 16 MiB")
+            EmbeddedNode
+                .open(Path.of(arguments[0]), "ledger { accounts = 100, transfers = 2000, holds = 100 }, journal.ring-bytes = 16 MiB")
                 .close();
         } catch (final IllegalStateException e) {
             System.out.println("refused: " + e.getMessage());

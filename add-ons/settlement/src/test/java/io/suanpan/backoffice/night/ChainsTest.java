@@ -129,7 +129,8 @@ class ChainsTest {
         shop.night();
         assertFalse(chargeTheMerchants());
 
-        shop.send(Chain.of(List.of(Command.reverse(new UUID(1, 2)).id(new UUID(2, 2)), Command.reverse(new UUID(1, 1)).id(new UUID(2, 1)))));
+        shop.send(
+            Chain.of(List.of(Command.reverse(new UUID(1, 2)).id(new UUID(2, 2)), Command.reverse(new UUID(1, 1)).id(new UUID(2, 1)))));
         shop.end();
         shop.night();
         shop.decideAll(Breaks.Choice.US);
