@@ -63,8 +63,12 @@ public final class PlanVerb extends Verb {
         description = "Time for which the journal is kept (default ${DEFAULT-VALUE}).")
     private double keepSeconds;
 
-    @Option(names = "--remember", paramLabel = "TIME", defaultValue = "180d", converter = DurationText.class,
-        description = "Time for which a node can refund an order and recognises its number (default ${DEFAULT-VALUE}).")
+    @Option(names = "--lifetime", paramLabel = "TIME", defaultValue = "3y", converter = DurationText.class,
+        description = "Time for which a machine's disk must last, because the history only grows (default ${DEFAULT-VALUE}).")
+    private double lifetimeSeconds;
+
+    @Option(names = "--remember", order = Verb.RARE, paramLabel = "TIME", converter = DurationText.class,
+        description = "Plans nodes that forget an order after this time, with history.keep-for. They then pay its repeat again.")
     private double rememberSeconds;
 
     @Option(names = "--numbers", paramLabel = "rising|random", defaultValue = "rising",
@@ -140,14 +144,17 @@ public final class PlanVerb extends Verb {
         require(accounts >= 2 && accounts <= 100_000_000_000L, "--accounts", "must be 2 to 100000000000");
         require(daily >= 0 && daily <= orders * DAY_SECONDS, "--daily", "must be 0 to --orders × 86400");
         require(keepSeconds >= DAY_SECONDS, "--keep", "must be at least 1d");
-        require(rememberSeconds >= DAY_SECONDS, "--remember", "must be at least 1d");
+        final boolean forgets = isGiven("--remember");
+        final double historySeconds = forgets ? rememberSeconds : lifetimeSeconds;
+        require(!forgets || !isGiven("--lifetime"), "--lifetime and --remember", "use only one of them");
+        require(historySeconds >= DAY_SECONDS, forgets ? "--remember" : "--lifetime", "must be at least 1d");
         require(members == 1 || members == 3 || members == 5, "--members", "must be 1, 3 or 5");
         require(numbers.matches("rising|random"), "--numbers", "must be rising or random");
         require(crossingPercent >= 0 && crossingPercent <= 100, "--crossing", "must be 0 to 100");
         require(seconds >= 0.01 && seconds <= 600, "--seconds", "must be 0.01 to 600");
         return new Wish(orders, legs, p99Seconds * 1e6, accounts, daily, keepSeconds / DAY_SECONDS,
-            rememberSeconds / DAY_SECONDS, members, forceSeconds * 1e6, crossingPercent / 100,
-            numbers.equals("random"));
+            historySeconds / DAY_SECONDS, members, forceSeconds * 1e6, crossingPercent / 100,
+            numbers.equals("random"), forgets);
     }
 
     private List<Report> crossingRuns() {

@@ -30,7 +30,7 @@ class PlanVerbTest {
         assertTrue(out.toString().startsWith(example.split("\n", 2)[1]), () -> "docs/operate/plan.md must show:\n" + out);
         final String page = Files.readString(page());
         assertTrue(page.substring(0, page.indexOf("<h2>"))
-            .matches("(?s).*>Machines<.*>Head-room<.*Machines against load.*against time.*--crossing.*--legs.*--remember.*"), page);
+            .matches("(?s).*>Machines<.*>Head-room<.*Machines against load.*against time.*--crossing.*--legs.*--lifetime.*"), page);
     }
 
     private Path page() {

@@ -5,7 +5,7 @@ import io.suanpan.history.index.IndexShape;
 /**
  * Price of the books at their greatest age: the time, memory and disk of the index of old ids.
  *
- * @param wish has the days that the books remember, and the kind of their numbers
+ * @param wish has the days of history, and the kind of their numbers
  */
 record Ageing(Wish wish) {
     /** Page cache for each payment whose filter is asked. */
@@ -27,16 +27,16 @@ record Ageing(Wish wish) {
         return wish.hasRandomNumbers() ? RANDOM_SHARE : RISING_SHARE;
     }
 
-    /** Days whose filters must stay in the page cache. */
-    double cachedDays() {
+    /** Days whose filters must stay in the page cache, some days after the start. */
+    double cachedDays(final double days) {
         if (!hasIndex()) {
             return 0;
         }
-        return wish.hasRandomNumbers() ? wish.rememberDays() : LATE_DAYS;
+        return wish.hasRandomNumbers() ? wish.historyAfter(days) : Math.min(days, LATE_DAYS);
     }
 
     boolean hasIndex() {
-        return wish.dailyPayments() * wish.legs() * wish.rememberDays() >= IndexShape.USUAL.eraRows();
+        return wish.dailyPayments() * wish.legs() * wish.historyDays() >= IndexShape.USUAL.eraRows();
     }
 
     String numbers() {

@@ -66,7 +66,7 @@ final class Machine {
     }
 
     long memoryGib() {
-        return powerOfTwo(memoryBytes(wish.rememberDays()) / GIB);
+        return powerOfTwo(memoryBytes(wish.historyDays()) / GIB);
     }
 
     /** Memory that is needed some days after the start. */
@@ -80,7 +80,7 @@ final class Machine {
     }
 
     private double cacheBytes(final double days) {
-        return dailyKeys() * Math.min(days, ageing.cachedDays()) * Ageing.CACHE_BYTES;
+        return dailyKeys() * ageing.cachedDays(days) * Ageing.CACHE_BYTES;
     }
 
     private static long powerOfTwo(final double least) {
@@ -102,7 +102,7 @@ final class Machine {
     }
 
     double historyBytes() {
-        return dailyHistoryBytes() * wish.rememberDays();
+        return dailyHistoryBytes() * wish.historyDays();
     }
 
     private double dailyHistoryBytes() {
@@ -118,12 +118,12 @@ final class Machine {
     }
 
     double diskBytes() {
-        return diskBytes(Double.MAX_VALUE);
+        return diskBytes(wish.forgets() ? Double.MAX_VALUE : wish.historyDays());
     }
 
     /** Disk that is needed some days after the start. */
     double diskBytes(final double days) {
-        return RESERVE * (Math.min(days, wish.rememberDays()) * dailyHistoryBytes()
+        return RESERVE * (wish.historyAfter(days) * dailyHistoryBytes()
             + Math.min(days, LOCAL_JOURNAL_DAYS) * dailyJournalBytes() + SNAPSHOTS * tableBytes + logBytes());
     }
 
@@ -149,8 +149,8 @@ final class Machine {
             .add("cores", Long.toString(cores()), EXTRAPOLATED, calibration.cores() + " measured cores × " + number(capacity.load()) + " / "
                 + rate(ceiling()) + " at full speed / " + Capacity.USABLE + " + " + otherCores() + " for "
                 + (wish.isCluster() ? "replication, " : "") + "snapshots and the system; rounded up to a power of two")
-            .add("filters of old ids", bytes(cacheBytes(wish.rememberDays())), CALCULATED, number(dailyKeys()) + " payments × "
-                + Math.round(ageing.cachedDays()) + " days × " + Ageing.CACHE_BYTES + " bytes of page cache, for " + ageing.numbers())
+            .add("filters of old ids", bytes(cacheBytes(wish.historyDays())), CALCULATED, number(dailyKeys()) + " payments × "
+                + Math.round(ageing.cachedDays(wish.historyDays())) + " days × " + Ageing.CACHE_BYTES + " bytes of page cache, for " + ageing.numbers())
             .add("memory", memoryGib() + " GB", CALCULATED, "((" + bytes(tableBytes) + " of tables + " + bytes(BUFFER_BYTES)
                 + " of buffers) / " + HEAP_SHARE + " for the heap's share + filters) × " + RESERVE + "; rounded up. The tables hold "
                 + number(accounts) + " accounts, " + number(RETAINED) + " transfers and " + number(HOLDS) + " open holds")
@@ -173,7 +173,8 @@ final class Machine {
                 number(dailyTransfers) + " transfers × " + number(historyBytesATransfer()) + " bytes, "
                     + (calibration.engine().hasOrders() ? "as measured with order numbers" : "with UUIDv7 ids and without references"))
             .add("history", bytes(historyBytes()), EXTRAPOLATED, "(History a day + " + bytes(dailyIndexBytes()) + " of index) × "
-                + Math.round(wish.rememberDays()) + " days (--remember). After that time, a repeated payment is paid again")
+                + wish.history() + ". After that time, "
+                + (wish.forgets() ? "a repeated order is paid again, and no order can be refunded" : "the node needs a larger disk"))
             .add("disk of a machine", bytes(diskBytes()), EXTRAPOLATED, "(History + " + LOCAL_JOURNAL_DAYS + " days of journal + "
                 + SNAPSHOTS + " snapshots of at most " + bytes(tableBytes) + (wish.isCluster() ? " + " + bytes(logBytes()) + " of log" : "")
                 + ") × " + RESERVE)

@@ -50,7 +50,8 @@ record Outlook(Wish wish, Calibration calibration, Capacity capacity, Machine ma
                 + number(100 * otherCrossing) + " %: " + machines(wish.legs(), otherCrossing),
             "An order has " + Section.count(wish.legs(), "leg") + " (--legs). With " + (wish.legs() + 1) + ": "
                 + machines(wish.legs() + 1, wish.crossing()),
-            "Nodes remember " + days(wish.rememberDays()) + " (--remember), at " + number(wish.dailyPayments())
+            (wish.forgets() ? "With history.keep-for, nodes forget an order after " : "Nodes never forget an order. The disk lasts ")
+                + wish.history() + ", at " + number(wish.dailyPayments())
                 + " orders a day (--daily). A day fills " + bytes(machine.dailyDiskBytes()) + " of disk.");
     }
 
@@ -75,11 +76,11 @@ record Outlook(Wish wish, Calibration calibration, Capacity capacity, Machine ma
         return points;
     }
 
-    /** Needs of a machine from its first day until the history has long stopped growing. */
+    /** Needs of a machine from its first day until twice the time that it is bought for. */
     private List<Map<String, Object>> byDay() {
         final List<Map<String, Object>> points = new ArrayList<>();
         for (int i = 0; i <= TIME_POINTS; i++) {
-            final double days = Math.max(1, 2 * wish.rememberDays() * i / TIME_POINTS);
+            final double days = Math.max(1, 2 * wish.historyDays() * i / TIME_POINTS);
             points.add(new TreeMap<>(Map.of("days", days, "disk_bytes", Math.round(machine.diskBytes(days)), "memory_bytes",
                 Math.round(machine.memoryBytes(days)))));
         }

@@ -102,7 +102,7 @@ public final class Plan {
     private String reason(final Machine machine) {
         return (capacity.isUnshown() ? "The measured machine did not show the limit at your rate, with single payments. " : "")
             + capacity.reason() + (machine.historyBytes() > machine.diskBytes() / 2
-                ? " The history of " + Math.round(wish.rememberDays()) + " days decides the disk (--remember)." : "");
+                ? " The history of " + wish.history() + " decides the disk." : "");
     }
 
     private String measured() {

@@ -9,15 +9,16 @@ package io.suanpan.benchmarks.plan;
  * @param accounts     number of accounts
  * @param daily        payments a day; 0 = unknown
  * @param keepDays     time for which the journal is kept
- * @param rememberDays time for which the history is kept
+ * @param historyDays  days of history for which a machine has room
  * @param members      members of a cluster; 1 = a standalone node
  * @param forceUs      time of a forced write on the planned disk; 0 = as on the measured disk
  * @param crossing     share of the payments that cross between clusters, if there are several
  * @param hasRandomNumbers false = the order numbers rise with time
+ * @param forgets      nodes delete older history; false = they keep all, as by default
  */
 public record Wish(
-    double payments, int legs, double p99Us, long accounts, double daily, double keepDays, double rememberDays, int members,
-    double forceUs, double crossing, boolean hasRandomNumbers) {
+    double payments, int legs, double p99Us, long accounts, double daily, double keepDays, double historyDays, int members,
+    double forceUs, double crossing, boolean hasRandomNumbers, boolean forgets) {
     static final double DAY_SECONDS = 86_400;
 
     /** Assumed ratio of the mean rate to the peak. */
@@ -25,6 +26,16 @@ public record Wish(
 
     double dailyPayments() {
         return daily > 0 ? daily : MEAN_SHARE * payments * DAY_SECONDS;
+    }
+
+    /** Days of history that a node has some days after its start. */
+    double historyAfter(final double days) {
+        return forgets ? Math.min(days, historyDays) : days;
+    }
+
+    /** Size of the history in days, with the option that sets it. */
+    String history() {
+        return Section.count(Math.round(historyDays), "day") + (forgets ? " (--remember)" : " (--lifetime)");
     }
 
     /** Transfers a second at the peak. */
@@ -38,7 +49,7 @@ public record Wish(
 
     /** The same wish with another load. */
     Wish with(final double otherPayments, final int otherLegs, final double otherCrossing) {
-        return new Wish(otherPayments, otherLegs, p99Us, accounts, daily, keepDays, rememberDays, members, forceUs, otherCrossing,
-            hasRandomNumbers);
+        return new Wish(otherPayments, otherLegs, p99Us, accounts, daily, keepDays, historyDays, members, forceUs, otherCrossing,
+            hasRandomNumbers, forgets);
     }
 }

@@ -38,7 +38,7 @@ class PlanTest {
     })
     void shouldAnswer(final int payments, final int p99Us, final long accounts, final int members, final int forceUs, final boolean isMet,
         final String answer) {
-        final Report plan = new Plan(new Wish(payments, 3, p99Us, accounts, 0, 1_826, 1_826, members, forceUs, 0.1, false),
+        final Report plan = new Plan(new Wish(payments, 3, p99Us, accounts, 0, 1_826, 1_826, members, forceUs, 0.1, false, true),
             of(engine, port, crossing)).report();
         assertTrue(plan.headline().startsWith(answer), plan::headline);
         assertEquals(isMet, plan.isGood());
@@ -46,7 +46,7 @@ class PlanTest {
 
     @Test
     void shouldPriceCrossingsByTheirRunAndTheirShare() {
-        final Wish half = new Wish(583_000, 3, 10_000, 1_000_000, 0, 100, 10, 3, 0, 0.5, false);
+        final Wish half = new Wish(583_000, 3, 10_000, 1_000_000, 0, 100, 10, 3, 0, 0.5, false, true);
         final Report plan = new Plan(half, of(engine, crossing.put("node_cost", 9))).report();
         assertEquals(20, plan.number("leaders")); // 5 × 1,749,000 / (500,000 × 0.9 for old books)
         assertEquals(292, plan.number("crossing_machines")); // 291,500 / 1,000
@@ -58,14 +58,14 @@ class PlanTest {
     @ParameterizedTest
     @CsvSource({"1, false, 8", "400, false, 8", "1, true, 8", "400, true, 128"}) // 20 billion × 3 bytes × 1.25 = 75 GB
     void shouldCountTheMemoryOfOldBooksByTheirNumbers(final int days, final boolean areRandom, final long memoryGib) {
-        final Report plan = new Plan(new Wish(20_000, 3, 10_000, 1_000_000, 5e7, 400, days, 3, 0, 0, areRandom), of(engine)).report();
+        final Report plan = new Plan(new Wish(20_000, 3, 10_000, 1_000_000, 5e7, 400, days, 3, 0, 0, areRandom, true), of(engine)).report();
         assertEquals(memoryGib << 30, (long) plan.number("memory_bytes"));
         assertEquals((areRandom ? 0.8 : 0.9) * 500_000 / 60_000, plan.number("head_room"), 1e-9);
     }
 
     @Test
     void shouldTimeTheNightByThePublishedRun() {
-        final Report plan = new Plan(new Wish(20_000, 3, 10_000, 1_000_000, 8e7, 400, 30, 3, 0, 0, false), of(engine, port)).report();
+        final Report plan = new Plan(new Wish(20_000, 3, 10_000, 1_000_000, 8e7, 400, 30, 3, 0, 0, false, true), of(engine, port)).report();
         assertTrue(Published.NIGHT_NS > 0);
         assertEquals(Published.NIGHT_NS / 100, plan.number("night_seconds"), 0.5); // 80,000,000 orders on 8 cores
     }
@@ -75,7 +75,7 @@ class PlanTest {
     void shouldCountNoFewerLegsThanWereMeasured(final int legs, final int counted) {
         final Calibration measured = of(staged("node", 100_000, 9_800).put("history_bytes_per_order", 150));
 
-        final Report plan = new Plan(new Wish(15_000, legs, 10_000, 1_000_000, 1e8, 100, 10, 1, 0, 0, false), measured).report();
+        final Report plan = new Plan(new Wish(15_000, legs, 10_000, 1_000_000, 1e8, 100, 10, 1, 0, 0, false, true), measured).report();
 
         assertEquals(9.0 / counted, plan.number("head_room"), 1e-9); // 45,000 orders of three legs
         assertTrue(ReportText.of(plan).contains(counted + "00,000,000 transfers × 50 bytes"), () -> ReportText.of(plan));
@@ -87,7 +87,7 @@ class PlanTest {
     void shouldCountTheReplicationToMoreFollowersAndNoGainFromFewer(final int measured, final int members, final double headRoom) {
         final Report cluster = staged("cluster", 30_000, 1).put("members", measured).put(Report.STAGES, Map.of("replication", 4_800));
 
-        final Report plan = new Plan(new Wish(15_000, 3, 10_000, 1_000_000, 1e6, 100, 10, members, 0, 0, false),
+        final Report plan = new Plan(new Wish(15_000, 3, 10_000, 1_000_000, 1e6, 100, 10, members, 0, 0, false, true),
             of(staged("node", 100_000, 4_800), cluster)).report();
 
         assertEquals(headRoom, plan.number("head_room"), 0.1);
@@ -95,7 +95,7 @@ class PlanTest {
 
     @Test
     void shouldShowHowTheAnswerChangesWithLoadTimeAndAssumptions() {
-        final Report plan = new Plan(new Wish(400_000, 3, 10_000, 1_000_000, 3e8, 400, 100, 3, 0, 0, true), of(engine, crossing)).report();
+        final Report plan = new Plan(new Wish(400_000, 3, 10_000, 1_000_000, 3e8, 400, 100, 3, 0, 0, true, true), of(engine, crossing)).report();
 
         // A leader carries 400,000 transfers/s.
         assertEquals(List.of("132000: 3", "266000: 6", "400000: 9", "532000: 12", "666000: 15", "800000: 18"),
@@ -103,7 +103,8 @@ class PlanTest {
                 .map(step -> (long) step.number("orders_per_s") + ": " + (long) step.number("machines")).toList());
         assertEquals(List.of("Cross-shard payments are 0 % of the orders (--crossing). With 10 %: 52 machines.",
             "An order has 3 legs (--legs). With 4: 12 machines.",
-            "Nodes remember 100 days (--remember), at 300,000,000 orders a day (--daily). A day fills 23.9 GB of disk."),
+            "With history.keep-for, nodes forget an order after 100 days (--remember), at 300,000,000 orders a day (--daily). A day fills"
+                + " 23.9 GB of disk."),
             plan.list(PlanSummary.ASSUMPTIONS));
         final List<Report> days = plan.parts(PlanSummary.BY_DAY);
         final Report half = days.get(days.size() / 4);
@@ -112,6 +113,18 @@ class PlanTest {
         assertEquals(plan.number("disk_bytes"), last.number("disk_bytes"));
         assertEquals(50 * 1e8 * (3 * 60 + 11) * 1.25, last.number("disk_bytes") - half.number("disk_bytes"), 2);
         assertEquals(50 * 1e8 * 3 * 1.25, last.number("memory_bytes") - half.number("memory_bytes"), 2);
+    }
+
+    @Test
+    void shouldLetDiskAndMemoryGrowForNodesThatNeverForget() {
+        final Report plan = new Plan(new Wish(20_000, 3, 10_000, 1_000_000, 1e8, 400, 100, 3, 0, 0, true, false), of(engine)).report();
+
+        final List<Report> days = plan.parts(PlanSummary.BY_DAY);
+        final Report planned = days.get(days.size() / 2);
+        assertEquals(plan.number("disk_bytes"), planned.number("disk_bytes"));
+        assertEquals(100 * 1e8 * (3 * 60 + 11) * 1.25, days.getLast().number("disk_bytes") - planned.number("disk_bytes"), 2);
+        assertEquals(100 * 1e8 * 3 * 1.25, days.getLast().number("memory_bytes") - planned.number("memory_bytes"), 2);
+        assertTrue(ReportText.of(plan).contains("The disk lasts 100 days (--lifetime)"), () -> ReportText.of(plan));
     }
 
     @Test
@@ -131,7 +144,7 @@ class PlanTest {
     @ParameterizedTest
     @CsvSource({"50000, Probably", "1000, Not shown"})
     void shouldNotExpectLessLatencyOfAClusterThanItsNodeHad(final int p99Us, final String answer) {
-        final Report plan = new Plan(new Wish(256_000, 3, p99Us, 1_000_000, 1.5e9, 30, 30, 3, 0, 0, false),
+        final Report plan = new Plan(new Wish(256_000, 3, p99Us, 1_000_000, 1.5e9, 30, 30, 3, 0, 0, false, true),
             Calibration.of(Published.ORDERS)).report();
 
         assertTrue(plan.headline().startsWith(answer), plan::headline);
@@ -167,7 +180,7 @@ class PlanTest {
         final Report cluster = orders("cluster").put("tps", 30_000).put("members", 3).put("durability", "cluster+disk");
         final Report faster = orders("faster").put("tps", 45_000).put("members", 3).put("durability", "cluster");
         final Report ids = orders("ids").put("tps", 200_000).put("ids", "uuidv7");
-        final Report plan = new Plan(new Wish(10_000, 3, 10_000, 1_000_000, 1e6, 100, 10, 3, 0, 0.1, false),
+        final Report plan = new Plan(new Wish(10_000, 3, 10_000, 1_000_000, 1e6, 100, 10, 3, 0, 0.1, false, true),
             of(engine, ids, node, faster, cluster))
             .report();
         assertEquals(2.25, plan.number("head_room"), 1e-9); // 100,000 orders × 0.5 for replication × 0.5 × 0.9 for the index, for 10,000
@@ -175,7 +188,7 @@ class PlanTest {
 
         final Report single = orders("single").put("batch", 1).put("tps", 1).put("found_per_s", 12_000).put("ceiling_per_s", 20_000)
             .put(Step.STEPS, List.of(step(12_000, 2_000)));
-        assertEquals(1.2, new Plan(new Wish(10_000, 3, 10_000, 1_000_000, 1e6, 100, 10, 1, 0, 0.1, false), of(node, single)).report()
+        assertEquals(1.2, new Plan(new Wish(10_000, 3, 10_000, 1_000_000, 1e6, 100, 10, 1, 0, 0.1, false, true), of(node, single)).report()
             .number("head_room"), 1e-9);
     }
 
@@ -187,7 +200,7 @@ class PlanTest {
         for (final int sharedRate : List.of(3_000, 30_000)) {
             final Report cluster = staged("cluster", sharedRate, 9_800).put("members", 3).put("durability", "cluster+disk");
 
-            final Report plan = new Plan(new Wish(payments, 3, 10_000, accounts, 1e6, 100, 10, 3, 0, 0.1, false),
+            final Report plan = new Plan(new Wish(payments, 3, 10_000, accounts, 1e6, 100, 10, 3, 0, 0.1, false, true),
                 of(staged("node", 100_000, 4_800), cluster, crossing)).report();
 
             final String first = plan.list("remarks").get(0).toString();
@@ -215,7 +228,7 @@ class PlanTest {
     }
 
     private static Report plan(final int legs, final Calibration calibration) {
-        return new Plan(new Wish(20_000, legs, 10_000, 1_000_000, 1e6, 100, 10, 3, 0, 0.1, false), calibration).report();
+        return new Plan(new Wish(20_000, legs, 10_000, 1_000_000, 1e6, 100, 10, 3, 0, 0.1, false, true), calibration).report();
     }
 
     private static Calibration of(final Report... runs) {
