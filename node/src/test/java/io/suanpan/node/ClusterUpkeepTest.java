@@ -50,7 +50,7 @@ class ClusterUpkeepTest {
     private static final int COPY_PORT = BASE_PORT + 40;
     private static final String ADDRESSES = "localhost:26600,localhost:26610,localhost:26620";
     private static final Pattern STARTED = Pattern.compile("member \\d   http://127\\.0\\.0\\.1:.*, pid (\\d+), settings");
-    private static final Pattern READY = Pattern.compile("member (\\d) \\| ready at (http://127\\.0\\.0\\.1:\\d+)");
+    private static final Pattern LISTENS = Pattern.compile("member (\\d) \\| listening at (http://127\\.0\\.0\\.1:\\d+)");
 
     private static final Pattern STANDBY = Pattern.compile("standby at (http://127\\.0\\.0\\.1:\\d+)");
 
@@ -66,6 +66,10 @@ class ClusterUpkeepTest {
     private List<String> options = List.of();
 
     private void start() throws IOException {
+        start(() -> {});
+    }
+
+    private void start(final Runnable beforeReady) throws IOException {
         out = Files.createTempFile(home, "out", "");
         final Path settings = Files.writeString(home.resolve("common.conf"), ServingNode.SETTINGS + """
             http.port = 0
@@ -75,6 +79,7 @@ class ClusterUpkeepTest {
             .process(options, "cluster", "start", "--local", Integer.toString(MEMBERS), "--config", settings.toString(), "--data",
                 home.resolve("data").toString(), "--base-port", Integer.toString(BASE_PORT), "--timeouts", "patient")
             .redirectOutput(out.toFile()).redirectErrorStream(true).start();
+        beforeReady.run();
         Await.until("the cluster is ready", () -> said().contains("the cluster is ready") || !start.isAlive());
         members.clear();
         final Matcher started = STARTED.matcher(said());
@@ -121,9 +126,9 @@ class ClusterUpkeepTest {
 
     private List<String> addresses() {
         final String[] nodes = new String[MEMBERS];
-        final Matcher ready = READY.matcher(said());
-        while (ready.find()) {
-            nodes[Integer.parseInt(ready.group(1))] = ready.group(2);
+        final Matcher listens = LISTENS.matcher(said());
+        while (listens.find()) {
+            nodes[Integer.parseInt(listens.group(1))] = listens.group(2);
         }
         return Arrays.asList(nodes);
     }
@@ -267,8 +272,10 @@ class ClusterUpkeepTest {
         seed(MEMBERS - 1, backup);
         IoUtil.delete(home.resolve("data/member-0/history").toFile(), false);
         assertTrue(rebuild().out().startsWith("rebuilt: "));
-        start();
-        assertEquals(0, verb("forget-standbys").exitCode());
+        start(() -> {
+            Await.until("all listen", () -> !addresses().contains(null));
+            assertEquals(0, verb("forget-standbys").exitCode());
+        });
         assertTrue(rebuild().complaint().endsWith("Stop this member first; the others continue without it"));
         assertEquals("exists", result(refund(10_000_001, 1)));
         assertEquals("exceeds_original_amount", result(refund(10_000_002, 1)));

@@ -1,7 +1,6 @@
 package io.suanpan.feed;
 
 import io.suanpan.backoffice.events.BookEvent;
-import io.suanpan.backoffice.events.DeclineEvent;
 import io.suanpan.feed.format.EventWriter;
 import io.suanpan.feed.format.Parcel;
 import io.suanpan.feed.sink.Sink;
@@ -29,7 +28,7 @@ final class Delivery implements AutoCloseable {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final Sink sink;
-    private final boolean hasDeclines;
+    private final Selection selection;
     private final Consumer<Slice> onDelivered;
     private final ShutdownSignal stop;
     private final BlockingQueue<Slice> queue = new LinkedBlockingQueue<>();
@@ -49,9 +48,9 @@ final class Delivery implements AutoCloseable {
      *
      * @param onDelivered receives, on that thread, a slice up to which the receiver has everything
      */
-    Delivery(final Sink sink, final boolean hasDeclines, final Consumer<Slice> onDelivered, final ShutdownSignal stop) {
+    Delivery(final Sink sink, final Selection selection, final Consumer<Slice> onDelivered, final ShutdownSignal stop) {
         this.sink = sink;
-        this.hasDeclines = hasDeclines;
+        this.selection = selection;
         this.onDelivered = onDelivered;
         this.stop = stop;
         thread.setDaemon(true);
@@ -112,8 +111,8 @@ final class Delivery implements AutoCloseable {
 
     private void write(final Slice slice) throws IOException, InterruptedException {
         for (final BookEvent event : slice.events()) {
-            if (hasDeclines || !(event instanceof DeclineEvent)) {
-                writer.write(event, slice.place());
+            if (selection.has(event)) {
+                writer.write(event, slice.place(), selection.isWhole());
                 uncommitted++;
             }
             if (parcel.isFull()) {

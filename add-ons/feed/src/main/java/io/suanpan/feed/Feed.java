@@ -37,7 +37,7 @@ final class Feed {
      * @param heartbeatNs time between two heartbeats; 0 = there are none
      * @param patienceMs  time for which another feed may stand still before this one takes over
      */
-    record Settings(Start from, boolean forgets, boolean isOnce, boolean hasDeclines, long heartbeatNs, long patienceMs) {}
+    record Settings(Start from, boolean forgets, boolean isOnce, Selection selection, long heartbeatNs, long patienceMs) {}
 
     private final Settings settings;
     private final Source source;
@@ -152,7 +152,7 @@ final class Feed {
 
     /** Delivers events until the feed is stopped, or has caught up once. Closes the sink. */
     void follow(final Sink sink) throws IOException, InterruptedException {
-        try (Delivery delivery = new Delivery(sink, settings.hasDeclines(), progress::onDelivered, stop)) {
+        try (Delivery delivery = new Delivery(sink, settings.selection(), progress::onDelivered, stop)) {
             final long completeMs = read(delivery);
             delivery.add(slice(Slice.Kind.BARRIER, List.of(), completeMs));
             snapshot();

@@ -68,6 +68,10 @@ public final class FeedVerb extends Verb {
     @Option(names = "--declines", description = "Also send declined payments.")
     private boolean hasDeclines;
 
+    @Option(names = "--only", paramLabel = "KIND", split = ",",
+        description = "Send only the events with one of these values in order_event, such as payment,capture.")
+    private List<String> only = new ArrayList<>();
+
     @Option(names = "--name", paramLabel = "NAME",
         description = "Name in metrics and in DIR/feeds (default: the topic, or webhook). Standard output keeps a cursor only with a name.")
     private String name;
@@ -132,7 +136,7 @@ public final class FeedVerb extends Verb {
         require(patienceS >= LEAST_PATIENCE_S && patienceS <= MOST_PATIENCE_S,
             "--patience: must be " + LEAST_PATIENCE_S + " to " + MOST_PATIENCE_S);
         require(name == null || FeedNote.NAME.matcher(name).matches(), "--name: must have only letters, digits, '.', '_' and '-'");
-        final Feed.Settings settings = new Feed.Settings(Start.parse(from), forgets, isOnce, hasDeclines,
+        final Feed.Settings settings = new Feed.Settings(Start.parse(from), forgets, isOnce, Selection.of(only, hasDeclines),
             isOnce ? 0 : TimeUnit.SECONDS.toNanos(heartbeatS), TimeUnit.SECONDS.toMillis(patienceS));
         final JournalFiles files = journal.files();
         final FeedNotes notes = new FeedNotes(files.directory());

@@ -44,9 +44,9 @@ final class Events {
         return events.stream().filter(event -> !event.contains("\"type\":\"heartbeat\"")).toList();
     }
 
-    /** First block of a language on the manual's page. */
-    static String block(final String language) throws IOException {
-        final Matcher block = Pattern.compile("(?s)```" + language + "\n(.*?)```").matcher(Files.readString(PAGE));
+    /** First block on the manual's page with a language, and perhaps the beginning of a line after it. */
+    static String block(final String language, final String begin) throws IOException {
+        final Matcher block = Pattern.compile("(?s)```" + language + "\n(" + begin + ".*?)```").matcher(Files.readString(PAGE));
         assertTrue(block.find());
         return block.group(1);
     }
@@ -55,17 +55,19 @@ final class Events {
     static List<String> addUp(final List<String> events, final Path scratch) throws IOException, InterruptedException {
         final List<String> lines = addEachVersionOnce(events);
         if (Campaign.isOn()) {
-            assertEquals(lines, consume(events, scratch));
+            assertEquals(lines, consume("import collections", events, scratch).stream().skip(1).toList());
         }
         return lines;
     }
 
-    private static List<String> consume(final List<String> events, final Path scratch) throws IOException, InterruptedException {
-        final Process python = new ProcessBuilder(Programs.require("python3"), "-c", block("python")).redirectErrorStream(true)
+    /** Runs the manual's consumer that begins with some text. */
+    static List<String> consume(final String begin, final List<String> events, final Path scratch)
+        throws IOException, InterruptedException {
+        final Process python = new ProcessBuilder(Programs.require("python3"), "-c", block("python", begin)).redirectErrorStream(true)
             .redirectInput(Files.write(scratch.resolve("events.ndjson"), events).toFile()).start();
         final String said = new String(python.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, python.waitFor(), said);
-        return said.lines().skip(1).toList();
+        return said.lines().toList();
     }
 
     /** Stricter than the manual's consumer, which ignores repeats. */

@@ -20,6 +20,7 @@ import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Names;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderCall;
+import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.Rounding;
 import io.suanpan.engine.process.Release;
 import io.suanpan.engine.ring.Await;
@@ -138,13 +139,50 @@ class FeedTest {
             .collect(Collectors.joining()).replace("\"", ""));
     }
 
+    @Test
+    void shouldNameEachEventOfAnOrderAsItsTimelineDoes() throws Exception {
+        Stream
+            .of(OrderCall.pay("A", 1, 3, 100).authorize(600), OrderCall.raise("A", "I", 20),
+                OrderCall.capture("A", "C").amount(60).notFinal(),
+                OrderCall.capture("A", "C2"), OrderCall.refund("A", "R").amount(10), OrderCall.failRefund("A", "R"),
+                OrderCall.dispute("A", "D").amount(30).fee(5, 4), OrderCall.winDispute("A", "D").returnFee(),
+                OrderCall.dispute("A", "E").amount(30).fee(5, 4), OrderCall.loseDispute("A", "E").returnFee(),
+                OrderCall.pay("B", 1, 3, 100), OrderCall.reverse("B", "V").amount(5), OrderCall.cancel("B"),
+                OrderCall.pay("C", 1, 3, 100).authorize(600), OrderCall.fail("C"), OrderCall.cancel("D"),
+                OrderCall.pay("E", 1, 3, 100).authorize(600), OrderCall.capture("E", "C"), OrderCall.failCapture("E", "C"))
+            .forEach(call -> assertEquals(ResultCode.OK, books.send(call.build()).code(), () -> call.build().toString()));
+        books.send(OrderCall.pay("declined", 2, 3, Integer.MAX_VALUE).build());
+        final List<String> all = once(data, "--declines");
+
+        for (final String number : List.of("A", "B", "C", "D", "E")) {
+            assertEquals(books.send(OrderCall.read(number).build()).order().timeline().stream().map(event -> event.kind().text()).toList(),
+                all.stream().map(Events::parse).filter(event -> event.path("number").asText().equals(number))
+                    .map(event -> event.path("order_event").asText()).toList());
+        }
+        assertEquals(List.of("[A, capture, ]", "[A, capture, ]", "[B, payment, ]", "[E, capture, ]"),
+            once(data, "--only payment,capture").stream()
+                .map(line -> members(Events.parse(line), "/number", "/order_event", "/request").replace("\"", "")).toList());
+        if (Campaign.isOn()) {
+            assertEquals(List.of("ship A", "ship B", "ship E"), Events.consume("import json", all, home));
+        }
+        requireRefusal(data, "--to - --once --only paid", "must be some of payment,authorization,");
+    }
+
+    @Test
+    void shouldShowTheAvailableBalanceOfALimitedAccount() {
+        Stream.of(OrderCall.pay("A", 1, 2, 100), OrderCall.pay("B", 2, 1, 30).authorize(600)).forEach(call -> books.send(call.build()));
+
+        assertEquals(List.of("[, 100]", "[70, ]"), once(data, "--only payment,authorization").stream()
+            .map(line -> members(Events.parse(line), "/legs/0/debit/available", "/legs/0/credit/available")).toList());
+    }
+
     /** With this test's copy of the schema, a member that it does not name is an error. */
     private static void requireSchema(final List<JsonNode> events) throws IOException {
         final ObjectNode strict = (ObjectNode) Events.parse(Files.readString(SCHEMA));
         List.of("", "/$defs/leg", "/$defs/account").forEach(part -> ((ObjectNode) strict.at(part)).put("unevaluatedProperties", false));
         final Schema schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(strict.toString());
         final Set<String> shapes = new HashSet<>();
-        Stream.concat(events.stream(), Stream.of(Events.parse(Events.block("json"))))
+        Stream.concat(events.stream(), Stream.of(Events.parse(Events.block("json", ""))))
             .filter(event -> shapes.add(event.toString().replaceAll("\\d+|[0-9a-f-]{20,}", "0")))
             .forEach(event -> assertEquals(List.of(), schema.validate(event.toString(), InputFormat.JSON), event::toString));
         final Set<String> types = new TreeSet<>();

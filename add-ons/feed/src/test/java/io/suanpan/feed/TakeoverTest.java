@@ -84,7 +84,8 @@ class TakeoverTest {
     }
 
     private Feed feed(final boolean isOnce, final Source source, final Progress progress) {
-        return new Feed(new Feed.Settings(Start.after(Cursor.BEGINNING), false, isOnce, false, 0, 0), source, new SavedReplays(home),
+        return new Feed(new Feed.Settings(Start.after(Cursor.BEGINNING), false, isOnce, Selection.of(List.of(), false), 0, 0), source,
+            new SavedReplays(home),
             progress, new ShutdownSignal());
     }
 

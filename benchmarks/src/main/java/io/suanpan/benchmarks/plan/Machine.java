@@ -150,7 +150,8 @@ final class Machine {
                 + rate(ceiling()) + " at full speed / " + Capacity.USABLE + " + " + otherCores() + " for "
                 + (wish.isCluster() ? "replication, " : "") + "snapshots and the system; rounded up to a power of two")
             .add("filters of old ids", bytes(cacheBytes(wish.historyDays())), CALCULATED, number(dailyKeys()) + " payments × "
-                + Math.round(ageing.cachedDays(wish.historyDays())) + " days × " + Ageing.CACHE_BYTES + " bytes of page cache, for " + ageing.numbers())
+                + Math.round(ageing.cachedDays(wish.historyDays())) + " days × " + Ageing.CACHE_BYTES + " bytes of page cache, for "
+                + ageing.numbers())
             .add("memory", memoryGib() + " GB", CALCULATED, "((" + bytes(tableBytes) + " of tables + " + bytes(BUFFER_BYTES)
                 + " of buffers) / " + HEAP_SHARE + " for the heap's share + filters) × " + RESERVE + "; rounded up. The tables hold "
                 + number(accounts) + " accounts, " + number(RETAINED) + " transfers and " + number(HOLDS) + " open holds")

@@ -95,7 +95,8 @@ class PlanTest {
 
     @Test
     void shouldShowHowTheAnswerChangesWithLoadTimeAndAssumptions() {
-        final Report plan = new Plan(new Wish(400_000, 3, 10_000, 1_000_000, 3e8, 400, 100, 3, 0, 0, true, true), of(engine, crossing)).report();
+        final Report plan = new Plan(new Wish(400_000, 3, 10_000, 1_000_000, 3e8, 400, 100, 3, 0, 0, true, true), of(engine, crossing))
+            .report();
 
         // A leader carries 400,000 transfers/s.
         assertEquals(List.of("132000: 3", "266000: 6", "400000: 9", "532000: 12", "666000: 15", "800000: 18"),

@@ -21,6 +21,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.OrderRecord;
 import io.suanpan.engine.command.OrderTerms;
+import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.command.TrialBalanceRecord;
 import io.suanpan.engine.ledger.books.Posting;
@@ -50,8 +51,12 @@ public final class EventWriter {
         this.json = parcel.json;
     }
 
-    /** Writes an event of the journal entry that ends at a place. */
-    public void write(final BookEvent event, final Cursor entryEnd) {
+    /**
+     * Writes an event of the journal entry that ends at a place.
+     *
+     * @param hasRequest false = a restore must refuse it, because the feed leaves other changes out
+     */
+    public void write(final BookEvent event, final Cursor entryEnd, final boolean hasRequest) {
         json.startObject().name("id").text(entryEnd.at(event).toString());
         if (event instanceof PaymentEvent payment) {
             head(payment.isConfirmation() ? "confirmation" : "payment", event);
@@ -78,10 +83,13 @@ public final class EventWriter {
             head("day_cut", event);
             dayCut((DayCutEvent) event);
         }
+        if (event.orderEvent() != null) {
+            json.name("order_event").text(event.orderEvent().text());
+        }
         if (event.order() != null) {
             state(event.order());
         }
-        if (event.request() != null) {
+        if (hasRequest && event.request() != null) {
             event.request().write(json.name("request"));
         }
         json.endObject();
@@ -203,8 +211,8 @@ public final class EventWriter {
             json.name("ledger").plain(Integer.toUnsignedLong(posting.ledger())).name("code").plain(posting.code())
                 .name("amount").unsigned(posting.amount()).name("pending").plain(movement.pending()).name("posted")
                 .plain(movement.posted());
-            account("debit", posting.debit(), posting.debitUnconfirmedChange());
-            account("credit", posting.credit(), posting.creditUnconfirmedChange());
+            account("debit", posting.debit(), posting.debitUnconfirmedChange(), posting.debitAvailable());
+            account("credit", posting.credit(), posting.creditUnconfirmedChange(), posting.creditAvailable());
             json.endObject();
         }
         json.endArray();
@@ -234,12 +242,15 @@ public final class EventWriter {
         }
     }
 
-    private void account(final String side, final Balances after, final long unconfirmedChange) {
+    private void account(final String side, final Balances after, final long unconfirmedChange, final long available) {
         json.name(side).startObject().name("account_id").unsigned(after.accountId()).name("version").unsigned(after.version())
             .name("debits_pending").unsigned(after.debitsPending()).name("debits_posted").unsigned(after.debitsPosted())
             .name("credits_pending").unsigned(after.creditsPending()).name("credits_posted").unsigned(after.creditsPosted());
         if ((after.unconfirmed() | unconfirmedChange) != 0) {
             json.name("unconfirmed").unsigned(after.unconfirmed()).name("unconfirmed_change").plain(unconfirmedChange);
+        }
+        if (available != ResultFrame.NONE) {
+            json.name("available").plain(available);
         }
         json.endObject();
     }

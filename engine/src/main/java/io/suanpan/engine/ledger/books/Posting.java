@@ -31,6 +31,8 @@ import io.suanpan.engine.command.Operation;
  * @param order             null = no call on an order has made it, or a hold has expired
  * @param debitUnconfirmedChange  amount by which it has changed the unconfirmed balance of the debited account
  * @param creditUnconfirmedChange the same of the credited account
+ * @param debitAvailable  amount that the debited account can still spend; {@link io.suanpan.engine.command.ResultFrame#NONE} = no limit
+ * @param creditAvailable the same of the credited account
  */
 public record Posting(
     Operation kind,
@@ -56,4 +58,6 @@ public record Posting(
     int key,
     OrderPosting order,
     long debitUnconfirmedChange,
-    long creditUnconfirmedChange) {}
+    long creditUnconfirmedChange,
+    long debitAvailable,
+    long creditAvailable) {}

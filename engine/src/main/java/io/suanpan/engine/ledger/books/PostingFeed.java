@@ -152,7 +152,9 @@ public final class PostingFeed {
             expired || endsHold(at), expired ? Id128.ZERO : order == null ? paymentId(sequence) : callId,
             rule == FeeRules.NONE ? "" : rules.name(rule),
             rule == FeeRules.NONE ? 0 : rules.version(rule), expired ? 0 : RecordKeys.key(records, at), order,
-            expired ? 0 : unconfirmedChange(at, Postings.DEBIT), expired ? 0 : unconfirmedChange(at, Postings.CREDIT));
+            expired ? 0 : unconfirmedChange(at, Postings.DEBIT), expired ? 0 : unconfirmedChange(at, Postings.CREDIT),
+            accounts.available(AccountTable.rowOf(records.debitOrdinal(at))),
+            accounts.available(AccountTable.rowOf(records.creditOrdinal(at))));
     }
 
     private long unconfirmedChange(final int at, final int side) {

@@ -63,7 +63,7 @@ final class Call {
         now = CommandFrame.timestamp(buffer, offset);
         sequence = CommandFrame.sequence(buffer, offset);
         author = KeyFrames.author(buffer, offset);
-        step.begin(kind(CommandFrame.flags(buffer, offset)));
+        step.begin(OrderFrames.event(operation, CommandFrame.flags(buffer, offset)));
         if (step.kind == OrderEvent.Kind.CANCELLATION) {
             namedAttempt = operation == Operation.CANCEL_ORDER ? (int) Field.CANCEL_ATTEMPT.lo(buffer, offset) : 0;
             return;
@@ -109,22 +109,6 @@ final class Call {
         step.amount = amount;
         payers.amounts[0] = amount;
         payees.amounts[0] = amount;
-    }
-
-    private OrderEvent.Kind kind(final int flags) {
-        return switch (operation) {
-            case PAY_ORDER -> (flags & OrderFrames.AUTHORIZE) == 0 ? OrderEvent.Kind.PAYMENT : OrderEvent.Kind.AUTHORIZATION;
-            case CAPTURE_ORDER -> OrderEvent.Kind.CAPTURE;
-            case REFUND_ORDER -> OrderEvent.Kind.REFUND;
-            case DISPUTE_ORDER -> OrderEvent.Kind.DISPUTE;
-            case CLOSE_DISPUTE -> (flags & OrderFrames.WON) != 0 ? OrderEvent.Kind.DISPUTE_WON : OrderEvent.Kind.DISPUTE_LOST;
-            case RAISE_ORDER -> OrderEvent.Kind.RAISE;
-            case FAIL_ORDER -> OrderEvent.Kind.AUTHORIZATION_FAILED;
-            case FAIL_REFUND, FAIL_CANCELLATION -> OrderEvent.Kind.REFUND_FAILED;
-            case FAIL_CAPTURE -> OrderEvent.Kind.CAPTURE_FAILED;
-            case REVERSE_ORDER -> OrderEvent.Kind.REVERSAL;
-            default -> OrderEvent.Kind.CANCELLATION;
-        };
     }
 
     private void readStep(final FrameWindow frames, final int index) {

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.events;
 
+import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.ledger.orders.OrderView;
 
 /** Event in the books. Every replay of the same commands gives the same events, in the order of sequence and index. */
@@ -22,6 +23,11 @@ public sealed interface BookEvent
 
     /** Order that it belongs to, as that was afterwards; null = none. */
     default OrderView order() {
+        return null;
+    }
+
+    /** What has happened to that order; null = nothing. */
+    default OrderEvent.Kind orderEvent() {
         return null;
     }
 }

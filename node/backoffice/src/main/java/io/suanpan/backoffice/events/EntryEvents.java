@@ -9,12 +9,14 @@ import io.suanpan.engine.command.Figures;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.PaymentFrames;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.orders.OrderView;
+import io.suanpan.engine.wire.OrderFrames;
 import io.suanpan.engine.wire.ReferenceFrames;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,15 +125,16 @@ final class EntryEvents {
         final OrderView order = orders.ofCall(at, results.isOrder(at));
         final EventRequest request = new EventRequest(copy, at, 1);
         final List<Movement> own = takeUpTo(sequence);
+        final OrderEvent.Kind kind = OrderFrames.event(operation, CommandFrame.flags(commands.buffer(), commands.offset(at)));
         if (code != ResultCode.OK) {
             events.add(new DeclineEvent(sequence, nextIndex(sequence), timestamp(at), bookDate, orders.call(at), false, code, 0,
                 results.result(at).figures(), order, request));
         } else if (own.isEmpty()) {
             events.add(new OrderChangeEvent(sequence, nextIndex(sequence), timestamp(at), bookDate, orders.call(at),
-                results.result(at).amount(), order, request));
+                results.result(at).amount(), order, kind, request));
         } else {
             events.add(new PaymentEvent(sequence, nextIndex(sequence), operation, own.get(0).posting().paymentId(), false, own,
-                order, request));
+                order, kind, request));
         }
     }
 
@@ -147,13 +150,23 @@ final class EntryEvents {
         final Id128 id = new Id128(CommandFrame.idHi(commands.buffer(), offset), CommandFrame.idLo(commands.buffer(), offset));
         final OrderView order = operation == Operation.RELEASE ? orders.ofHold(own.get(0))
             : orders.ofAttempt(first, operation == Operation.REVERSE ? command(first).reference() : id);
-        events.add(
-            new PaymentEvent(sequence, nextIndex(sequence), operation, id, legs > 1, own, order, new EventRequest(copy, first, legs)));
+        events.add(new PaymentEvent(sequence, nextIndex(sequence), operation, id, legs > 1, own, order,
+            order == null ? null : orderEvent(operation), new EventRequest(copy, first, legs)));
         for (int i = 1; i < own.size(); i++) {
             if (own.get(i).posting().expired()) {
                 addExpiry(own.get(i), true);
             }
         }
+    }
+
+    /** Meaning of a command with an id for the order that it belongs to. */
+    private static OrderEvent.Kind orderEvent(final Operation operation) {
+        return switch (operation) {
+            case TRANSFER, PAY -> OrderEvent.Kind.PAYMENT;
+            case HOLD -> OrderEvent.Kind.AUTHORIZATION;
+            case REVERSE -> OrderEvent.Kind.CANCELLATION;
+            default -> null;
+        };
     }
 
     private void addDecline(final int first, final int legs) {

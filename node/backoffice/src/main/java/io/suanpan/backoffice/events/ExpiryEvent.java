@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.events;
 
 import io.suanpan.backoffice.postings.Movement;
+import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.ledger.orders.OrderView;
 
 /**
@@ -9,6 +10,11 @@ import io.suanpan.engine.ledger.orders.OrderView;
  * @param isInPayment whether it has expired between two legs of the payment before it, which has its movement too
  */
 public record ExpiryEvent(long sequence, int index, Movement movement, boolean isInPayment, OrderView order) implements BookEvent {
+    @Override
+    public OrderEvent.Kind orderEvent() {
+        return order == null ? null : OrderEvent.Kind.EXPIRY;
+    }
+
     @Override
     public EventRequest request() {
         return null;

@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.events;
 
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.ledger.orders.OrderView;
 
 /**
@@ -9,5 +10,5 @@ import io.suanpan.engine.ledger.orders.OrderView;
  * @param amount amount of the dispute; otherwise 0
  */
 public record OrderChangeEvent(
-    long sequence, int index, long timestamp, int bookDate, Command call, long amount, OrderView order, EventRequest request)
-    implements BookEvent {}
+    long sequence, int index, long timestamp, int bookDate, Command call, long amount, OrderView order, OrderEvent.Kind orderEvent,
+    EventRequest request) implements BookEvent {}

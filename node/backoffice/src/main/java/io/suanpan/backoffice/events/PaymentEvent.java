@@ -4,6 +4,7 @@ import io.suanpan.backoffice.postings.Movement;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Operations;
+import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.ledger.books.Posting;
 import io.suanpan.engine.ledger.books.Roles;
 import io.suanpan.engine.ledger.orders.OrderView;
@@ -17,7 +18,7 @@ import java.util.List;
  * @param movements its legs in the order in which they were posted, and the holds that have expired between two of them
  */
 public record PaymentEvent(long sequence, int index, Operation operation, Id128 id, boolean isEntry, List<Movement> movements,
-    OrderView order, EventRequest request) implements BookEvent {
+    OrderView order, OrderEvent.Kind orderEvent, EventRequest request) implements BookEvent {
 
     /** Its own legs, in the order in which they were posted. A refund or reversal posts leg 1 last. */
     public List<Movement> legs() {

@@ -82,6 +82,6 @@ class BalanceChainTest {
         final String kind, final long sequence, final long amount, final Balances debit, final Balances credit) {
         final boolean expired = kind.equals("EXPIRY");
         return new Posting(expired ? Operation.HOLD : Operation.valueOf(kind), expired, Id128.of(sequence), Id128.ZERO, amount, 156, 1,
-            Id128.ZERO, 0, 0, 0, sequence, sequence, debit, credit, "", true, Id128.of(sequence), "", 0, 0, null, 0, 0);
+            Id128.ZERO, 0, 0, 0, sequence, sequence, debit, credit, "", true, Id128.of(sequence), "", 0, 0, null, 0, 0, 0, 0);
     }
 }
