@@ -126,7 +126,9 @@ public final class ClusterNodes {
 
     /** Asks for a snapshot, without waiting for it. Only the leader takes one. */
     public void requestSnapshot() {
-        nodes.forEach(node -> client.post(node, SnapshotResource.PATH, ATTEMPT));
+        for (final URI node : nodes) {
+            final var unused = client.post(node, SnapshotResource.PATH, ATTEMPT);
+        }
     }
 
     /** Tells all nodes that a backup is complete. A node that does not answer goes on showing the backup before. */

@@ -2,7 +2,8 @@ package io.suanpan.node.cluster;
 
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
-import io.suanpan.engine.state.Lineage;
+import io.suanpan.journal.file.LineageNote;
+import io.suanpan.journal.file.RestoreMark;
 import io.suanpan.node.site.SiteResource;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -23,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -39,7 +41,7 @@ public final class SiteCalls implements AutoCloseable {
     private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final NodeClient client = new NodeClient();
-    private final String consequence;
+    private final boolean isOfStandby;
     private final LongSupplier clock;
     private final Set<URI> open = ConcurrentHashMap.newKeySet();
     private final Map<URI, Taken> taken = new ConcurrentHashMap<>();
@@ -51,35 +53,29 @@ public final class SiteCalls implements AutoCloseable {
     /** Last call that a member has taken, with the size of its cluster. */
     private record Taken(String member, int members, long atNs) {}
 
-    private SiteCalls(final List<URI> nodes, final Supplier<String> path, final String consequence, final LongSupplier clock) {
+    /** The path is null while no call is due. */
+    private SiteCalls(final List<URI> nodes, final Supplier<String> path, final boolean isOfStandby, final LongSupplier clock) {
+        this.isOfStandby = isOfStandby;
         this.clock = clock;
-        this.consequence = consequence;
         final var unused = timer.scheduleWithFixedDelay(() -> nodes.forEach(node -> call(node, path)), 0, 1, TimeUnit.SECONDS);
     }
 
-    /** Begins the calls of the standby with an address. */
-    public static SiteCalls ofStandby(final List<URI> nodes, final String address, final Supplier<Lineage> books,
-        final LongSupplier clock) {
-        return new SiteCalls(nodes, () -> {
-            final Lineage own = books.get();
-            return SiteResource.call(address, own.identity(), own.epoch());
-        }, "A member does not note this standby", clock);
+    /** Begins the calls of the standby with an address and a data directory. */
+    public static SiteCalls ofStandby(final List<URI> nodes, final String address, final Path data, final LongSupplier clock) {
+        return new SiteCalls(nodes, () -> SiteResource.standby(address, LineageNote.ofData(data)), true, clock);
     }
 
-    /**
-     * Begins the calls of a member, if its directory names a lost site. They never tell an epoch after the promotion, because an operator
-     * can begin one at a site that is replaced itself.
-     */
-    public static SiteCalls ofMember(final Path data, final Supplier<Lineage> books) throws IOException {
+    /** Begins the calls of a member, if its directory names a lost site. They wait for its new epoch, and end when it is replaced. */
+    public static SiteCalls ofMember(final Path data, final BooleanSupplier isCurrent) throws IOException {
         final Path file = data.resolve(LOST);
         final List<String> lines = !FileLookup.exists(file) ? List.of(Instant.EPOCH.toString())
             : Files.readAllLines(file).stream().filter(line -> !line.isBlank()).map(String::strip).toList();
         try {
-            final long sinceNs = Instant.EPOCH.until(Instant.parse(lines.getFirst()), ChronoUnit.NANOS);
-            return new SiteCalls(lines.stream().skip(1).map(URI::create).toList(), () -> {
-                final Lineage own = books.get();
-                return SiteResource.call(null, own.identity(), Math.min(own.epoch(), sinceNs));
-            }, "THE LOST SITE MAY PAY AGAIN. Stop it", System::nanoTime);
+            final long takeoverNs = Instant.EPOCH.until(Instant.parse(lines.getFirst()), ChronoUnit.NANOS);
+            return new SiteCalls(lines.stream().skip(1).map(URI::create).toList(),
+                () -> isCurrent.getAsBoolean() && !RestoreMark.exists(data) ? SiteResource.successor(takeoverNs, LineageNote.ofData(data))
+                    : null,
+                false, System::nanoTime);
         } catch (final DateTimeException | IllegalArgumentException | NoSuchElementException e) {
             throw new IOException(file + ": must have a time, and then one URL in each line. Copy that file from another member", e);
         }
@@ -93,33 +89,48 @@ public final class SiteCalls implements AutoCloseable {
 
     private void call(final URI node, final Supplier<String> path) {
         if (open.add(node)) {
-            final var unused = CompletableFuture.completedFuture(node).thenCompose(to -> client.post(to, path.get(), LIMIT))
-                .thenApply(answer -> onAnswer(node, answer)).exceptionally(NodeClient::complaint)
-                .thenAccept(reason -> note(node, reason)).whenComplete((done, failure) -> open.remove(node));
+            final var unused = CompletableFuture.completedFuture(path).thenApply(Supplier::get)
+                .thenCompose(due -> due == null ? ended(null) : client.post(node, due, LIMIT).thenCompose(answer -> onAnswer(node, answer)))
+                .exceptionally(NodeClient::complaint).thenAccept(reason -> note(node, reason))
+                .whenComplete((done, failure) -> open.remove(node));
         }
     }
 
-    /** Returns the reason of a refusal; null = none. A standby or a member of 0.7.0 has no such resource, and one that starts none yet. */
-    private String onAnswer(final URI node, final HttpResponse<String> answer) {
-        switch (answer.statusCode()) {
+    /** Gives the reason of a refusal; null = none. A standby that catches up has another epoch for a while. */
+    private CompletableFuture<String> onAnswer(final URI node, final HttpResponse<String> answer) {
+        return switch (answer.statusCode()) {
             case HttpURLConnection.HTTP_OK -> {
                 final Map<String, String> values = NodeJson.of(node, answer).values();
                 taken.put(node, new Taken(values.get("member"), Integer.parseInt(values.get("members")), clock.getAsLong()));
+                yield ended(null);
             }
-            case HttpURLConnection.HTTP_NOT_FOUND -> taken.put(node, new Taken(node.toString(), 1, clock.getAsLong()));
-            case HttpURLConnection.HTTP_UNAVAILABLE, HttpURLConnection.HTTP_CONFLICT -> LOG.debug("{} cannot take the call now", node);
-            default -> {
-                return NodeClient.isLocked(answer) ? NodeClient.LOCKED : "answers " + answer.statusCode();
-            }
+            case HttpURLConnection.HTTP_NOT_FOUND -> client.get(node, MemberView.PATH, LIMIT).thenApply(view -> onOther(node, view));
+            case HttpURLConnection.HTTP_UNAVAILABLE -> ended(null);
+            case HttpURLConnection.HTTP_CONFLICT -> ended(isOfStandby ? null : "says: " + NodeJson.of(node, answer).values().get("reason"));
+            default -> ended(NodeClient.isLocked(answer) ? NodeClient.LOCKED : "answers " + answer.statusCode());
+        };
+    }
+
+    /** A member of release 0.7.0 takes no calls. It learns of the standby when it is upgraded. */
+    private String onOther(final URI node, final HttpResponse<String> view) {
+        final String member = view.statusCode() == HttpURLConnection.HTTP_OK ? NodeJson.of(node, view).values().get("member") : null;
+        if (member == null) {
+            return isOfStandby ? "is no member. Correct --nodes" : null;
         }
-        return null;
+        taken.put(node, new Taken(member, 1, clock.getAsLong()));
+        return isOfStandby ? null : "has a release that takes no such call";
+    }
+
+    private static CompletableFuture<String> ended(final String reason) {
+        return CompletableFuture.completedFuture(reason);
     }
 
     private void note(final URI node, final String reason) {
         if (reason == null || reason.equals(NodeClient.DOWN) || reason.equals(NodeClient.LATE)) {
             refusing.remove(node);
         } else if (!reason.equals(refusing.put(node, reason))) {
-            LOG.warn("{}: {} {}", consequence, node, reason);
+            LOG.warn("{}: {} {}", isOfStandby ? "A member does not note this standby" : "THE LOST SITE MAY PAY AGAIN. Stop it", node,
+                reason);
         }
     }
 

@@ -334,6 +334,9 @@ public final class MemberNode extends WatchedNode {
         if (refusal != null) {
             return refusal;
         }
+        if (peers.hasRivalSite() && host().lineage().isClosed()) {
+            return "a site that has replaced this one runs with the same books. Use that one, or stop it before you open these";
+        }
         return holdsPayments() ? "it waits for the other members, to switch to the newest rules" : super.obstacle();
     }
 

@@ -15,6 +15,11 @@ public interface Peers {
         return false;
     }
 
+    /** Returns true if another site runs with these books, and neither has replaced the other. */
+    default boolean hasRivalSite() {
+        return false;
+    }
+
     /** Reason why this site takes no payments, with its fix; null = it takes them. */
     default String siteRefusal() {
         return null;

@@ -2,6 +2,7 @@ package io.suanpan.node.roster;
 
 import io.suanpan.node.config.ClusterSettings;
 import io.suanpan.node.site.SiteState;
+import io.suanpan.node.site.SiteView;
 import io.suanpan.replication.member.MemberAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -28,8 +29,9 @@ final class RosterCodec {
             + "place=" + standing.place() + "\nterm=" + standing.term() + "\nposition="
             + standing.position() + "\nlog_start=" + standing.logStart() + "\nbooks=" + standing.books() + "\nday_cuts="
             + standing.dayCuts() + "\nrules=" + standing.build().rules() + "\nolder=" + standing.build().obstacle() + "\nledger="
-            + text(standing.build().settings()) + "\nfull=" + standing.isFull() + "\nsite=" + standing.site() + "\nstandbys="
-            + String.join(" ", standing.standbys()) + '\n');
+            + text(standing.build().settings()) + "\nfull=" + standing.isFull() + "\nsite=" + standing.site().state()
+            + "\nlater_epoch=" + standing.site().laterEpoch() + "\nstandbys="
+            + String.join(" ", standing.site().standbys()) + '\n');
     }
 
     /** Reads a roster; null = the bytes are none. */
@@ -49,16 +51,16 @@ final class RosterCodec {
     static Standing standing(final byte[] bytes) {
         return decode(bytes, value -> new Standing(roster(value), Standing.Place.valueOf(value.apply("place")),
             Long.parseLong(value.apply("term")), Long.parseLong(value.apply("position")), Long.parseLong(value.apply("log_start")),
-            value.apply("books"), value.apply("day_cuts"), build(value), Boolean.parseBoolean(value.apply("full")), site(value),
-            words(value.apply("standbys"))));
+            value.apply("books"), value.apply("day_cuts"), build(value), Boolean.parseBoolean(value.apply("full")), site(value)));
     }
 
     /** A member of release 0.7.0 knows no other site, and pays as soon as it has joined. */
-    private static SiteState site(final UnaryOperator<String> value) {
+    private static SiteView site(final UnaryOperator<String> value) {
         if (value.apply("site").isEmpty()) {
-            return Standing.Place.valueOf(value.apply("place")) == Standing.Place.OUTSIDE ? SiteState.CLEAR : SiteState.RUNS;
+            return new SiteView(Standing.Place.valueOf(value.apply("place")) == Standing.Place.OUTSIDE ? SiteState.CLEAR : SiteState.RUNS);
         }
-        return SiteState.valueOf(value.apply("site"));
+        return new SiteView(SiteState.valueOf(value.apply("site")), Long.parseLong(value.apply("later_epoch")),
+            words(value.apply("standbys")));
     }
 
     private static Build build(final UnaryOperator<String> value) {

@@ -1,6 +1,7 @@
 package io.suanpan.node.roster;
 
 import io.suanpan.node.site.SiteState;
+import io.suanpan.node.site.SiteView;
 import io.suanpan.replication.member.MemberAddress;
 import java.util.List;
 
@@ -17,10 +18,9 @@ import java.util.List;
  * @param build    rules that it can follow
  * @param isFull   its disk is below the reserve
  * @param site     its knowledge about other sites
- * @param standbys addresses of the standbys that it knows
  */
 record Standing(Roster roster, Place place, long term, long position, long logStart, String books, String dayCuts, Build build,
-    boolean isFull, SiteState site, List<String> standbys) {
+    boolean isFull, SiteView site) {
     /** Place of a member in its cluster. */
     enum Place {
         /** It waits, starts, catches up, or takes part in an election. */
@@ -32,7 +32,7 @@ record Standing(Roster roster, Place place, long term, long position, long logSt
     }
 
     Standing(final Roster roster, final Place place, final long term, final long position, final long logStart, final String books) {
-        this(roster, place, term, position, logStart, books, "", Build.UNKNOWN, false, SiteState.CLEAR, List.of());
+        this(roster, place, term, position, logStart, books, "", Build.UNKNOWN, false, new SiteView(SiteState.CLEAR));
     }
 
     /** Only the leader's schedule counts, so a failover would move the end of the book date. */

@@ -71,7 +71,7 @@ public final class StandbyRole extends NodeRole {
             books.require();
         }
         backup.sourceCheck(books::require);
-        calls = SiteCalls.ofStandby(nodes, backup.address().ingress(), () -> LineageNote.ofData(run.data()), System::nanoTime);
+        calls = SiteCalls.ofStandby(nodes, backup.address().ingress(), run.data(), System::nanoTime);
         final List<BooksOffer> offers = hasBooks() ? List.of() : reach.ask();
         settings = offers.isEmpty() ? run.settings() : run.settings().withSizes(offers.getFirst().parameters());
         if (!fetched.exists() && !CopyReach.isPurged(offers)) {

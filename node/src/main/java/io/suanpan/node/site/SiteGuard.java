@@ -13,11 +13,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -43,6 +41,7 @@ public final class SiteGuard {
     private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(30);
     /** A standby calls within a second, so a shorter wait is not worth a warning. */
     private static final long TELL_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long RIVAL_NS = TimeUnit.SECONDS.toNanos(5);
     private static final int MOST_STANDBYS = 16;
 
     private final Path file;
@@ -52,8 +51,8 @@ public final class SiteGuard {
     private final SortedSet<String> standbys = new TreeSet<>();
     /** Time of each standby's last call in this run. */
     private final Map<String, Long> calls = new HashMap<>();
-    /** Ids of the members whose last answer was {@link SiteState#REPLACED}. */
-    private final Set<Integer> replaced = new HashSet<>();
+    /** Last {@link SiteView#laterEpoch} of each other member. */
+    private final Map<Integer, Long> heard = new HashMap<>();
 
     private long laterEpoch;
     private boolean runs;
@@ -62,8 +61,9 @@ public final class SiteGuard {
     private int majority = Integer.MAX_VALUE;
     private String stored;
     private String told;
-    private volatile List<String> known;
-    private volatile SiteState state;
+    private volatile SiteView view;
+    /** Last call of a cluster that continues the same books in another way. */
+    private volatile long rivalNs;
     private volatile String refusal;
 
     /** Reads the file in a data directory. */
@@ -75,6 +75,7 @@ public final class SiteGuard {
         this.books = books;
         this.clock = clock;
         startNs = clock.getAsLong();
+        rivalNs = startNs - RIVAL_NS;
         file = data.resolve("site");
         stored = FileLookup.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
         for (final String line : stored.lines().toList()) {
@@ -105,23 +106,41 @@ public final class SiteGuard {
         decideAndStore();
     }
 
-    /** Takes the call of a cluster that a promotion or a restore has made. */
-    synchronized void onSuccessor(final long identity, final long epoch) {
+    /**
+     * Takes the call of a cluster that a promotion or a restore has made. Its later epochs replace nobody, because an operator can begin
+     * one at a site that is replaced itself.
+     *
+     * @param takeoverNs time of that promotion or restore
+     * @param epoch      its epoch now
+     * @throws RefusedActException if this cluster was restored after that takeover
+     */
+    synchronized void onSuccessor(final long identity, final long takeoverNs, final long epoch) {
         final Lineage own = books.get();
-        if (identity == own.identity() && epoch > Math.max(own.epoch(), laterEpoch)) {
-            laterEpoch = epoch;
+        if (identity != own.identity() || epoch == own.epoch()) {
+            return;
         }
+        if (Math.min(takeoverNs, epoch) <= own.epoch()) {
+            rivalNs = clock.getAsLong();
+            throw new RefusedActException("it has the same books from a later restore");
+        }
+        laterEpoch = Math.max(laterEpoch, Math.min(takeoverNs, epoch));
         decideAndStore();
+    }
+
+    /** Returns true while a cluster with another epoch of these books calls, which this one does not yield to. Any thread. */
+    public boolean hasRival() {
+        return clock.getAsLong() - rivalNs < RIVAL_NS;
     }
 
     /** Takes an operator's word that no standby was promoted; with {@code forced}, that the promoted cluster has paid nothing. */
     synchronized void forget(final boolean forced) {
-        if (state == SiteState.REPLACED && !forced) {
+        if ((view.state() == SiteState.REPLACED || hasHeard()) && !forced) {
             throw new RefusedActException(refusal + ". Add --force only if that cluster has paid nothing, and is off for good");
         }
         LOG.warn("An operator confirms that no other site pays. This member forgets the standbys {} until they call", standbys);
         standbys.clear();
         calls.clear();
+        heard.clear();
         laterEpoch = 0;
         decideAndStore();
     }
@@ -138,13 +157,14 @@ public final class SiteGuard {
      * @param answers by member id
      * @param needed  number of members that are a majority; {@link Integer#MAX_VALUE} while this member does not count itself
      */
-    public synchronized void onMembers(final Map<Integer, SiteState> answers, final int needed) {
-        replaced.removeAll(answers.keySet());
-        answers.keySet().stream().filter(id -> answers.get(id) == SiteState.REPLACED).forEach(replaced::add);
-        runs |= answers.containsValue(SiteState.RUNS);
-        clearOthers = Collections.frequency(answers.values(), SiteState.CLEAR);
+    public synchronized void onMembers(final Map<Integer, SiteView> answers, final int needed) {
+        answers.forEach((id, other) -> heard.put(id, other.laterEpoch()));
+        final List<SiteState> states = answers.values().stream().map(SiteView::state).toList();
+        runs |= states.contains(SiteState.RUNS);
+        clearOthers = Collections.frequency(states, SiteState.CLEAR);
         majority = needed;
         decide();
+        final SiteState state = view.state();
         if (!Objects.equals(refusal, told)
             && (state == SiteState.REPLACED || (state == SiteState.WAITS && clock.getAsLong() - startNs > TELL_NS)
                 || refusal == null)) {
@@ -174,20 +194,19 @@ public final class SiteGuard {
 
     /** A member of the new cluster can get its call before it has applied the new epoch itself. */
     private void decide() {
-        known = List.copyOf(standbys);
         if (laterEpoch != 0 && laterEpoch > books.get().epoch()) {
-            state = SiteState.REPLACED;
+            show(SiteState.REPLACED);
             refusal = "a promotion or restore at " + Instant.EPOCH.plusNanos(laterEpoch) + " has replaced this cluster. Use the new one";
             return;
         }
         final boolean isClear = calls.keySet().containsAll(standbys);
         runs |= clearOthers + (isClear ? 1 : 0) >= majority;
         if (runs) {
-            state = SiteState.RUNS;
+            show(SiteState.RUNS);
         } else {
-            state = isClear ? SiteState.CLEAR : SiteState.WAITS;
+            show(isClear ? SiteState.CLEAR : SiteState.WAITS);
         }
-        if (!replaced.isEmpty()) {
+        if (hasHeard()) {
             refusal = "another member knows that a promotion or restore has replaced this cluster. Use the new one";
         } else if (runs) {
             refusal = null;
@@ -199,18 +218,21 @@ public final class SiteGuard {
         }
     }
 
-    public SiteState state() {
-        return state;
+    private boolean hasHeard() {
+        return heard.values().stream().anyMatch(epoch -> epoch != 0 && epoch > books.get().epoch());
+    }
+
+    private void show(final SiteState state) {
+        view = new SiteView(state, laterEpoch, List.copyOf(standbys));
+    }
+
+    public SiteView view() {
+        return view;
     }
 
     /** Reason why this member takes no payments, with its fix; null = it takes them. Allocates nothing. */
     public String refusal() {
         return refusal;
-    }
-
-    /** Addresses of the known standbys. */
-    public List<String> standbys() {
-        return known;
     }
 
     /** Addresses of the standbys that have not called lately. */

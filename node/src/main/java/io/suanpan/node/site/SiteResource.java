@@ -18,7 +18,7 @@ public final class SiteResource extends ChangeResource<Runnable> {
     public static final String PATH = "/v1/cluster/site";
 
     private static final Pattern CALL = Pattern
-        .compile("(?:standby=([^&]{1,300})|successor=true)&identity=([0-9a-f]{16})&epoch=([0-9]{1,19})");
+        .compile("(?:standby=([^&]{1,300})|takeover=([0-9]{1,19}))&identity=([0-9a-f]{16})&epoch=([0-9]{1,19})");
     private static final String FORGET = "forget=standbys";
     private static final String FORCED = FORGET + "&force=true";
 
@@ -39,10 +39,18 @@ public final class SiteResource extends ChangeResource<Runnable> {
         return PATH + '?' + (forced ? FORCED : FORGET);
     }
 
-    /** Path and query of a call; a null address is that of a promoted cluster. */
-    public static String call(final String standby, final long identity, final long epoch) {
-        return PATH + '?' + (standby == null ? "successor=true" : "standby=" + URLEncoder.encode(standby, StandardCharsets.UTF_8))
-            + "&identity=" + Lineage.text(identity) + "&epoch=" + epoch;
+    /** Path and query of the call of a standby with an address. */
+    public static String standby(final String address, final Lineage books) {
+        return call("standby=" + URLEncoder.encode(address, StandardCharsets.UTF_8), books);
+    }
+
+    /** Path and query of the call of a cluster that was promoted or restored at a time. */
+    public static String successor(final long takeoverNs, final Lineage books) {
+        return call("takeover=" + takeoverNs, books);
+    }
+
+    private static String call(final String caller, final Lineage books) {
+        return PATH + '?' + caller + "&identity=" + books.identityText() + "&epoch=" + books.epoch();
     }
 
     @Override
@@ -55,9 +63,10 @@ public final class SiteResource extends ChangeResource<Runnable> {
         if (!call.matches() || (standby != null && !standby.matches("[!-~]+"))) {
             throw new IllegalArgumentException("query: must be " + FORGET + ", with or without &force=true");
         }
-        final long identity = HexFormat.fromHexDigitsToLong(call.group(2));
-        final long epoch = Long.parseLong(call.group(3));
-        return standby == null ? () -> guard.onSuccessor(identity, epoch) : () -> guard.onStandby(standby, identity, epoch);
+        final long identity = HexFormat.fromHexDigitsToLong(call.group(3));
+        final long epoch = Long.parseLong(call.group(4));
+        final long takeoverNs = standby == null ? Long.parseLong(call.group(2)) : 0;
+        return standby == null ? () -> guard.onSuccessor(identity, takeoverNs, epoch) : () -> guard.onStandby(standby, identity, epoch);
     }
 
     @Override
@@ -73,9 +82,10 @@ public final class SiteResource extends ChangeResource<Runnable> {
 
     @Override
     protected void write(final JsonBytes json) {
-        json.name("member").plain(member).name("members").plain(members).name("state").text(guard.state().name().toLowerCase(Locale.ROOT))
+        final SiteView view = guard.view();
+        json.name("member").plain(member).name("members").plain(members).name("state").text(view.state().name().toLowerCase(Locale.ROOT))
             .name("standbys").startArray();
-        guard.standbys().forEach(json::escaped);
+        view.standbys().forEach(json::escaped);
         json.endArray().name("silent").startArray();
         guard.silent().forEach(json::escaped);
         json.endArray();

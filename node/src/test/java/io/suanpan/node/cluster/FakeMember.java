@@ -30,6 +30,7 @@ final class FakeMember implements AutoCloseable {
     final AtomicInteger stalls = new AtomicInteger();
     /** Status of the answers to the calls of other sites. */
     volatile int siteStatus = 200;
+    volatile boolean isMember = true;
     final AtomicInteger asked = new AtomicInteger();
     /** Runs when the member has accepted a request for a snapshot. */
     volatile Runnable onSnapshot = () -> {};
@@ -62,7 +63,7 @@ final class FakeMember implements AutoCloseable {
             exchange.getResponseBody().flush();
             return;
         }
-        answer(exchange, 200, """
+        answer(exchange, isMember ? 200 : 404, """
             {"member":%d,"role":"%s","term":%d,"has_leader":true,"sequence":7,"digest":"aa","lag_bytes":0,"journal_sequence":7,\
             "snapshots":%d,"rules":8,"newest_rules":8,"durability":"cluster"%s}
             """.formatted(id, leads ? "leader" : "follower", term, snapshots.get(),

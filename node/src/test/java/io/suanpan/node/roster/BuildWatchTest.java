@@ -8,6 +8,7 @@ import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.node.roster.Roster.State;
 import io.suanpan.node.roster.Standing.Place;
 import io.suanpan.node.site.SiteState;
+import io.suanpan.node.site.SiteView;
 import io.suanpan.replication.driver.LogCopy;
 import io.suanpan.replication.member.MemberAddress;
 import java.util.List;
@@ -55,7 +56,7 @@ class BuildWatchTest {
     private static Build sent(final Build build) {
         final Roster roster = Roster.first(1, State.VOTER, 1, MemberAddress.local(3, 9_100), List.of());
         return RosterCodec
-            .standing(RosterCodec.encode(new Standing(roster, Place.FOLLOWER, 1, 0, 0, "", "", build, false, SiteState.RUNS, List.of())))
+            .standing(RosterCodec.encode(new Standing(roster, Place.FOLLOWER, 1, 0, 0, "", "", build, false, new SiteView(SiteState.RUNS))))
             .build();
     }
 }

@@ -3,6 +3,7 @@ package io.suanpan.node.roster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.suanpan.node.site.SiteState;
+import io.suanpan.node.site.SiteView;
 import io.suanpan.replication.member.MemberAddress;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,7 +36,7 @@ class DiskRoomTest {
         final List<Standing> answers = others == null ? List.of() : Stream.of(others.split(" ", -1))
             .map(word -> RosterCodec.standing(RosterCodec.encode(new Standing(own,
                 word.equals("leads") ? Standing.Place.LEADER : Standing.Place.OUTSIDE, 1, 0, 0, "", "", Build.UNKNOWN, word.equals("full"),
-                SiteState.CLEAR, List.of()))))
+                new SiteView(SiteState.CLEAR)))))
             .toList();
         assertEquals(staysOut, DiskRoom.staysOut(own, answers, free, 100));
     }

@@ -1,6 +1,7 @@
 package io.suanpan.node.site;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.suanpan.engine.state.Lineage;
@@ -51,10 +52,13 @@ class SiteGuardTest {
         others CLEAR, stranger 11                              | RUNS     | true
         # it belongs to the new cluster, and has applied the restore late
         successor 11, epoch 11, others CLEAR                   | RUNS     | true
+        # the other member does, and is still replaying the older epoch
+        epoch 11, others RUNS REPLACED, alone                  | RUNS     | true
+        others RUNS REPLACED, force, alone                     | RUNS     | true
         """)
     void shouldPayOnlyIfNoOtherSiteCan(final String story, final SiteState state, final boolean pays) throws IOException {
         play("start, " + story);
-        assertEquals(state, guard.state());
+        assertEquals(state, guard.view().state());
         assertEquals(pays, guard.refusal() == null, guard::refusal);
     }
 
@@ -65,9 +69,23 @@ class SiteGuardTest {
         assertThrows(RefusedActException.class, () -> guard.onStandby("a", 0, 0));
         assertThrows(RefusedActException.class, () -> guard.onStandby("a", IDENTITY, 11));
         assertThrows(RefusedActException.class, () -> guard.onStandby("a", IDENTITY, 9));
-        assertEquals(List.of(), guard.standbys());
+        assertEquals(List.of(), guard.view().standbys());
         play("successor 11");
         assertThrows(RefusedActException.class, () -> guard.forget(false));
+    }
+
+    /** This cluster has the epoch 10. */
+    @ParameterizedTest
+    @CsvSource({"9, 10, false", "9, 9, true", "9, 12, true", "12, 9, true"})
+    void shouldYieldToNoEarlierTakeover(final long takeover, final long epoch, final boolean isRival) throws IOException {
+        play("start, others CLEAR");
+        if (isRival) {
+            assertThrows(RefusedActException.class, () -> guard.onSuccessor(IDENTITY, takeover, epoch));
+        } else {
+            guard.onSuccessor(IDENTITY, takeover, epoch);
+        }
+        assertEquals(isRival, guard.hasRival());
+        assertNull(guard.refusal());
     }
 
     @Test
@@ -82,11 +100,13 @@ class SiteGuardTest {
             switch (words[0]) {
                 case "start" -> guard = new SiteGuard(data, () -> books, () -> 0);
                 case "standby" -> guard.onStandby(words[1], IDENTITY, books.epoch());
-                case "successor" -> guard.onSuccessor(IDENTITY, Long.parseLong(words[1]));
-                case "stranger" -> guard.onSuccessor(IDENTITY + 1, Long.parseLong(words[1]));
+                case "successor" -> guard.onSuccessor(IDENTITY, Long.parseLong(words[1]), Long.parseLong(words[1]));
+                case "stranger" -> guard.onSuccessor(IDENTITY + 1, Long.parseLong(words[1]), Long.parseLong(words[1]));
                 case "epoch" -> books = new Lineage(IDENTITY, Long.parseLong(words[1]), 0, 0, false);
                 case "others", "alone" -> guard.onMembers(IntStream.range(1, words.length).boxed()
-                    .collect(Collectors.toMap(id -> id, id -> SiteState.valueOf(words[id]))), 2);
+                    .collect(Collectors.toMap(id -> id,
+                        id -> new SiteView(SiteState.valueOf(words[id]), words[id].equals("REPLACED") ? 11 : 0, List.of()))),
+                    2);
                 case "inherit" -> guard.inherit(List.of(words[1]));
                 case "forget", "force" -> guard.forget(step.equals("force"));
                 default -> throw new IllegalArgumentException(step);

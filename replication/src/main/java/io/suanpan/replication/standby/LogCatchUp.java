@@ -29,7 +29,7 @@ public final class LogCatchUp {
             (done, all) -> progress.onProgress(0, applier.ledger().sequence(), done, all));
     }
 
-    /** Passes the messages from a position on to a handler, and returns the position of the end. The progress gets bytes, and their total. */
+    /** Passes the messages from a position on to a handler, and returns the position of the end. The progress is in bytes. */
     public static long read(final AeronArchive archive, final long position, final FragmentHandler handler, final LongLongConsumer progress)
         throws IOException {
         final RecordedLog log = RecordedLog.find(archive);
