@@ -1,5 +1,7 @@
 package io.suanpan.engine.command;
 
+import io.suanpan.engine.api.Internal;
+import io.suanpan.engine.wire.OrderFrames;
 import java.util.Locale;
 import java.util.Map;
 
@@ -68,6 +70,24 @@ public record OrderEvent(
         /** Name in the text format. */
         public String text() {
             return name().toLowerCase(Locale.ROOT);
+        }
+
+        /** Event that a call with some flags adds to the timeline of its order. */
+        @Internal
+        public static Kind of(final Operation operation, final int flags) {
+            return switch (operation) {
+                case PAY_ORDER -> (flags & OrderFrames.AUTHORIZE) == 0 ? PAYMENT : AUTHORIZATION;
+                case CAPTURE_ORDER -> CAPTURE;
+                case REFUND_ORDER -> REFUND;
+                case DISPUTE_ORDER -> DISPUTE;
+                case CLOSE_DISPUTE -> (flags & OrderFrames.WON) != 0 ? DISPUTE_WON : DISPUTE_LOST;
+                case RAISE_ORDER -> RAISE;
+                case FAIL_ORDER -> AUTHORIZATION_FAILED;
+                case FAIL_REFUND, FAIL_CANCELLATION -> REFUND_FAILED;
+                case FAIL_CAPTURE -> CAPTURE_FAILED;
+                case REVERSE_ORDER -> REVERSAL;
+                default -> CANCELLATION;
+            };
         }
 
         /** Finds a kind by its number. */

@@ -1,7 +1,5 @@
 package io.suanpan.engine.wire;
 
-import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.sbe.MessageHeaderDecoder;
 import io.suanpan.engine.sbe.MetadataExtensionEncoder;
 import io.suanpan.engine.sbe.OrderCommandEncoder;
@@ -69,23 +67,6 @@ public final class OrderFrames {
     public static final int OTHER_FEES_HI = FrameMemory.HEADER + OrderResultEncoder.boundEncodingOffset() + 1;
 
     private OrderFrames() {}
-
-    /** Event that a call with some flags adds to the timeline of its order. */
-    public static OrderEvent.Kind event(final Operation operation, final int flags) {
-        return switch (operation) {
-            case PAY_ORDER -> (flags & AUTHORIZE) == 0 ? OrderEvent.Kind.PAYMENT : OrderEvent.Kind.AUTHORIZATION;
-            case CAPTURE_ORDER -> OrderEvent.Kind.CAPTURE;
-            case REFUND_ORDER -> OrderEvent.Kind.REFUND;
-            case DISPUTE_ORDER -> OrderEvent.Kind.DISPUTE;
-            case CLOSE_DISPUTE -> (flags & WON) != 0 ? OrderEvent.Kind.DISPUTE_WON : OrderEvent.Kind.DISPUTE_LOST;
-            case RAISE_ORDER -> OrderEvent.Kind.RAISE;
-            case FAIL_ORDER -> OrderEvent.Kind.AUTHORIZATION_FAILED;
-            case FAIL_REFUND, FAIL_CANCELLATION -> OrderEvent.Kind.REFUND_FAILED;
-            case FAIL_CAPTURE -> OrderEvent.Kind.CAPTURE_FAILED;
-            case REVERSE_ORDER -> OrderEvent.Kind.REVERSAL;
-            default -> OrderEvent.Kind.CANCELLATION;
-        };
-    }
 
     /** Number of the kind of event that has made a record; 0 = no call on an order has. */
     public static int step(final TransferResultDecoder record) {

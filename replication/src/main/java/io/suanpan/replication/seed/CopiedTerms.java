@@ -8,7 +8,7 @@ import io.aeron.logbuffer.Header;
 import io.suanpan.replication.member.ClusterFiles;
 import io.suanpan.replication.member.MemberParts;
 import io.suanpan.replication.recording.RecordedLog;
-import io.suanpan.replication.standby.LogCatchUp;
+import io.suanpan.replication.tail.LogCatchUp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -12,6 +12,7 @@ import io.suanpan.replication.backup.LogBackup;
 import io.suanpan.replication.driver.MemberThreads.Part;
 import io.suanpan.replication.recording.RecordedLog;
 import io.suanpan.replication.recording.RestartPoint;
+import io.suanpan.replication.tail.LogTail;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;

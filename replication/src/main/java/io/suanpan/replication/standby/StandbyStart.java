@@ -21,6 +21,7 @@ import io.suanpan.replication.service.HistoryOpening;
 import io.suanpan.replication.service.LogPreview;
 import io.suanpan.replication.state.SnapshotHead;
 import io.suanpan.replication.state.StateStream;
+import io.suanpan.replication.tail.LogReader;
 import io.suanpan.replication.wire.LoggedSettings;
 import io.suanpan.snapshot.format.Compression;
 import java.io.File;

@@ -63,7 +63,7 @@ final class Call {
         now = CommandFrame.timestamp(buffer, offset);
         sequence = CommandFrame.sequence(buffer, offset);
         author = KeyFrames.author(buffer, offset);
-        step.begin(OrderFrames.event(operation, CommandFrame.flags(buffer, offset)));
+        step.begin(OrderEvent.Kind.of(operation, CommandFrame.flags(buffer, offset)));
         if (step.kind == OrderEvent.Kind.CANCELLATION) {
             namedAttempt = operation == Operation.CANCEL_ORDER ? (int) Field.CANCEL_ATTEMPT.lo(buffer, offset) : 0;
             return;

@@ -16,7 +16,6 @@ import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.orders.OrderView;
-import io.suanpan.engine.wire.OrderFrames;
 import io.suanpan.engine.wire.ReferenceFrames;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,7 +124,7 @@ final class EntryEvents {
         final OrderView order = orders.ofCall(at, results.isOrder(at));
         final EventRequest request = new EventRequest(copy, at, 1);
         final List<Movement> own = takeUpTo(sequence);
-        final OrderEvent.Kind kind = OrderFrames.event(operation, CommandFrame.flags(commands.buffer(), commands.offset(at)));
+        final OrderEvent.Kind kind = OrderEvent.Kind.of(operation, CommandFrame.flags(commands.buffer(), commands.offset(at)));
         if (code != ResultCode.OK) {
             events.add(new DeclineEvent(sequence, nextIndex(sequence), timestamp(at), bookDate, orders.call(at), false, code, 0,
                 results.result(at).figures(), order, request));

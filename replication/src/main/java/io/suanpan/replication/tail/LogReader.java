@@ -1,4 +1,4 @@
-package io.suanpan.replication.standby;
+package io.suanpan.replication.tail;
 
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.codecs.ClusterActionRequestDecoder;
@@ -22,7 +22,7 @@ import org.agrona.collections.Long2LongHashMap;
  * answers. Ignores entries about timers and snapshots. One thread. An exception means that the state differs, or may differ, from
  * that of the members: do not apply anything after it.
  */
-final class LogReader implements FragmentHandler, MessageSender {
+public final class LogReader implements FragmentHandler, MessageSender {
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final SessionMessageHeaderDecoder message = new SessionMessageHeaderDecoder();
     private final SessionOpenEventDecoder opened = new SessionOpenEventDecoder();
@@ -35,7 +35,7 @@ final class LogReader implements FragmentHandler, MessageSender {
     private long principal;
 
     /** Continues from a state, with the principals of its open sessions by session id. Keeps that map, and changes it. */
-    LogReader(final CommandApplier applier, final Consumer<Header> preview, final Long2LongHashMap principals) {
+    public LogReader(final CommandApplier applier, final Consumer<Header> preview, final Long2LongHashMap principals) {
         this.applier = applier;
         this.preview = preview;
         this.principals = principals;

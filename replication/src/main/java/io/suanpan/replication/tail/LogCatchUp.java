@@ -1,4 +1,4 @@
-package io.suanpan.replication.standby;
+package io.suanpan.replication.tail;
 
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.logbuffer.FragmentHandler;

@@ -1,4 +1,4 @@
-package io.suanpan.replication.standby;
+package io.suanpan.replication.tail;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

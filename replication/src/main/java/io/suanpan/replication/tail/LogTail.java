@@ -1,4 +1,4 @@
-package io.suanpan.replication.standby;
+package io.suanpan.replication.tail;
 
 import io.aeron.FragmentAssembler;
 import io.aeron.Image;
@@ -15,7 +15,7 @@ import org.agrona.DirectBuffer;
  * Reads the log while it is being copied, by replaying the recording on this machine. If the copying stops, the replay
  * ends; it starts again behind the last whole message when there is more. One thread.
  */
-final class LogTail implements AutoCloseable {
+public final class LogTail implements AutoCloseable {
     private static final int STREAM_ID = 2_002;
     private static final int FRAGMENTS_AT_ONCE = 64;
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -33,7 +33,7 @@ final class LogTail implements AutoCloseable {
     private boolean isInMessage;
     private long nextLookNs = System.nanoTime();
 
-    LogTail(final AeronArchive archive, final RecordedLog log, final long position, final FragmentHandler handler) {
+    public LogTail(final AeronArchive archive, final RecordedLog log, final long position, final FragmentHandler handler) {
         this.archive = archive;
         this.log = log;
         this.position = position;
@@ -42,7 +42,7 @@ final class LogTail implements AutoCloseable {
     }
 
     /** Reads some of the new messages. */
-    int poll() {
+    public int poll() {
         if (subscription == null) {
             return begin();
         }
@@ -84,11 +84,11 @@ final class LogTail implements AutoCloseable {
     }
 
     /** Position up to which the log was read. */
-    long position() {
+    public long position() {
         return position;
     }
 
-    long readPosition() {
+    public long readPosition() {
         return readPosition;
     }
 
