@@ -92,7 +92,7 @@ public final class MemberNode extends WatchedNode {
     private final class WayToLeader implements CommandSource {
         @Override
         public Submission submit(final CommandBatch batch, final ResultHandler handler) {
-            if (peers.siteRefusal() != null) {
+            if (peers.siteRefusal() != null && (peers.isSiteReplaced() || Resend.areChanges(batch.operations()))) {
                 return Submission.READ_ONLY;
             }
             return holdsPayments() && Resend.areChanges(batch.operations()) ? Submission.OVERLOADED : client.submit(batch, handler);

@@ -15,6 +15,11 @@ public interface Peers {
         return false;
     }
 
+    /** Returns true if another site has replaced this one, so that even its reads are out of date. */
+    default boolean isSiteReplaced() {
+        return false;
+    }
+
     /** Returns true if another site runs with these books, and neither has replaced the other. */
     default boolean hasRivalSite() {
         return false;

@@ -24,7 +24,6 @@ import io.suanpan.node.events.EventLog;
 import io.suanpan.node.roster.RosterKeeper;
 import io.suanpan.node.roster.RosterResource;
 import io.suanpan.node.site.SiteResource;
-import io.suanpan.node.site.SiteState;
 import io.suanpan.node.sizes.SizesRequest;
 import io.suanpan.node.sizes.SizesResource;
 import io.suanpan.node.snapshots.SnapshotMeters;
@@ -177,7 +176,7 @@ public final class MemberRole extends NodeRole {
         node = MemberNode.open(roster.settings(), run.data(), run.http().keys(), this::onFault, FaultHandler.HALT, roster);
         opened.accept(node);
         roster.watch(node.member(), node.ledger(), node.disk()::isBelowReserve, () -> awayMs = 0, node.switchingRules()::onBuilds);
-        calls = SiteCalls.ofMember(run.data(), () -> roster.site().view().state() != SiteState.REPLACED);
+        calls = SiteCalls.ofMember(run.data(), () -> !roster.isSiteReplaced());
         roster.probe(node.context().timeouts().heartbeatTimeoutNs(), node.context().network().mtuBytes(node.context().members()));
         final TableRows rows = node.ledger().sizes().rows();
         run.report().data(run.data());

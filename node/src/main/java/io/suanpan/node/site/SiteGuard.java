@@ -65,6 +65,7 @@ public final class SiteGuard {
     /** Last call of a cluster that continues the same books in another way. */
     private volatile long rivalNs;
     private volatile String refusal;
+    private volatile boolean isReplaced;
 
     /** Reads the file in a data directory. */
     public SiteGuard(final Path data) throws IOException {
@@ -134,7 +135,7 @@ public final class SiteGuard {
 
     /** Takes an operator's word that no standby was promoted; with {@code forced}, that the promoted cluster has paid nothing. */
     synchronized void forget(final boolean forced) {
-        if ((view.state() == SiteState.REPLACED || hasHeard()) && !forced) {
+        if (isReplaced && !forced) {
             throw new RefusedActException(refusal + ". Add --force only if that cluster has paid nothing, and is off for good");
         }
         LOG.warn("An operator confirms that no other site pays. This member forgets the standbys {} until they call", standbys);
@@ -206,7 +207,7 @@ public final class SiteGuard {
         } else {
             show(isClear ? SiteState.CLEAR : SiteState.WAITS);
         }
-        if (hasHeard()) {
+        if (isReplaced) {
             refusal = "another member knows that a promotion or restore has replaced this cluster. Use the new one";
         } else if (runs) {
             refusal = null;
@@ -218,12 +219,14 @@ public final class SiteGuard {
         }
     }
 
-    private boolean hasHeard() {
-        return heard.values().stream().anyMatch(epoch -> epoch != 0 && epoch > books.get().epoch());
-    }
-
     private void show(final SiteState state) {
         view = new SiteView(state, laterEpoch, List.copyOf(standbys));
+        isReplaced = state == SiteState.REPLACED || heard.values().stream().anyMatch(epoch -> epoch != 0 && epoch > books.get().epoch());
+    }
+
+    /** Returns true if this or another member knows of a successor. Allocates nothing. */
+    public boolean isReplaced() {
+        return isReplaced;
     }
 
     public SiteView view() {

@@ -60,6 +60,7 @@ class SiteGuardTest {
         play("start, " + story);
         assertEquals(state, guard.view().state());
         assertEquals(pays, guard.refusal() == null, guard::refusal);
+        assertEquals(!pays && guard.refusal().contains("has replaced"), guard.isReplaced());
     }
 
     @Test
