@@ -247,7 +247,6 @@ class SurvivalTest {
                 return answer.contains(cause);
             });
             assertNull(machines.get(member, "/health/ready"));
-            assertNull(machines.get(member, "/health/leader"));
             assertTrue(machines.answer(member, "{\"op\":\"freeze\",\"account_id\":1,\"side\":\"debit\"}").contains(cause));
         }
     }

@@ -228,13 +228,10 @@ final class Router implements Listener.Handler {
     }
 
     private void sendLeader(final Exchange exchange) {
-        final String obstacle = node.obstacle();
         if (!status.isRunning() || status.fault() != null) {
             exchange.problem(Problem.notReady(status.fault()));
         } else if (!node.leads()) {
             exchange.problem(Problem.doesNotLead(node.leader()));
-        } else if (obstacle != null) {
-            exchange.problem(Problem.notReady(obstacle));
         } else {
             sendHealth(exchange, "leader", true);
         }

@@ -166,8 +166,6 @@ class HttpStandingTest {
         assertTrue(body(client.get("/health/leader")).endsWith("'detail':'this node is not the leader'}"));
         leads = true;
         assertTrue(body(client.get("/health/leader")).startsWith("{'status':'leader',"));
-        obstacle = "another site pays";
-        assertEquals(503, client.get("/health/leader").statusCode());
     }
 
     @Test
