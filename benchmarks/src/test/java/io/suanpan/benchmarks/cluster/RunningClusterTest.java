@@ -29,7 +29,8 @@ class RunningClusterTest {
         final StringWriter err = new StringWriter();
         try (LocalCluster cluster = LocalCluster.start(settings, true)) {
             final int exitCode = new SuanpanCommand(Terminal.NONE, new PrintWriter(out, true), new PrintWriter(err, true)).run(
-                "bench", "--cluster", "localhost:" + settings.basePort(), "--accounts", Integer.toString(ACCOUNTS), "--retained", "2000",
+                "bench", "--cluster", "localhost:" + settings.basePort(), "--secret", settings.secret().toString(),
+                "--accounts", Integer.toString(ACCOUNTS), "--retained", "2000",
                 "--seconds", "0.2", "--warmup", "0", "--in-flight", "4", "--batch", "16", "--format", "json");
             assertEquals(0, exitCode, () -> out.toString() + err);
             final Report report = Report.read("run", out.toString().strip());
