@@ -282,7 +282,7 @@ public final class MemberNode extends WatchedNode {
     @Override
     public String fullDisk() {
         final int full = disk().isBelowReserve() ? context.memberId() : client.fullMember();
-        return full == DiskNotice.NONE || full == DiskNotice.OTHER_SITE ? null : "member " + full;
+        return full == DiskNotice.NONE ? null : "member " + full;
     }
 
     @Override

@@ -104,7 +104,7 @@ public final class ClusterClient implements Submitter, AutoCloseable {
         return agent.disks.member();
     }
 
-    /** Sets the {@link DiskNotice} of this process's member. While it has one, the whole cluster is read-only. Any thread. */
+    /** Sets the {@link DiskNotice} of this process's member. A full disk makes the whole cluster read-only. Any thread. */
     @Internal
     public void report(final int notice) {
         agent.disks.own(notice);

@@ -26,7 +26,7 @@ final class FullDisks {
     /** A member whose disk is full; {@link DiskNotice#NONE} = there is none. Any thread. */
     int member() {
         final int here = own;
-        return here == DiskNotice.NONE ? noticed : here;
+        return here == DiskNotice.NONE || here == DiskNotice.OTHER_SITE ? noticed : here;
     }
 
     void onNotice(final int memberId, final long nowNs) {

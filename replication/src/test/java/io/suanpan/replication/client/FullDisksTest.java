@@ -42,6 +42,13 @@ class FullDisksTest {
         return client.submit(batch, new Answer());
     }
 
+    /** The member refuses by itself, and knows sooner when the other site is no danger. */
+    @Test
+    void shouldNotTakeAnotherSiteForAFullDisk() {
+        client.report(DiskNotice.OTHER_SITE);
+        assertEquals(DiskNotice.NONE, client.fullMember());
+    }
+
     private Submission openAccount() {
         return submit(Command.of(Operation.OPEN_ACCOUNT).id(1).ledger(156).code(1).build());
     }
