@@ -56,7 +56,8 @@ final class ModelChecks {
         if (passesMost(debit.debitsPending(), debit.debitsPosted(), amount)) {
             return ResultCode.OVERFLOWS_DEBITS;
         }
-        return passesMost(credit.creditsPending(), credit.creditsPosted(), amount) ? ResultCode.OVERFLOWS_CREDITS : null;
+        return passesMost(credit.creditsPending(), credit.creditsPosted(), amount)
+            || passesMost(credit.creditsPending(), credit.unconfirmed(), amount) ? ResultCode.OVERFLOWS_CREDITS : null;
     }
 
     /** Checks a debit that gives nothing back. The flag of an account that needs confirmation takes the place of its guard. */

@@ -28,8 +28,6 @@ final class ModelGains {
         }
         final long before = brought(account.id());
         ofCommand.merge(account.id(), amount, Math::addExact);
-        final long beyondMost = Math.max(0, brought(account.id()) - before - (Long.MAX_VALUE - account.unconfirmed()));
-        ofCommand.merge(account.id(), -beyondMost, Math::addExact);
         return brought(account.id()) - before;
     }
 }

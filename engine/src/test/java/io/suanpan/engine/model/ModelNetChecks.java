@@ -104,7 +104,7 @@ final class ModelNetChecks {
         if (exceeds(sum(account, ModelMove::debit, Operation.CAPTURE), Long.MAX_VALUE - account.debitsPending() - account.debitsPosted())) {
             return call.decline(ResultCode.OVERFLOWS_DEBITS);
         }
-        final long room = Long.MAX_VALUE - account.creditsPending() - account.creditsPosted();
+        final long room = Long.MAX_VALUE - account.creditsPending() - Math.max(account.creditsPosted(), account.unconfirmed());
         return exceeds(sum(account, ModelMove::credit, Operation.CAPTURE), room) ? call.decline(ResultCode.OVERFLOWS_CREDITS) : null;
     }
 

@@ -72,7 +72,7 @@ final class ModelPostings {
         if (!confirms && account.has(AccountFlags.CREDITS_MUST_NOT_EXCEED_DEBITS)) {
             return stamped.decline(ResultCode.FLAGS_ARE_MUTUALLY_EXCLUSIVE);
         }
-        if (!confirms && ModelChecks.sum(account.unconfirmed(), command.amount()).compareTo(MOST) > 0) {
+        if (!confirms && ModelChecks.sum(account.unconfirmed(), account.creditsPending(), command.amount()).compareTo(MOST) > 0) {
             return stamped.decline(ResultCode.OVERFLOWS_UNCONFIRMED);
         }
         state.books().keep(account.with(AccountFlags.NEEDS_CONFIRMATION, account.needsConfirmation() || !confirms));

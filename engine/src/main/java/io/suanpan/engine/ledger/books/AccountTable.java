@@ -281,6 +281,11 @@ public final class AccountTable {
         return needsConfirmation(row) ? unconfirmed[place(row)] : 0;
     }
 
+    /** Highest that the posted credits or the unconfirmed balance become if all holds are captured. The rules keep it below 2^63. */
+    public long credited(final int row) {
+        return Math.max(rows[row + CREDITS_POSTED], unconfirmed(row)) + rows[row + CREDITS_PENDING];
+    }
+
     /** Reads the cache line of an account's unconfirmed balance, without waiting for its flags. */
     public long touchUnconfirmed(final int row) {
         return unconfirmed[place(row)];

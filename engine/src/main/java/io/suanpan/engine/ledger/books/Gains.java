@@ -42,17 +42,11 @@ final class Gains {
         return entry == NONE ? 0 : Math.max(0, nets[entry]);
     }
 
-    /**
-     * Adds a credit, or a debit as a negative amount.
-     *
-     * @param room most by which the gain may rise
-     * @return change of the gain
-     */
-    long add(final int row, final long amount, final long room) {
+    /** Adds a credit, or a debit as a negative amount. Returns the change of the gain. */
+    long add(final int row, final long amount) {
         final int entry = entry(row);
         final long before = Math.max(0, nets[entry]);
-        final long net = (commands[entry] == command ? nets[entry] : before) + amount;
-        nets[entry] = Math.min(net, before + room);
+        nets[entry] = (commands[entry] == command ? nets[entry] : before) + amount;
         commands[entry] = command;
         return Math.max(0, nets[entry]) - before;
     }

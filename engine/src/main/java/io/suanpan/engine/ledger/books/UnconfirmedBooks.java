@@ -80,9 +80,9 @@ public final class UnconfirmedBooks {
         isUsed |= accounts.needsConfirmation(row);
     }
 
-    /** Counts a credit, or a debit as a negative amount. Returns the change of the unconfirmed balance, which stops at 2^63-1. */
+    /** Counts a credit, or a debit as a negative amount. Returns the change of the unconfirmed balance. */
     long count(final int row, final long amount) {
-        return accounts.needsConfirmation(row) && amount != 0 ? gains.add(row, amount, Long.MAX_VALUE - accounts.unconfirmed(row)) : 0;
+        return accounts.needsConfirmation(row) && amount != 0 ? gains.add(row, amount) : 0;
     }
 
     /** Changes the balance of the account on one side of a posting. */

@@ -309,8 +309,7 @@ final class Plan {
         if (plus(change.debits, rows[change.row + AccountTable.DEBITS_PENDING] + rows[change.row + AccountTable.DEBITS_POSTED]) < 0) {
             return ResultCode.OVERFLOWS_DEBITS;
         }
-        return plus(change.credits, rows[change.row + AccountTable.CREDITS_PENDING] + rows[change.row + AccountTable.CREDITS_POSTED]) < 0
-            ? ResultCode.OVERFLOWS_CREDITS : ResultCode.OK;
+        return plus(change.credits, accounts.credited(change.row)) < 0 ? ResultCode.OVERFLOWS_CREDITS : ResultCode.OK;
     }
 
     private static void sum(final Move move, final Change debited, final Change credited) {

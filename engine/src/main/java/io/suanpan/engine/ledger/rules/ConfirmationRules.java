@@ -64,7 +64,7 @@ public final class ConfirmationRules {
         if (books.accounts.has(account, AccountFlags.CREDITS_MUST_NOT_EXCEED_DEBITS)) {
             return ResultCode.FLAGS_ARE_MUTUALLY_EXCLUSIVE;
         }
-        if (books.accounts.unconfirmed(account) + amount < 0) {
+        if (books.accounts.unconfirmed(account) + books.accounts.rows[account + AccountTable.CREDITS_PENDING] + amount < 0) {
             return ResultCode.OVERFLOWS_UNCONFIRMED;
         }
         books.unconfirm(source, account, amount);

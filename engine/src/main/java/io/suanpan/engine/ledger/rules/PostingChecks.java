@@ -58,14 +58,13 @@ public final class PostingChecks {
         if (debitsPosted < 0) {
             return ResultCode.OVERFLOWS_DEBITS_POSTED;
         }
-        final long creditsPosted = rows[credit + CREDITS_POSTED] + amount;
-        if (creditsPosted < 0) {
+        if (rows[credit + CREDITS_POSTED] + amount < 0) {
             return ResultCode.OVERFLOWS_CREDITS_POSTED;
         }
         if (debitsPosted + rows[debit + DEBITS_PENDING] < 0) {
             return ResultCode.OVERFLOWS_DEBITS;
         }
-        return creditsPosted + rows[credit + CREDITS_PENDING] < 0 ? ResultCode.OVERFLOWS_CREDITS : ResultCode.OK;
+        return accounts.credited(credit) + amount < 0 ? ResultCode.OVERFLOWS_CREDITS : ResultCode.OK;
     }
 
     /** Checks the guards, after the overflows: a guarded account then has an available amount. */
