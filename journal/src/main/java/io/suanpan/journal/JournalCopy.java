@@ -122,7 +122,7 @@ public final class JournalCopy implements AutoCloseable {
     }
 
     /**
-     * Appends a piece, as far as it is undamaged and continues this journal.
+     * Appends the undamaged beginning of a piece, if it continues this journal.
      *
      * @return the fault at which it has stopped; null = none
      */

@@ -24,6 +24,8 @@ final class Answerer implements Side {
     private final Map<InetSocketAddress, Peer> peers = new HashMap<>();
     private final Handshake[] handshakes = new Handshake[MOST_HANDSHAKES];
 
+    /** Spares that it has accepted, until their first genuine record. Each was made with a holder of the secret. */
+    private final Map<InetSocketAddress, Association> accepted = new HashMap<>();
     private int oldest;
     private InetSocketAddress plainSource;
     private long plainSinceNs;
@@ -33,7 +35,7 @@ final class Answerer implements Side {
         private Association current;
         private Association other;
         private long heardNs;
-        /** Whether the last packet was not encrypted, and was allowed. */
+        /** True if the last packet was not encrypted, and was allowed. */
         private boolean isPlain;
     }
 
@@ -61,7 +63,13 @@ final class Answerer implements Side {
                 onFlight(datagram, from);
                 yield 0;
             }
-            case UNKNOWN, REFUSED, BROKEN -> 0;
+            case OFFER -> {
+                if (secret.credential(Envelope.fingerprint(datagram)) != null) {
+                    onOffer(datagram, from);
+                }
+                yield 0;
+            }
+            case UNKNOWN, REFUSED, ACCEPTED, BROKEN -> 0;
         };
     }
 
@@ -89,6 +97,10 @@ final class Answerer implements Side {
         if (peer != null && peer.other != null && peer.other.id() == id) {
             return peer.other;
         }
+        if (Spares.isSpare(id)) { // the socket that has made it does not own it
+            final Association spare = accepted.get(from);
+            return spare != null && spare.id() == id ? spare : null;
+        }
         final int place = placeOf(id, from);
         return place >= 0 && handshakes[place].state() == Handshake.State.DONE ? handshakes[place].keys() : null;
     }
@@ -109,6 +121,7 @@ final class Answerer implements Side {
         }
         peer.other = peer.current;
         peer.current = keys;
+        accepted.remove(from);
         final int place = placeOf(keys.id(), from);
         if (place >= 0) {
             handshakes[place] = null;
@@ -154,9 +167,26 @@ final class Answerer implements Side {
         if (state != Handshake.State.FAILED && step == handshakes[place].step()) {
             handshakes[place].repeat();
         } else if (state == Handshake.State.WAITING && step == handshakes[place].step() + 1) {
+            if (Spares.isSpare(id) && step == Handshake.LAST_STEP) {
+                surroundings.ofAnswerers().add(handshakes[place]);
+            }
             handshakes[place].take(datagram);
         } else {
             reply(Envelope.UNKNOWN, id, step, from); // a caller that is past this step ignores it
+        }
+    }
+
+    private void onOffer(final ByteBuffer datagram, final InetSocketAddress from) {
+        for (int at = Envelope.FLIGHT_OFFSET; at + Integer.BYTES <= datagram.limit(); at += Integer.BYTES) {
+            final Handshake spare = surroundings.ofAnswerers().take(Envelope.offered(datagram, at), secret);
+            if (spare != null) {
+                if (accepted.size() == Spares.MOST) {
+                    accepted.clear();
+                }
+                accepted.put(from, spare.keys());
+                reply(Envelope.ACCEPTED, spare.id(), Envelope.NO_STEP, from);
+                return;
+            }
         }
     }
 

@@ -3,15 +3,23 @@ package io.suanpan.replication.seal;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.LoggerFactory;
 
 /** Side that sends first. It shakes hands with each destination, and keeps nothing about other addresses. Its packets are its timer. */
 final class Caller implements Side {
     /** A little less than the time after which Aeron and the roster ask again. */
     static final long CALL_AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(80);
+
+    /** Time between two spares of a peer: while some are missing, and then to replace the oldest, which the peer may have lost. */
+    static final long MISSING_SPARE_NS = TimeUnit.SECONDS.toNanos(3);
+    static final long OLD_SPARE_NS = TimeUnit.MINUTES.toNanos(1);
 
     /** Time without an answer after which a peer may be a build without DTLS again. */
     private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(1);
@@ -22,9 +30,13 @@ final class Caller implements Side {
     private final Wire wire;
     private final ByteBuffer scratch = ByteBuffer.allocate(Association.SCRATCH_BYTES);
     private final Map<InetSocketAddress, Peer> peers = new HashMap<>();
+    private boolean keepsSpares;
 
     private static final class Peer {
         private final InetSocketAddress address;
+        /** The oldest first. Other sockets may have taken some. */
+        private final Deque<Handshake> spares = new ArrayDeque<>();
+        private long sparesSeenNs;
         private Association current;
         /** Opens what was in flight when the keys changed. */
         private Association previous;
@@ -52,6 +64,11 @@ final class Caller implements Side {
     }
 
     @Override
+    public void keepSpares() {
+        keepsSpares = true;
+    }
+
+    @Override
     public boolean send(final ByteBuffer packet, final InetSocketAddress to) throws IOException {
         final long nowNs = surroundings.clock().getAsLong();
         final Peer peer = destination(to, nowNs);
@@ -61,6 +78,8 @@ final class Caller implements Side {
         final boolean isUnderstood = hasKeys && !peer.hasForgotten;
         if (!isUnderstood || peer.current.isWorn()) {
             call(peer, nowNs, isUnderstood ? null : packet);
+        } else if (keepsSpares) {
+            makeSpare(peer, nowNs);
         }
         if (!isUnderstood && secret.allowsPlain()) {
             return wire.sendPlain(packet, to);
@@ -86,7 +105,8 @@ final class Caller implements Side {
             case FLIGHT -> onFlight(datagram, peer);
             case UNKNOWN -> onUnknown(datagram, peer);
             case REFUSED -> onRefused(datagram, peer);
-            case PLAIN, BROKEN -> {}
+            case ACCEPTED -> onAccepted(datagram, peer);
+            case PLAIN, OFFER, BROKEN -> {}
         }
         return 0;
     }
@@ -101,13 +121,48 @@ final class Caller implements Side {
         return peer;
     }
 
-    private static void adoptKeys(final Peer peer) {
-        if (peer.handshake != null && peer.handshake.state() == Handshake.State.DONE) {
-            peer.previous = peer.current;
-            peer.current = peer.handshake.keys();
-            peer.handshake = null;
-            peer.hasForgotten = false;
-            peer.isAnswered = true;
+    private void adoptKeys(final Peer peer) {
+        if (peer.handshake == null || peer.handshake.state() != Handshake.State.DONE) {
+            return;
+        }
+        if (Spares.isSpare(peer.handshake.id())) {
+            keepSpare(peer);
+        } else {
+            use(peer, peer.handshake.keys());
+        }
+    }
+
+    /** The peer may have restarted, so its spares go too. */
+    private void use(final Peer peer, final Association keys) {
+        peer.previous = peer.current;
+        peer.current = keys;
+        peer.handshake = null;
+        peer.hasForgotten = false;
+        peer.isAnswered = true;
+        peer.spares.forEach(surroundings.ofCallers()::remove);
+        peer.spares.clear();
+        peer.sparesSeenNs = peer.calledNs;
+    }
+
+    private void keepSpare(final Peer peer) {
+        if (peer.spares.size() == Spares.EACH) {
+            surroundings.ofCallers().remove(peer.spares.removeFirst());
+        }
+        peer.spares.addLast(peer.handshake);
+        surroundings.ofCallers().add(peer.handshake);
+        peer.handshake = null;
+    }
+
+    /** Begins the handshake for a spare if one is due. One that has lost a flight is not repeated, but replaced. */
+    private void makeSpare(final Peer peer, final long nowNs) {
+        if (nowNs - peer.sparesSeenNs < MISSING_SPARE_NS) {
+            return;
+        }
+        peer.sparesSeenNs = nowNs;
+        peer.spares.removeIf(spare -> !surroundings.ofCallers().has(spare));
+        if (peer.spares.size() < Spares.EACH || nowNs - peer.calledNs >= OLD_SPARE_NS) {
+            peer.calledNs = nowNs - CALL_AGAIN_NS; // a call that is needed does not wait
+            begin(peer, null, true);
         }
     }
 
@@ -124,12 +179,16 @@ final class Caller implements Side {
     /** Begins a handshake, or repeats its flight, if that is due. It will send the packet, unless that is null. */
     private void call(final Peer peer, final long nowNs, final ByteBuffer packet) {
         final boolean isDue = nowNs - peer.calledNs >= CALL_AGAIN_NS;
+        if (peer.handshake != null && Spares.isSpare(peer.handshake.id())) {
+            peer.handshake = null;
+        }
         final Handshake open = peer.handshake;
         if (isDue) {
             peer.calledNs = nowNs;
             if (open == null || open.state() == Handshake.State.FAILED) {
                 peer.credential = 0;
-                begin(peer, copy(packet));
+                begin(peer, copy(packet), false);
+                offerSpares(peer);
                 return;
             }
             if (open.state() == Handshake.State.WAITING) {
@@ -141,13 +200,45 @@ final class Caller implements Side {
         }
     }
 
+    /** The handshake goes on until the peer accepts one. Only a first packet cannot wait for it. */
+    private void offerSpares(final Peer peer) {
+        final int[] ids = peer.current == null && !keepsSpares ? surroundings.ofCallers().ids(secret) : new int[0];
+        if (ids.length > 0) {
+            Envelope.OFFER.begin(scratch, 0, Envelope.NO_STEP, credentials.getFirst().fingerprint());
+            Arrays.stream(ids).forEach(scratch::putInt);
+            wire.offer(scratch.flip(), peer.address);
+        }
+    }
+
+    private void onAccepted(final ByteBuffer datagram, final Peer peer) {
+        final Handshake spare = peer.current == null && peer.handshake != null
+            ? surroundings.ofCallers().take(Envelope.id(datagram), secret) : null;
+        if (spare == null) {
+            return;
+        }
+        final ByteBuffer packet = peer.handshake.firstPacket();
+        peer.handshake.firstPacket(null);
+        use(peer, spare.keys());
+        if (packet != null) {
+            sendFirst(packet.duplicate(), peer);
+        }
+    }
+
+    private void sendFirst(final ByteBuffer packet, final Peer peer) {
+        try {
+            peer.current.send(packet, scratch, wire, peer.address);
+        } catch (final IOException e) {
+            LoggerFactory.getLogger(Caller.class).debug("Cannot send to {}", peer.address, e); // its owner repeats it
+        }
+    }
+
     private static ByteBuffer copy(final ByteBuffer packet) {
         return packet == null ? null : ByteBuffer.allocate(packet.remaining()).put(packet.duplicate()).flip();
     }
 
-    private void begin(final Peer peer, final ByteBuffer firstPacket) {
-        peer.handshake = new Handshake(surroundings.ids().getAsInt(), peer.address, credentials.get(peer.credential), true, wire,
-            surroundings);
+    private void begin(final Peer peer, final ByteBuffer firstPacket, final boolean isSpare) {
+        peer.handshake = new Handshake(Spares.id(surroundings.ids().getAsInt(), isSpare), peer.address, credentials.get(peer.credential),
+            true, wire, surroundings);
         peer.handshake.firstPacket(firstPacket);
         peer.handshake.call();
     }
@@ -173,7 +264,7 @@ final class Caller implements Side {
             peer.handshake = null;
         } else if (peer.current != null && peer.current.id() == Envelope.id(datagram) && Envelope.step(datagram) == Envelope.NO_STEP) {
             peer.hasForgotten = true;
-            if (peer.handshake == null) {
+            if (peer.handshake == null || Spares.isSpare(peer.handshake.id())) {
                 call(peer, surroundings.clock().getAsLong(), null);
             }
         }
@@ -183,8 +274,10 @@ final class Caller implements Side {
         if (!answersLastFlight(datagram, peer.handshake)) {
             return;
         }
-        if (++peer.credential < credentials.size()) {
-            begin(peer, peer.handshake.firstPacket());
+        if (Spares.isSpare(peer.handshake.id())) { // the peer has restarted with another secret, and its next answer says so
+            peer.handshake = null;
+        } else if (++peer.credential < credentials.size()) {
+            begin(peer, peer.handshake.firstPacket(), false);
         } else {
             peer.handshake = null;
             Complaint.OTHER_SECRET.about(peer.address);

@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
  *  DATA     5  one record. The marker includes its first three bytes
  *  others   8  step of the handshake
  *           9  fingerprint of the secret
- *          17  records, in a FLIGHT
+ *          17  records, in a FLIGHT; ids, in an OFFER
  * </pre>
  */
 enum Envelope {
@@ -27,6 +27,10 @@ enum Envelope {
     UNKNOWN,
     /** The answerer does not have this secret. */
     REFUSED,
+    /** The caller has {@link Spares} with these ids. */
+    OFFER,
+    /** The answerer has the spare with this id too, and expects its records now. */
+    ACCEPTED,
     /** A known marker with a wrong length or epoch. The JDK could close an association for it, even if a stranger has sent it. */
     BROKEN;
 
@@ -44,6 +48,8 @@ enum Envelope {
     private static final int FLIGHT_MARKER = 0xD1_53_50_31;
     private static final int UNKNOWN_MARKER = 0xD2_53_50_31;
     private static final int REFUSED_MARKER = 0xD3_53_50_31;
+    private static final int OFFER_MARKER = 0xD4_53_50_31;
+    private static final int ACCEPTED_MARKER = 0xD5_53_50_31;
     private static final int MARKER_OFFSET = 4;
     private static final int STEP_OFFSET = 8;
     private static final int FINGERPRINT_OFFSET = 9;
@@ -62,12 +68,19 @@ enum Envelope {
             case FLIGHT_MARKER -> bytes <= MOST_FLIGHT_BYTES ? FLIGHT : BROKEN;
             case UNKNOWN_MARKER -> UNKNOWN;
             case REFUSED_MARKER -> REFUSED;
+            case OFFER_MARKER -> bytes <= FLIGHT_OFFSET + Spares.MOST * Integer.BYTES ? OFFER : BROKEN;
+            case ACCEPTED_MARKER -> ACCEPTED;
             default -> PLAIN;
         };
     }
 
     static int id(final ByteBuffer datagram) {
         return (int) number(datagram, 0, Integer.BYTES);
+    }
+
+    /** Id at an offset of an {@link #OFFER}. */
+    static int offered(final ByteBuffer datagram, final int offset) {
+        return (int) number(datagram, offset, Integer.BYTES);
     }
 
     static int step(final ByteBuffer datagram) {
@@ -89,6 +102,8 @@ enum Envelope {
             case FLIGHT -> FLIGHT_MARKER;
             case UNKNOWN -> UNKNOWN_MARKER;
             case REFUSED -> REFUSED_MARKER;
+            case OFFER -> OFFER_MARKER;
+            case ACCEPTED -> ACCEPTED_MARKER;
             case PLAIN, DATA, BROKEN -> throw new IllegalStateException(this + " has no step");
         };
         return datagram.clear().putInt(id).putInt(marker).put((byte) step).putLong(fingerprint);

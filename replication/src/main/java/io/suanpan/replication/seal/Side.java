@@ -19,6 +19,9 @@ interface Side {
         return isCaller ? new Caller(secret, wire) : new Answerer(secret, wire);
     }
 
+    /** As {@link SealedSocket#keepSpares}. */
+    default void keepSpares() {}
+
     /** As {@link SealedSocket#send}. */
     boolean send(ByteBuffer packet, InetSocketAddress to) throws IOException;
 

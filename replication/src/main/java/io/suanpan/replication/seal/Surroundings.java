@@ -15,12 +15,15 @@ import java.util.function.LongSupplier;
  * @param workers        compute the steps of handshakes, which take milliseconds. Each handshake has at most one step waiting
  * @param ids            draws the ids of associations
  * @param sides          creates the protocol of each socket
+ * @param ofCallers      spares in which this process has called
+ * @param ofAnswerers    spares in which it has answered
  * @param renewalRecords records after which a caller gets new keys. No key encrypts more than twice as many
  */
-record Surroundings(LongSupplier clock, Executor workers, IntSupplier ids, Side.Factory sides, long renewalRecords) {
+record Surroundings(LongSupplier clock, Executor workers, IntSupplier ids, Side.Factory sides, Spares ofCallers, Spares ofAnswerers,
+    long renewalRecords) {
     /** The records keep AES-GCM within the limit of RFC 9325, 4.4. */
     static final Surroundings OF_THIS_PROCESS = new Surroundings(System::nanoTime, startWorkers(), new SecureRandom()::nextInt, Side::of,
-        1 << 23);
+        new Spares(), new Spares(), 1 << 23);
 
     private static final int WORKERS = 2;
 

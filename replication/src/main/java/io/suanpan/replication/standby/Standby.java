@@ -172,7 +172,7 @@ public final class Standby implements CommandSource, AutoCloseable {
         return now == null ? 0 : now.feed().appended();
     }
 
-    /** Whether the ledger runs. A standby first loads a snapshot. Any thread. */
+    /** Returns true if the ledger runs. A standby first loads a snapshot. Any thread. */
     public boolean hasBegun() {
         return begun != null;
     }

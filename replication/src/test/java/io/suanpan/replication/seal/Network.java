@@ -33,6 +33,9 @@ final class Network {
     /** Changes the wire of each socket that opens later. */
     UnaryOperator<Wire> wires = wire -> wire;
 
+    /** Spares of the process whose sockets open next. */
+    Spares ofCallers = new Spares();
+    Spares ofAnswerers = new Spares();
     private final Deque<Sent> flying = new ArrayDeque<>();
     private final Map<InetSocketAddress, Socket> sockets = new HashMap<>();
     private final ByteBuffer datagram = ByteBuffer.allocateDirect(Association.MOST_PACKET_BYTES);
@@ -81,7 +84,7 @@ final class Network {
             return flying.add(sent);
         });
         socket.side = secrets.length == 0 ? new Plain(wire) : Side.of(new ClusterSecret(List.of(secrets), allowsPlain,
-            new Surroundings(() -> nowNs, work::add, random::nextInt, Side::of, renewalRecords)), wire, isCaller);
+            new Surroundings(() -> nowNs, work::add, random::nextInt, Side::of, ofCallers, ofAnswerers, renewalRecords)), wire, isCaller);
         sockets.put(socket.address, socket);
         return socket;
     }
@@ -94,6 +97,13 @@ final class Network {
             } else {
                 deliver(flying.remove());
             }
+        }
+    }
+
+    /** Delivers datagrams until none is left, and runs no worker. */
+    void deliverAll() {
+        while (!flying.isEmpty()) {
+            deliver(flying.remove());
         }
     }
 

@@ -212,6 +212,64 @@ class SealedSocketTest {
         assertTrue(arrives(packet(8), answerer, caller));
     }
 
+    /** The first packet of each new socket arrives although no worker runs, until the spares are used up. */
+    @Test
+    void shouldGiveEachSpareToOneNewSocket() {
+        makeSpares();
+        for (int i = 0; i <= Spares.EACH; i++) {
+            final Socket from = network.open(STRANGERS + i, true, false, SECRET);
+            final Socket to = network.open(2 * STRANGERS + i, false, false, SECRET);
+            final ByteBuffer packet = packet(8);
+            from.send(packet, to);
+            network.deliverAll();
+            assertEquals(i < Spares.EACH ? List.of(packet) : List.of(), to.packets);
+            network.settle();
+            assertEquals(List.of(packet), to.packets);
+            assertTrue(arrives(packet(8), to, from));
+        }
+        assertEquals(2 + Spares.EACH, recordsByKeys().size());
+    }
+
+    @Test
+    void shouldDeliverNothingOfARecordedSpareToAnotherSocket() {
+        makeSpares();
+        network.seen.clear();
+        assertTrue(arrives(packet(8), network.open(STRANGERS, true, false, SECRET), network.open(2 * STRANGERS, false, false, SECRET)));
+        answerer.packets.clear();
+        for (final Sent sent : List.copyOf(network.seen)) {
+            network.deliver(new Sent(sent.from(), answerer.address, sent.bytes()));
+            network.deliver(new Sent(caller.address, answerer.address, sent.bytes()));
+            network.settle();
+        }
+        assertEquals(List.of(), answerer.packets);
+        assertTrue(arrives(packet(8), caller, answerer));
+    }
+
+    /** The columns are the secrets of the new sockets. The spares are of {@code a}. */
+    @ParameterizedTest
+    @CsvSource({"a, b, false", "b, a, false", "b, b, true", "ba, a, true"})
+    void shouldNotLetASpareReplaceTheSecret(final String ofCaller, final String ofAnswerer, final boolean talks) {
+        makeSpares();
+        assertEquals(talks, arrives(packet(8), network.open(STRANGERS, true, false, secrets(ofCaller)),
+            network.open(2 * STRANGERS, false, false, secrets(ofAnswerer))));
+    }
+
+    @Test
+    void shouldShakeHandsWithAProcessThatLacksTheSpares() {
+        makeSpares();
+        network.ofAnswerers = new Spares();
+        assertTrue(arrives(packet(8), network.open(STRANGERS, true, false, SECRET), network.open(2 * STRANGERS, false, false, SECRET)));
+    }
+
+    private void makeSpares() {
+        connect();
+        caller.side.keepSpares();
+        for (int i = 0; i < 2 * Spares.EACH; i++) {
+            network.nowNs += Caller.MISSING_SPARE_NS;
+            assertTrue(arrives(packet(8), caller, answerer));
+        }
+    }
+
     @Test
     void shouldRenewKeysWithoutALoss() {
         network.renewalRecords = 50;
@@ -370,11 +428,13 @@ class SealedSocketTest {
         final byte[] bytes = new byte[network.random.nextInt(60, 3_000)];
         network.random.nextBytes(bytes);
         final ByteBuffer junk = ByteBuffer.wrap(bytes);
-        switch (network.random.nextInt(5)) {
+        switch (network.random.nextInt(7)) {
             case 0 -> Envelope.beginData(junk, network.random.nextInt()).putShort(8, (short) 1).putShort(16, (short) (bytes.length - 18));
             case 1 -> Envelope.FLIGHT.begin(junk, network.random.nextInt(), network.random.nextInt(3), named.fingerprint());
             case 2 -> Envelope.UNKNOWN.begin(junk, network.random.nextInt(), Envelope.NO_STEP, 0);
             case 3 -> Envelope.REFUSED.begin(junk, network.random.nextInt(), 0, 0);
+            case 4 -> Envelope.OFFER.begin(junk, 0, Envelope.NO_STEP, named.fingerprint()).limit(60);
+            case 5 -> Envelope.ACCEPTED.begin(junk, network.random.nextInt(), Envelope.NO_STEP, 0);
             default -> junk.limit(network.random.nextInt(60));
         }
         return junk.position(0);

@@ -45,10 +45,15 @@ public final class Secrets {
         final Side.Factory sides = (secret, wire, isCaller) -> new Dropping(
             Side.of(secret, new Spoiler(wire, seeds.getAndIncrement(), spoiledPerMille, Spoiler.Harm.values()), isCaller), drops);
         return new ClusterSecret(ClusterSecret.read(file, false).credentials(), false,
-            new Surroundings(real.clock(), real.workers(), real.ids(), sides, RENEWAL_RECORDS));
+            new Surroundings(real.clock(), real.workers(), real.ids(), sides, real.ofCallers(), real.ofAnswerers(), RENEWAL_RECORDS));
     }
 
     private record Dropping(Side side, BiPredicate<InetSocketAddress, UnsafeBuffer> drops) implements Side {
+        @Override
+        public void keepSpares() {
+            side.keepSpares();
+        }
+
         @Override
         public boolean send(final ByteBuffer packet, final InetSocketAddress to) throws IOException {
             return drops.test(to, new UnsafeBuffer(packet, packet.position(), packet.remaining())) || side.send(packet, to);

@@ -26,7 +26,7 @@ public sealed interface BookEvent
         return null;
     }
 
-    /** What has happened to that order; null = nothing. */
+    /** Event of that order; null = none. */
     default OrderEvent.Kind orderEvent() {
         return null;
     }
