@@ -12,6 +12,7 @@ import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.Submitter;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Entrance of event loops to a node. A batch that may need the history goes to a thread that can wait,
@@ -25,15 +26,24 @@ public final class Entrance {
     /** Batches after which other connections get the reader's thread. */
     private static final int BATCHES_A_TURN = 16;
 
+    /** Threads that search for one connection at once. Most old orders need the disk, which serves several reads in the time of one. */
+    private static final int MOST_READERS = 4;
+
     private final Submitter target;
     private final HistoryReader reader;
     private final boolean keepsOrder;
-    /** Batches behind one that needs the history. It guards itself, and the changes of the next field. */
+    /** Batches behind one that needs the history. It guards itself, and the changes of the next fields. */
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     /** Whether a thread of the reader submits the waiting batches. */
     private volatile boolean isAway;
+    private int readers;
+    /** False if the last search has found nothing, so that one thread is enough. */
+    private volatile boolean findsRecords;
+    /** Completes when the last batch of the queue is submitted. */
+    private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
-    private record Waiting(CommandBatch batch, Caller caller) {}
+    /** Batch that may be submitted when one future is complete, and then completes the other. */
+    private record Waiting(CommandBatch batch, Caller caller, CompletableFuture<Void> before, CompletableFuture<Void> done) {}
 
     /** Receiver of the answer to a batch, or of its refusal. Exactly one of its methods is called, once, on any thread. */
     public interface Caller extends ResultHandler {
@@ -97,10 +107,10 @@ public final class Entrance {
         if (!isAway && submit(batch, caller, false)) {
             return;
         }
-        final Waiting copy = new Waiting(batch.copy(), caller);
+        final CommandBatch copy = batch.copy();
         if (!keepsOrder || (!isAway && isPassable(batch))) {
-            submitAway(copy);
-        } else if (enqueue(copy)) {
+            submitAway(copy, caller);
+        } else if (enqueue(copy, caller)) {
             beginTurn();
         }
     }
@@ -109,33 +119,44 @@ public final class Entrance {
         return (batch.operations() & ~PASSABLE) == 0;
     }
 
-    private void submitAway(final Waiting one) {
-        if (!reader.run(() -> submit(one.batch, one.caller, true))) {
-            one.caller.onRefused(Submission.STOPPED, one.batch);
+    private void submitAway(final CommandBatch batch, final Caller caller) {
+        if (!reader.run(() -> submit(batch, caller, true))) {
+            caller.onRefused(Submission.STOPPED, batch);
         }
     }
 
-    /** Returns whether the batch is the first that waits. */
-    private boolean enqueue(final Waiting one) {
+    /** Returns true if it needs a further thread. */
+    private boolean enqueue(final CommandBatch batch, final Caller caller) {
         synchronized (waiting) {
+            final Waiting one = new Waiting(batch, caller, last, new CompletableFuture<>());
             waiting.add(one);
-            final boolean isFirst = !isAway;
+            last = one.done;
             isAway = true;
-            return isFirst;
+            if (readers == 0) {
+                findsRecords = true;
+            } else if (readers == MOST_READERS || !findsRecords) {
+                return false;
+            }
+            readers++;
+            return true;
         }
     }
 
-    /** Null = none waits, and the event loop submits again. */
+    /** Null = this thread ends. After the last one, the event loop submits again. */
     private Waiting takeNext() {
         synchronized (waiting) {
-            isAway = !waiting.isEmpty();
-            return waiting.poll();
+            if (!waiting.isEmpty() && (readers == 1 || findsRecords)) {
+                return waiting.remove();
+            }
+            isAway = --readers > 0;
+            return null;
         }
     }
 
     private void beginTurn() {
         if (!reader.run(this::submitWaiting)) {
             for (Waiting one = takeNext(); one != null; one = takeNext()) {
+                one.done.complete(null);
                 one.caller.onRefused(Submission.STOPPED, one.batch);
             }
         }
@@ -147,11 +168,33 @@ public final class Entrance {
             if (one == null) {
                 return;
             }
-            if (!submit(one.batch, one.caller, !isPassable(one.batch))) {
-                submitAway(one);
+            try {
+                if (isPassable(one.batch)) {
+                    submitInOrder(one, false);
+                } else {
+                    findsRecords = reader.searchBefore(one.batch, () -> submitInOrder(one, true));
+                }
+            } catch (final RuntimeException | Error e) { // as in submit
+                if (!one.done.isDone()) {
+                    one.before.join();
+                    one.done.complete(null);
+                    one.caller.onUnknown(e);
+                }
             }
         }
         beginTurn();
+    }
+
+    /** The batches before it are with threads that run, so the wait ends. */
+    private void submitInOrder(final Waiting one, final boolean mayWait) {
+        one.before.join();
+        try {
+            if (!submit(one.batch, one.caller, mayWait)) {
+                submitAway(one.batch, one.caller);
+            }
+        } finally {
+            one.done.complete(null);
+        }
     }
 
     /** Returns false if the batch needs the disk, and this thread may not wait for it. */

@@ -23,6 +23,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.LongStream;
@@ -32,6 +33,9 @@ import org.junit.jupiter.api.Test;
 
 /** Entrance to a node whose disk answers only when the test lets it. Payment 1 has left memory. */
 class EntranceTest {
+    private static final long UNREADABLE = 3;
+
+    private final Set<Thread> searching = ConcurrentHashMap.newKeySet();
     private final CountDownLatch disk = new CountDownLatch(1);
     private final List<String> heard = new CopyOnWriteArrayList<>();
     private Suanpan engine;
@@ -48,7 +52,11 @@ class EntranceTest {
                     return (long) arguments[0] == 1 || areOrdersOld;
                 }
                 if (isSlow && method.getName().equals("find") && ((long) arguments[0] == 1 || areOrdersOld)) {
+                    searching.add(Thread.currentThread());
                     disk.await();
+                }
+                if (isSlow && method.getName().equals("find") && (long) arguments[0] == UNREADABLE) {
+                    throw new IllegalStateException("the disk has failed");
                 }
                 return method.invoke(records, arguments);
             });
@@ -119,6 +127,29 @@ class EntranceTest {
         assertHeard("other ok");
         disk.countDown();
         assertHeard("other ok", "retry exists", "next exists");
+    }
+
+    @Test
+    void shouldSearchForSeveralBatchesAtOnceAndKeepTheirOrder() {
+        send(entrance, "first", pay(1), pay(101));
+        send(entrance, "second", pay(101), pay(1), pay(102));
+        send(entrance, "quick", pay(102), pay(2));
+        Await.until("two searches wait for the disk", () -> searching.size() == 2);
+        assertEquals(List.of(), heard);
+
+        disk.countDown();
+        assertHeard("first exists", "second exists", "quick exists");
+    }
+
+    @Test
+    void shouldPayNothingOfABatchWhoseSearchFailsAndGoOnBehindIt() {
+        send(entrance, "first", pay(1));
+        send(entrance, "failed", pay(101), pay(UNREADABLE));
+        send(entrance, "last", pay(101));
+        disk.countDown();
+
+        Await.until("all answers", () -> heard.size() == 3);
+        assertEquals(Set.of("first exists", "failed unknown", "last ok"), Set.copyOf(heard));
     }
 
     @Test

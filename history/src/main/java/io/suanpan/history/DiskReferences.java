@@ -178,6 +178,11 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
     }
 
     @Override
+    public void markStep() {
+        ring.markStep();
+    }
+
+    @Override
     public void outlastRow() {
         ring.outlastRow();
     }

@@ -206,7 +206,7 @@ final class ReferenceWriter implements AutoCloseable {
     private Catalog writeSegment(final ReferenceCatalog now, final int count, final List<Notes.Note> notes) throws RocksDBException {
         final long after = now.files().last();
         collectHashes(now.open().subList(0, count));
-        try (BlockWriter blocks = files.createSegment(stretch.number());
+        try (BlockWriter blocks = files.create(stretch.number());
             RunWriter run = new RunWriter(files, nextNumber(), hashes.size(), null, buffer)) {
             long ordinal = after;
             long lastNs = now.lastNs();

@@ -15,7 +15,6 @@ import io.suanpan.history.blocks.Stretches;
 import io.suanpan.history.filters.CommonFilter;
 import io.suanpan.history.filters.IdHash;
 import io.suanpan.history.filters.SearchCounts;
-import io.suanpan.history.index.IndexSearch;
 import io.suanpan.history.index.OldIds;
 import io.suanpan.history.index.OldSieve;
 import io.suanpan.history.pace.Steps;
@@ -54,6 +53,7 @@ import org.rocksdb.RocksDBException;
 final class RowStore implements AutoCloseable {
     private static final int BLOCK = SegmentWriter.BLOCK;
     private static final int BLOCKS_AHEAD = 32;
+    private static final int KEPT_BLOCKS = 64;
 
     /** Entries that may be merged for each row that is written. */
     private static final int MERGED_PER_ROW = 3;
@@ -80,7 +80,7 @@ final class RowStore implements AutoCloseable {
     private final IdHash hash;
     private final SegmentIds ids;
     private final FreshRows fresh;
-    private final RunSearch runSearch;
+    private final IdSearch search;
     private final Notes notes = new Notes();
     private final ByteBuffer block = ByteBuffer.allocateDirect(Math.max(RowBlock.mostBytes(), RunWriter.BLOCK_BYTES))
         .order(ByteOrder.LITTLE_ENDIAN);
@@ -93,7 +93,8 @@ final class RowStore implements AutoCloseable {
     private volatile boolean isVersioned;
     private volatile boolean packsLegs;
     private volatile RunKeys keys = RunKeys.OWN;
-    private volatile NumberedBlock lastRead;
+    /** Blocks that were read last, at the places of the rows that were asked for. They never change, so threads need no order. */
+    private final NumberedBlock[] lastRead = new NumberedBlock[KEPT_BLOCKS];
     /** Last used number; 0 = none. */
     private long numbers;
     /** Stretch of the rows that this opening writes; null = it has written none. */
@@ -120,8 +121,8 @@ final class RowStore implements AutoCloseable {
             final byte[] stored = files.catalog();
             hash = stored == null ? new IdHash(context.salts().getAsLong()) : Catalog.hashOf(stored, files);
             ids = new SegmentIds(segmentRows, hash, steps);
-            runSearch = new RunSearch(files, hash, counts);
             index = new OldIds(context.directory(), context.indexShape(), hash.salt(), counts, this::witness, context.indexListener());
+            search = new IdSearch(index, context.indexShape(), hash, counts, new RunSearch(files, hash, counts, this::read));
             oldSieve = new OldSieve(index);
             commonFilters = new CommonFilters(context.filterBytes(), context.scale());
             filterPlaces = new FilterPlaces(files, context, index, this::placeFilters);
@@ -249,66 +250,23 @@ final class RowStore implements AutoCloseable {
     /** The same for an id with a {@linkplain RecordHistory#floor floor}. */
     long find(final long hi, final long lo, final long floor, final long upTo, final long[] row) {
         final RunFilters runs = filters();
-        final Catalog now = runs.catalog;
-        for (Run run = candidate(runs, hi, lo, floor, upTo); run != null; run = candidate(runs, hi, lo, floor, run.after())) {
-            try {
-                final long ordinal = find(now, run.cutAfter(upTo), hi, lo, floor, row);
-                if (ordinal > 0) {
-                    return ordinal;
-                }
-            } catch (final DamagedHistoryException e) {
-                if (!now.equals(catalog)) { // a merge has replaced the run meanwhile
-                    return find(hi, lo, floor, upTo, row);
-                }
-                damaged.accumulateAndGet(run.last(), Math::max);
-                damageListener.accept(e.getMessage());
-                return RecordHistory.LOST;
+        try {
+            final long ordinal = search.find(runs, hi, lo, floor, upTo, row);
+            return ordinal == 0 && runs.catalog.lost() > 0 ? RecordHistory.LOST : ordinal;
+        } catch (final IdSearch.DamagedRunException e) {
+            if (!runs.catalog.equals(catalog)) { // a merge has replaced the run meanwhile
+                return find(hi, lo, floor, upTo, row);
             }
-        }
-        return now.lost() > 0 ? RecordHistory.LOST : 0;
-    }
-
-    /** Newest run that may have an id in a row up to an ordinal; null = none. */
-    private Run candidate(final RunFilters young, final long hi, final long lo, final long floor, final long upTo) {
-        final int found = young.candidate(upTo, hi, lo);
-        if (found >= 0) {
-            return young.run(found);
-        }
-        long last = newestOld(young, hi, lo, floor, upTo, IndexSearch.Effort.EXACT);
-        while (last > young.catalog.after()) {
-            final Run run = young.catalog.runs().get(young.catalog.runOf(last));
-            counts.add(run.filter() == null ? 0 : 1, 0);
-            if (run.mayHave(hi, lo, hash)) {
-                return run;
-            }
-            last = newestOld(young, hi, lo, floor, run.after(), IndexSearch.Effort.EXACT);
-        }
-        return null;
-    }
-
-    private long newestOld(
-        final RunFilters young, final long hi, final long lo, final long floor, final long upTo, final IndexSearch.Effort effort) {
-        if (young.after == 0) {
-            return 0;
-        }
-        try (IndexSearch search = index.search()) {
-            return search.newest(hi, lo, floor, Math.min(upTo, young.after), effort);
+            damaged.accumulateAndGet(e.last, Math::max);
+            damageListener.accept(e.getMessage());
+            return RecordHistory.LOST;
         }
     }
 
     /** Whether a search for an id up to an ordinal may read the disk. */
     boolean mayHave(final long hi, final long lo, final long floor, final long upTo) {
         final RunFilters runs = filters();
-        return runs.catalog.lost() > 0 || runs.candidate(upTo, hi, lo) >= 0
-            || newestOld(runs, hi, lo, floor, upTo, IndexSearch.Effort.CACHED) > 0;
-    }
-
-    private long find(final Catalog now, final Run run, final long hi, final long lo, final long floor, final long[] row) {
-        return runSearch.find(run, hi, lo, ofOrder -> {
-            try (IndexSearch search = index.search()) {
-                return search.mayHave(ofOrder, hi, lo, floor, run.after(), run.last());
-            }
-        }, (ordinal, target) -> read(now, ordinal, target), row);
+        return runs.catalog.lost() > 0 || search.mayHave(runs, hi, lo, floor, upTo);
     }
 
     /** Reads the row of an ordinal. Returns false if it is lost, damaged or deleted. */
@@ -359,15 +317,16 @@ final class RowStore implements AutoCloseable {
         return ordinal > last;
     }
 
-    /** Block with an ordinal. Readers of statements often need the same one again. */
+    /** Block with an ordinal. The legs of a payment and the rows of a statement often need the same one again. */
     private Block blockOf(final long number, final long ordinal) {
-        final NumberedBlock last = lastRead;
+        final int place = (int) (ordinal / BLOCK % KEPT_BLOCKS);
+        final NumberedBlock last = lastRead[place];
         if (last != null && last.number == number && ordinal <= last.block.ordinal()
             && ordinal > last.block.ordinal() - RowBlock.rows(last.block.bytes())) {
             return last.block;
         }
         final Block block = files.ceiling(number, 0, ordinal);
-        lastRead = block == null ? null : new NumberedBlock(number, block);
+        lastRead[place] = block == null ? null : new NumberedBlock(number, block);
         return block;
     }
 
@@ -436,7 +395,7 @@ final class RowStore implements AutoCloseable {
             sweep();
             stretch = new Catalog.Stretch(nextNumber(), after);
         }
-        return new SegmentWriter(files.createSegment(stretch.number()), stretch.number(), after, ids, notes, fresh, keys);
+        return new SegmentWriter(files.create(stretch.number()), stretch.number(), after, ids, notes, fresh, keys);
     }
 
     private void finishSegment() throws RocksDBException {

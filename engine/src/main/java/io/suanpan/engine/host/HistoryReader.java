@@ -24,10 +24,10 @@ import java.util.stream.IntStream;
 
 /**
  * Reader of a ledger's history, with the only threads of a node that wait for it. They search old ids for event loops, complete
- * statements, and find references. Statements get half of the threads at most, so that payments always find one. Thread-safe.
+ * statements, and find references. Statements get a quarter of the threads at most, so that payments always find one. Thread-safe.
  */
 public final class HistoryReader {
-    private static final int THREADS = 8;
+    private static final int THREADS = 16;
     private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long CATCH_UP_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(200);
     private static final int STATEMENTS = 1 << Operation.ACCOUNT_TRANSFERS.number() | 1 << Operation.ACCOUNT_BALANCES.number();
@@ -37,7 +37,7 @@ public final class HistoryReader {
     private final Supplier<RecordHistory> history;
     private final Consumer<Consumer<Ledger>> onLedger;
     private final Queue<Runnable> longReads = new ConcurrentLinkedQueue<>();
-    private final Semaphore longReaders = new Semaphore(THREADS / 2);
+    private final Semaphore longReaders = new Semaphore(THREADS / 4);
     /** The ports limit its queue. It ends after the last user, so it discards only readers that would find no task. */
     private final ExecutorService threads = new ThreadPoolExecutor(THREADS, THREADS, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
         task -> {
@@ -81,6 +81,31 @@ public final class HistoryReader {
             users.leave();
         }
         return !isPutOff;
+    }
+
+    /**
+     * Searches the old records of a batch now, and runs a task that submits it later. So several threads can search at once, and still
+     * submit in order. Only for a task of {@link #run}.
+     *
+     * @return true if it has found a record
+     */
+    public boolean searchBefore(final CommandBatch batch, final Runnable submitting) {
+        final RecordHistory past = history.get();
+        if (past == null || !PreparedBatch.needsSearch(batch, progress.pastNs())) {
+            submitting.run();
+            return false;
+        }
+        try (PreparedBatch prepared = PreparedBatch.of(batch, progress.hasOlderRecords())) {
+            try {
+                prepared.search(past, progress.lastToSearch());
+                prepared.keepFor(batch);
+            } catch (final RuntimeException ignored) {
+                // The submission searches again, and reports the error.
+            }
+            final boolean isFound = !prepared.records().isEmpty();
+            submitting.run();
+            return isFound;
+        }
     }
 
     /** Lets the calling thread read the history, if there is one. Returns false if the node is closed. */

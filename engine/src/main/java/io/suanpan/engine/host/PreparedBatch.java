@@ -64,6 +64,8 @@ public final class PreparedBatch implements AutoCloseable {
     /** False while {@link #submitAtOnce} runs. */
     private boolean mayReadDisk = true;
     private boolean isPutOff;
+    /** Batch whose search is done, and serves its next submission on this thread; null = none. */
+    private CommandBatch searched;
 
     private PreparedBatch() {}
 
@@ -94,8 +96,13 @@ public final class PreparedBatch implements AutoCloseable {
     }
 
     /** Only derives the {@link #frameIds} of a batch. The caller must close the result before it asks for another. */
+    @SuppressWarnings("ReferenceEquality") // the search is of one object, which nobody changes meanwhile
     public static PreparedBatch of(final CommandBatch batch, final boolean hasOlderRecords) {
         final PreparedBatch own = OF_THREAD.get();
+        if (own.searched == batch && own.hasOlderRecords == hasOlderRecords) {
+            return own;
+        }
+        own.close();
         if (batch.references() > own.idsRoom) {
             own.idsRoom = Integer.highestOneBit(batch.references()) << 1;
             own.frameIds = new FrameIds(own.idsRoom);
@@ -109,6 +116,9 @@ public final class PreparedBatch implements AutoCloseable {
 
     /** Searches the history up to an ordinal. The ledger refuses the batch if a later record has left its memory by then. */
     public void search(final RecordHistory source, final long lastToSearch) {
+        if (searched != null) {
+            return;
+        }
         history = source;
         upTo = Math.min(history.written(), lastToSearch);
         isWhole = true;
@@ -127,6 +137,11 @@ public final class PreparedBatch implements AutoCloseable {
         named.begin(RulesVersion.NEWEST, hasOlderRecords, finder, found);
         findAttempts(firstReference);
         areLegsMissing = hasTooManyLegs || named.areLegsMissing();
+    }
+
+    /** Lets the next {@link #of} and {@link #search} of a batch take what was found for it. */
+    void keepFor(final CommandBatch batch) {
+        searched = batch;
     }
 
     /** Commands that the node sends before the batch: up to where it has read the history, and the records from an index on. */
@@ -166,6 +181,7 @@ public final class PreparedBatch implements AutoCloseable {
     @Override
     public void close() {
         history = null;
+        searched = null;
         commands.wrap(null, 0);
         places.wrap(null, 0);
         if (!ordinals.isEmpty()) {

@@ -46,6 +46,9 @@ public interface ReferenceLog {
      */
     void append(long timestamp, long idLo, long idHi, UnsafeBuffer buffer, int offset);
 
+    /** Notes that the id of the last reference is no hash of its text, so that the log need not try that. The ledger's thread only. */
+    default void markStep() {}
+
     /**
      * As {@link #append}, for all legs of a payment, whose timestamps rise by one nanosecond.
      *

@@ -21,7 +21,6 @@ import org.agrona.IoUtil;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.LiveFileMetaData;
-import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
@@ -290,16 +289,7 @@ public final class BlockFiles implements AutoCloseable {
 
     /** Creates a file for a number. The steps are those of the thread that writes rows. */
     public BlockWriter create(final long number) throws RocksDBException {
-        return create(number, settings.files);
-    }
-
-    /** The same for a segment of a stretch, whose files are joined later. */
-    public BlockWriter createSegment(final long stretch) throws RocksDBException {
-        return create(stretch, settings.stretches);
-    }
-
-    private BlockWriter create(final long number, final Options options) throws RocksDBException {
-        return new BlockWriter(settings.environment, options, unfinished.resolve(created.getAndIncrement() + ".sst"),
+        return new BlockWriter(settings.environment, settings.files, unfinished.resolve(created.getAndIncrement() + ".sst"),
             number < REFERENCES ? steps : Steps.NONE);
     }
 

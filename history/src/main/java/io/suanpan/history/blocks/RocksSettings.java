@@ -8,6 +8,7 @@ import org.rocksdb.CompactionOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.EnvOptions;
+import org.rocksdb.IndexShorteningMode;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.IngestExternalFileOptions;
@@ -42,8 +43,12 @@ public final class RocksSettings implements AutoCloseable {
     private static final long DELAYED_BYTES_PER_SECOND = 16 << 20;
     /** One saves buffers, one merges notes, and a join counts as one. */
     private static final int JOBS = 3;
-    /** Large pages keep the index of a joined file small, which RocksDB reads when it opens it. And a join reads each page by a call. */
-    private static final int JOINED_PAGE_BYTES = 1 << 15;
+    /** A search reads one page, so that has one block of rows. */
+    private static final int PAGE_BYTES = 1 << 11;
+    /** Large parts keep the top of a joined file's index small, which RocksDB reads when it opens the file. */
+    private static final int JOINED_INDEX_BYTES = 1 << 14;
+    /** Part of the cache from which blocks do not push indexes. Searches of old orders read most blocks only once. */
+    private static final double INDEX_SHARE = 0.5;
     /** A start reads the manifest, and each copy has it. RocksDB raises this limit if the live files need more. */
     private static final long MANIFEST_BYTES = 4 << 20;
     /** RocksDB writes a harmless warning for each file that is added. */
@@ -58,8 +63,6 @@ public final class RocksSettings implements AutoCloseable {
     final RateLimiter pace = new RateLimiter(USUAL_BYTES_PER_SECOND, WRITE_STEP_US);
     /** Options of the files that the history writes itself. */
     final Options files;
-    /** The same for the files that will be joined. */
-    final Options stretches;
     final DBOptions database;
     final ColumnFamilyOptions blocks;
     final ColumnFamilyOptions notes;
@@ -69,20 +72,19 @@ public final class RocksSettings implements AutoCloseable {
 
     RocksSettings(final long cacheBytes, final boolean isNew) {
         final long bufferBytes = noteBufferBytes(cacheBytes);
-        cache = new LRUCache(cacheBytes);
-        files = new Options().setCreateIfMissing(isNew).setTableFormatConfig(cachedTables())
+        cache = new LRUCache(cacheBytes, -1, false, INDEX_SHARE);
+        files = new Options().setCreateIfMissing(isNew).setTableFormatConfig(cachedTables().setBlockSize(PAGE_BYTES))
             .setCompressionType(CompressionType.NO_COMPRESSION) // the blocks are packed already
             .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords).setTtl(0).setPeriodicCompactionSeconds(0)
             .setWriteBufferSize(CATALOG_BUFFER_BYTES).setMaxOpenFiles(MOST_OPEN_FILES)
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setKeepLogFileNum(2).setMaxLogFileSize(WARNINGS_BYTES)
             .setStatsDumpPeriodSec(0).setStatsPersistPeriodSec(0);
-        stretches = new Options(files).setTableFormatConfig(cachedTables().setBlockSize(JOINED_PAGE_BYTES));
         database = new DBOptions(files).setCreateMissingColumnFamilies(true).setMaxManifestFileSize(MANIFEST_BYTES)
             .setRateLimiter(pace).setDelayedWriteRate(DELAYED_BYTES_PER_SECOND).setBytesPerSync(WRITE_STEP_BYTES).setMaxBackgroundJobs(JOBS)
             .setWritableFileMaxBufferSize(WRITE_STEP_BYTES)
             .setAvoidUnnecessaryBlockingIO(true); // otherwise the last reader of replaced files would delete them
         blocks = new ColumnFamilyOptions(files)
-            .setTableFormatConfig(cachedTables().setBlockSize(JOINED_PAGE_BYTES).setMetadataBlockSize(JOINED_PAGE_BYTES));
+            .setTableFormatConfig(cachedTables().setBlockSize(PAGE_BYTES).setMetadataBlockSize(JOINED_INDEX_BYTES));
         // Partitioned, because the whole filter of a file is larger than a shard of the cache: each search would read it again.
         notes = new ColumnFamilyOptions().setTableFormatConfig(cachedTables().setFilterPolicy(filter).setPartitionFilters(true))
             .setWriteBufferSize(bufferBytes).setMaxBytesForLevelBase(BUFFERS_IN_LEVEL * bufferBytes);
@@ -99,12 +101,13 @@ public final class RocksSettings implements AutoCloseable {
 
     private BlockBasedTableConfig cachedTables() {
         return new BlockBasedTableConfig().setBlockCache(cache).setCacheIndexAndFilterBlocks(true)
-            .setIndexType(IndexType.kTwoLevelIndexSearch);
+            .setIndexType(IndexType.kTwoLevelIndexSearch)
+            .setIndexShortening(IndexShorteningMode.kNoShortening); // a shortened key would lead many searches to the page before
     }
 
     @Override
     public void close() {
-        CloseHelper.closeAll(join, move, once, forced, unforced, environment, notes, blocks, database, filter, stretches, files, cache,
+        CloseHelper.closeAll(join, move, once, forced, unforced, environment, notes, blocks, database, filter, files, cache,
             pace);
     }
 }

@@ -20,6 +20,11 @@ public final class FilterCache {
     private static final int ROWS_A_SEARCH = 24;
     /** Searches that a needed filter gets, at least, while they are counted. */
     private static final int COUNTED_SEARCHES = 32;
+    /** A filter is useful if it is asked so many times less often, as for the refunds of old orders. No alert counts these. */
+    private static final int RARER = 32;
+    /** Rows for which a useful filter keeps its copy. A load that changes would otherwise make it again and again. */
+    private static final long USEFUL_ROWS = 1L << 24;
+    private static final long USEFUL_BYTES = 128L << 20;
     private static final int SAMPLED_FILES = 64;
     private static final long LOADED_BYTES = 256L << 20;
     /** Memory that a node needs outside its heap, with the cache of its journal. */
@@ -87,19 +92,23 @@ public final class FilterCache {
         final List<Pieces> filters = new ArrayList<>();
         long needed = 0;
         long loaded = 0;
+        long forUseful = Math.min(USEFUL_BYTES, forCopies - index.layers().files.stream().flatMap(IndexFile::parts)
+            .filter(part -> part.isNeeded).mapToLong(Pieces::bytes).sum());
         for (final IndexFile file : index.layers().files.stream().sorted(Comparator.comparingLong(file -> -file.name.last())).toList()) {
             final boolean hasKeys = file instanceof KeyFile;
             for (final Pieces part : file.parts().toList()) {
                 judge(part, rows, (long) ROWS_A_SEARCH << (hasKeys ? file.name.bits() : 0));
                 needed += part.isNeeded ? part.bytes() : 0;
-                final boolean getsCopy = part.isNeeded && needed <= forCopies;
+                final boolean isUseful = !part.isNeeded && rows < part.usefulUpTo && part.bytes() <= forUseful;
+                forUseful -= isUseful ? part.bytes() : 0;
+                final boolean getsCopy = isUseful || (part.isNeeded && needed <= forCopies);
                 if (part.hasCopy() && !getsCopy) {
                     dropped.add(part.drop());
                     part.sampleCache();
                 }
                 if (part.isNeeded && needed > room) {
                     part.isCached = false; // the system can drop it at any moment
-                } else if (part.isNeeded && (getsCopy ? !part.hasCopy() : !part.isCached) && loaded < LOADED_BYTES) {
+                } else if ((part.isNeeded || isUseful) && (getsCopy ? !part.hasCopy() : !part.isCached) && loaded < LOADED_BYTES) {
                     loads.add(getsCopy ? () -> part.makeCopy(buffer, steps) : () -> part.load(buffer, steps));
                     loaded += part.bytes();
                 }
@@ -137,6 +146,9 @@ public final class FilterCache {
                 return;
             }
             part.isNeeded = part.searches * rowsASearch >= rows - part.countedFrom;
+            if (part.searches >= COUNTED_SEARCHES && part.searches * rowsASearch * RARER >= rows - part.countedFrom) {
+                part.usefulUpTo = rows + USEFUL_ROWS;
+            }
         }
         part.countedFrom = rows;
         part.searches = 0;

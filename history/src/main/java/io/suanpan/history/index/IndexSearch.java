@@ -31,7 +31,6 @@ public final class IndexSearch implements AutoCloseable {
 
     private final Series series = new Series();
     private final ReadBuffer buffer = new ReadBuffer();
-    private final RecentAnswers recent = new RecentAnswers();
     private OldIds index;
     private Layers layers;
     private long family;
@@ -65,8 +64,7 @@ public final class IndexSearch implements AutoCloseable {
             return upTo;
         }
         if (effort != Effort.TOUCH) {
-            isOtherFamily = family != hi >>> Short.SIZE || Section.PLAIN.takes(hi);
-            family = hi >>> Short.SIZE;
+            noteFamily(hi, true);
         }
         long newest = 0;
         for (final Section section : layers.sections) {
@@ -77,16 +75,19 @@ public final class IndexSearch implements AutoCloseable {
         return newest;
     }
 
-    /** Returns false if certainly no row above one ordinal up to another has an id: of the rows of orders, or else of all others. */
-    public boolean mayHave(final boolean ofOrders, final long hi, final long lo, final long floor, final long after, final long upTo) {
-        boolean mayHave = upTo > layers.last;
-        isOtherFamily = false;
-        for (int i = 0; i < layers.sections.length && !mayHave; i++) {
-            final Section section = layers.sections[i];
-            mayHave = section.isOfOrders() == ofOrders && section.takes(hi)
-                && newest(section, hi, lo, Math.max(after, section.skipped(floor)), upTo, Effort.EXACT) > after;
+    /** The exact answer for the rows of orders, or else for all others. */
+    public long newest(final boolean ofOrders, final long hi, final long lo, final long floor, final long upTo) {
+        if (upTo > layers.last) {
+            return upTo;
         }
-        return mayHave;
+        noteFamily(hi, !ofOrders);
+        long newest = 0;
+        for (final Section section : layers.sections) {
+            if (section.isOfOrders() == ofOrders && section.takes(hi)) {
+                newest = Math.max(newest, newest(section, hi, lo, Math.max(newest, section.skipped(floor)), upTo, Effort.EXACT));
+            }
+        }
+        return newest;
     }
 
     @Override
@@ -97,6 +98,14 @@ public final class IndexSearch implements AutoCloseable {
         layers.users.leave();
         layers = null;
         index = null;
+    }
+
+    /** A call counts as one search of each filter, although it asks for many ids. */
+    private void noteFamily(final long hi, final boolean isLast) {
+        isOtherFamily = family != hi >>> Short.SIZE || Section.PLAIN.takes(hi);
+        if (isLast) {
+            family = hi >>> Short.SIZE;
+        }
     }
 
     /** Most numbers pass the newest marks, or none at all. */
@@ -122,21 +131,6 @@ public final class IndexSearch implements AutoCloseable {
             return 0;
         }
         final long key = section.key(index.salt, hi, lo);
-        if (effort != Effort.EXACT || !section.isOfOrders()) {
-            return askChain(section, key, hi, lo, skipped, stop, upTo, effort);
-        }
-        final long question = key * Section.ALL.size() + section.ordinal();
-        long answer = recent.get(layers, question, skipped, upTo);
-        if (answer < 0) {
-            answer = askChain(section, key, hi, lo, skipped, stop, upTo, effort);
-            recent.put(question, skipped, upTo, hasFailed ? -1 : answer);
-        }
-        return answer;
-    }
-
-    private long askChain(
-        final Section section, final long key, final long hi, final long lo, final long skipped, final long stop, final long upTo,
-        final Effort effort) {
         long end = upTo;
         final KeyFile[] chain = layers.chainOf(key);
         for (int i = chain.length - 1; i >= 0 && end > stop && chain[i].name.last() >= end; i--) {

@@ -25,6 +25,8 @@ final class Pieces {
     long countedFrom;
     /** True if so many searches ask it that it should stay in memory. */
     boolean isNeeded;
+    /** Rows of the history up to which it may have a copy although it is not needed. */
+    long usefulUpTo;
     private final IndexFile file;
     private final int first;
     private final int words;

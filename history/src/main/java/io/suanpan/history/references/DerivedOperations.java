@@ -17,7 +17,8 @@ final class DerivedOperations {
     int[] find(final long first, final int count) {
         final UnsafeBuffer texts = ring.buffer();
         for (int i = 0; i < count; i++) {
-            operations[i] = hasher.firstAttempt(texts, ring.textAt(first + i), ring.idLo(first + i), ring.idHi(first + i));
+            operations[i] = ring.isOfStep(first + i) ? ReferenceHasher.NOT_DERIVED
+                : hasher.firstAttempt(texts, ring.textAt(first + i), ring.idLo(first + i), ring.idHi(first + i));
         }
         return operations;
     }

@@ -38,6 +38,7 @@ public final class ReferenceRing {
     private long[] fields;
     private byte[] texts;
     private boolean[] outlastsRow;
+    private boolean[] isOfStep;
     /** Buffer from which the newest reference was copied. */
     private UnsafeBuffer source;
     /** Its offset there, or {@link #NONE} if it is not open. */
@@ -85,6 +86,7 @@ public final class ReferenceRing {
         if (texts == null) {
             fields = new long[CAPACITY * FIELDS];
             outlastsRow = new boolean[CAPACITY];
+            isOfStep = new boolean[CAPACITY];
             texts = new byte[CAPACITY * TEXT_BYTES];
         }
         final long number = added.getPlain();
@@ -93,6 +95,7 @@ public final class ReferenceRing {
         fields[at(number) + ID_LO] = idLo;
         fields[at(number) + LEGS] = legs;
         outlastsRow[slot(number)] = false;
+        isOfStep[slot(number)] = false;
         buffer.getBytes(offset, texts, textAt(number), ReferenceFrames.MAX_BYTES);
         if (source != buffer) { // for most references, this saves the collector's memory fence
             source = buffer;
@@ -103,6 +106,11 @@ public final class ReferenceRing {
     /** Notes that the open reference must be found without its row. The ledger's thread only. */
     public void outlastRow() {
         outlastsRow[slot(added.getPlain())] = true;
+    }
+
+    /** Notes that the id of the open reference is no hash of its text. The ledger's thread only. */
+    public void markStep() {
+        isOfStep[slot(added.getPlain())] = true;
     }
 
     /** Shows the open reference to other threads, if there is one. The ledger's thread only. */
@@ -185,6 +193,10 @@ public final class ReferenceRing {
 
     long idLo(final long number) {
         return fields[at(number) + ID_LO];
+    }
+
+    boolean isOfStep(final long number) {
+        return isOfStep[slot(number)];
     }
 
     boolean outlastsRow(final long number) {

@@ -32,6 +32,11 @@ public record IdRange(long minHi, long minLo, long maxHi, long maxLo, long middl
         return compare(hi, lo, minHi, minLo) >= 0 && compare(hi, lo, maxHi, maxLo) <= 0;
     }
 
+    /** Returns true if it has an id with the same top 48 bits as a high half. */
+    boolean hasTopOf(final long hi) {
+        return hi >>> Short.SIZE >= minHi >>> Short.SIZE && hi >>> Short.SIZE <= maxHi >>> Short.SIZE;
+    }
+
     /** True if the range is too wide to rule out most new ids. */
     public boolean isScattered() {
         return Long.compareUnsigned(maxHi - minHi, SCATTERED) >= 0;

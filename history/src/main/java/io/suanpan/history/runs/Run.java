@@ -37,12 +37,17 @@ public record Run(
 
     /** False if the run certainly does not have an id. Reads only its filter. */
     public boolean mayHave(final long hi, final long lo, final IdHash hash) {
-        return ids.has(hi, lo) && (passes(hash.of(hi, lo)) || (mayHaveFamily(hi) && passes(hash.ofPayment(hi, lo))));
+        return ids.has(hi, lo) && (passes(hash.of(hi, lo)) || (IdHash.isDerived(hi) && mayHaveFamily(hi, hash.ofPayment(hi, lo))));
     }
 
-    /** Returns true if an id can be that of a family here, by its high half. */
-    public boolean mayHaveFamily(final long hi) {
-        return keys != RunKeys.OWN && IdHash.isDerived(hi);
+    /** The same for the entries under the id's own hash. */
+    public boolean mayHaveAlone(final long hi, final long lo, final IdHash hash) {
+        return ids.has(hi, lo) && passes(hash.of(hi, lo));
+    }
+
+    /** The same for all entries of the family of a derived id. */
+    public boolean mayHaveFamily(final long hi, final long ofPayment) {
+        return keys != RunKeys.OWN && ids.hasTopOf(hi) && passes(ofPayment);
     }
 
     /** False if the run certainly has no entry with a hash. Reads only its filter. */

@@ -7,6 +7,7 @@ import io.suanpan.history.filters.RunFilter;
 import io.suanpan.history.filters.SearchCounts;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Filters of the runs that the index of old ids lacks, arranged so that one look at a {@link CommonFilter} skips all neighbours that share
@@ -17,9 +18,15 @@ public final class RunFilters {
     private static final int KEY = 2;
     private static final int LINE = 3;
 
+    private static final AtomicLong SERIALS = new AtomicLong();
+
     public final Catalog catalog;
     /** Last row of the earlier runs; 0 = there are none. */
     public final long after;
+    /** Last row of the earlier runs that have rows of orders under the hashes of their ids; 0 = there are none. */
+    public final long lastWithoutFamilies;
+    /** Number that no other object of this class has. */
+    final long serial = SERIALS.incrementAndGet();
     private final IdHash hashes;
     private final SearchCounts counts;
     private final Run[] runs;
@@ -35,6 +42,8 @@ public final class RunFilters {
         this.catalog = catalog;
         this.counts = counts;
         after = first == 0 ? 0 : catalog.runs().get(first - 1).last();
+        lastWithoutFamilies = catalog.runs().subList(0, first).stream().filter(run -> run.keys() != RunKeys.FAMILIES).mapToLong(Run::last)
+            .max().orElse(0);
         runs = catalog.runs().subList(first, catalog.runs().size()).toArray(Run[]::new);
         asked = Arrays.stream(runs).filter(run -> run.common() == null && run.ids().isScattered()).map(Run::filter).filter(Objects::nonNull)
             .toArray(RunFilter[]::new);
@@ -125,6 +134,20 @@ public final class RunFilters {
             }
         }
         return -1;
+    }
+
+    /** Adds the runs that may have the family of a derived id in a row up to an ordinal, the newest first. */
+    public void addRuns(final long upTo, final long hi, final long lo, final Family family) {
+        final long ofPayment = hashes.ofPayment(hi, lo);
+        for (int last = runs.length - 1; last >= 0 && upTo > after; last = firsts[last] - 1) {
+            final CommonFilter common = runs[last].common();
+            final boolean passes = common == null || common.mayHave(ofPayment);
+            for (int i = last; passes && i >= firsts[last]; i--) {
+                if (runs[i].after() < upTo && runs[i].mayHaveFamily(hi, ofPayment)) {
+                    family.add(runs[i].cutAfter(upTo));
+                }
+            }
+        }
     }
 
     private int candidate(final int first, final int last, final long upTo, final long hi, final long lo) {

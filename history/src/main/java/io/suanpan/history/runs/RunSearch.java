@@ -16,92 +16,86 @@ public final class RunSearch {
     private final BlockFiles files;
     private final IdHash hash;
     private final SearchCounts counts;
-    /** A call on an order searches several ids of its family, one after the other. */
-    private volatile Family lastFamily;
+    private final Rows rows;
 
     /** Source of rows. It throws an exception if it cannot read one. */
     @FunctionalInterface
     public interface Rows {
-        void read(long ordinal, long[] row);
+        void read(Catalog catalog, long ordinal, long[] row);
     }
 
-    /** Knowledge of the layers about one id and one run. */
-    @FunctionalInterface
-    public interface Kinds {
-        /** Returns false if the run certainly does not have the id in a row of an order, or else in another row. */
-        boolean mayHave(boolean ofOrder);
-    }
-
-    /** Entries of a run whose hashes begin with that of a family. */
-    private record Family(long run, long hash, List<Entries.Entry> entries) {}
-
-    public RunSearch(final BlockFiles files, final IdHash hash, final SearchCounts counts) {
+    public RunSearch(final BlockFiles files, final IdHash hash, final SearchCounts counts, final Rows rows) {
         this.files = files;
         this.hash = hash;
         this.counts = counts;
+        this.rows = rows;
     }
 
-    /** Reads the newest row of an id. Returns its ordinal; 0 = there is none. */
-    public long find(final Run run, final long hi, final long lo, final Kinds kinds, final Rows rows, final long[] row) {
-        final boolean hasFamilies = run.mayHaveFamily(hi);
+    /** Reads the newest row after an ordinal that is under the hash of its id. Returns its ordinal; 0 = there is none. */
+    public long find(final Catalog catalog, final Run run, final long hi, final long lo, final long after, final long[] row) {
         final long own = hash.of(hi, lo);
-        final long[] read = new long[RecordHistory.ROW];
-        long newest = 0;
-        if (!hasFamilies || run.keys() == RunKeys.BOTH || kinds.mayHave(false)) {
-            newest = newest(run, entries(run, own, own), own, 1, hi, lo, rows, read);
-        }
-        if (hasFamilies && kinds.mayHave(true)) {
-            final long ofPayment = hash.ofPayment(hi, lo);
-            final List<Entries.Entry> family = family(run, IdHash.familyOf(ofPayment));
-            newest = Math.max(newest, newest(run, family, hash.inFamily(hi, lo), 1, hi, lo, rows, read));
-            newest = Math.max(newest, newest(run, family, ofPayment, RowBlock.MOST_LEGS, hi, lo, rows, read));
-        }
-        if (newest > 0) {
-            rows.read(newest, row);
-        }
-        return newest;
-    }
-
-    private List<Entries.Entry> family(final Run run, final long least) {
-        Family family = lastFamily;
-        if (family == null || family.hash != least || family.run != run.number()) {
-            family = new Family(run.number(), least, entries(run, least, least | ~IdHash.familyOf(-1)));
-            lastFamily = family;
-        }
-        return family.entries;
-    }
-
-    private List<Entries.Entry> entries(final Run run, final long least, final long most) {
-        if (!run.passes(least)) {
-            return List.of();
-        }
-        counts.add(0, 1);
-        return run.read(files, least, most);
-    }
-
-    /** Newest row of an id to which some entries with a hash lead; 0 = none. Each stands for up to a number of legs. */
-    private long newest(
-        final Run run, final List<Entries.Entry> entries, final long hashed, final int legs, final long hi, final long lo, final Rows rows,
-        final long[] row) {
-        for (final Entries.Entry entry : entries) {
-            if (entry.hash() == hashed && entry.ordinal() <= run.last()) {
-                readFirst(entry, rows, row);
-                final int leg = legOf(row, legs, hi, lo);
-                if (leg == 1 || (leg > 1 && has(run, entry.ordinal() + leg - 1, hi, lo, rows, row))) {
-                    return entry.ordinal() + leg - 1;
+        for (final Entries.Entry entry : run.passes(own) ? entries(run, own, own) : List.<Entries.Entry>of()) {
+            if (entry.ordinal() > after && entry.ordinal() <= run.last()) {
+                final long[] read = readFirst(catalog, entry);
+                if (read[ID_HI] == hi && read[ID_LO] == lo) {
+                    System.arraycopy(read, 0, row, 0, RecordHistory.ROW);
+                    return entry.ordinal();
                 }
             }
         }
         return 0;
     }
 
-    private void readFirst(final Entries.Entry entry, final Rows rows, final long[] row) {
+    /** Reads the newest row of an id that is under the hash of its family. Returns its ordinal; 0 = there is none. */
+    public long find(final Catalog catalog, final Family.Part part, final long hi, final long lo, final long[] row) {
+        final long ofPayment = hash.ofPayment(hi, lo);
+        final long inFamily = hash.inFamily(hi, lo);
+        if (part.entries == null) {
+            final long least = IdHash.familyOf(ofPayment);
+            part.entries = entries(part.run, least, least | ~IdHash.familyOf(-1));
+            part.rows = new long[part.entries.size()][];
+        }
+        long newest = 0;
+        for (int i = 0; i < part.entries.size(); i++) {
+            final Entries.Entry entry = part.entries.get(i);
+            if ((entry.hash() != ofPayment && entry.hash() != inFamily) || entry.ordinal() > part.run.last()) {
+                continue;
+            }
+            if (part.rows[i] == null) {
+                part.rows[i] = readFirst(catalog, entry);
+            }
+            final int leg = legOf(part.rows[i], entry.hash() == ofPayment ? RowBlock.MOST_LEGS : 1, hi, lo);
+            final long ordinal = entry.ordinal() + leg - 1;
+            if (leg > 0 && ordinal > newest && ordinal <= part.run.last()) {
+                final long[] read = leg == 1 ? part.rows[i] : read(catalog, ordinal);
+                if (read[ID_HI] == hi && read[ID_LO] == lo) { // a payment can have fewer legs
+                    System.arraycopy(read, 0, row, 0, RecordHistory.ROW);
+                    newest = ordinal;
+                }
+            }
+        }
+        return newest;
+    }
+
+    private List<Entries.Entry> entries(final Run run, final long least, final long most) {
         counts.add(0, 1);
-        rows.read(entry.ordinal(), row);
+        return run.read(files, least, most);
+    }
+
+    private long[] readFirst(final Catalog catalog, final Entries.Entry entry) {
+        counts.add(0, 1);
+        final long[] row = read(catalog, entry.ordinal());
         if (hash.of(row[ID_HI], row[ID_LO]) != entry.hash()
             && IdHash.familyOf(hash.ofPayment(row[ID_HI], row[ID_LO]) ^ entry.hash()) != 0) {
             throw files.unreadable("record " + entry.ordinal() + " has another id than its index", null);
         }
+        return row;
+    }
+
+    private long[] read(final Catalog catalog, final long ordinal) {
+        final long[] row = new long[RecordHistory.ROW];
+        rows.read(catalog, ordinal, row);
+        return row;
     }
 
     /** Returns the number of the leg of a row's payment that would have an id, from 1; 0 = none. */
@@ -112,14 +106,5 @@ public final class RunSearch {
             }
         }
         return 0;
-    }
-
-    /** A payment can have fewer legs, so the row decides. */
-    private static boolean has(final Run run, final long ordinal, final long hi, final long lo, final Rows rows, final long[] row) {
-        if (ordinal > run.last()) {
-            return false;
-        }
-        rows.read(ordinal, row);
-        return row[ID_HI] == hi && row[ID_LO] == lo;
     }
 }

@@ -35,6 +35,8 @@ public final class RecordBooks {
     private final UnconfirmedBooks unconfirmed;
     private final StateDigest digest;
     private final UndoLog undo;
+    private final long[] hashes = new long[INDEXED_AT_ONCE];
+    private final int[] places = new int[INDEXED_AT_ONCE];
     private boolean remembersAll;
     /** Sum of the hashes of all records that only the history has. */
     private long gone;
@@ -245,10 +247,22 @@ public final class RecordBooks {
         final int reach = commands * MOST_A_COMMAND;
         int refreshed = 0;
         for (int next = changed.next(0, reach); next < reach && refreshed < REFRESHED_AT_ONCE; next = changed.next(next, reach)) {
+            if (refreshed % INDEXED_AT_ONCE == 0) {
+                touchChanged(next, reach);
+            }
             insertCopy(changed.row(next));
             refreshed++;
         }
         return refreshed > 0;
+    }
+
+    /** Reads the lines of the index for the next changed records together, so that the waits for the memory overlap. */
+    private void touchChanged(final int first, final int reach) {
+        int count = 0;
+        for (int next = first; next < reach && count < INDEXED_AT_ONCE; next = changed.next(next + 1, reach)) {
+            hashes[count++] = records.hash(records.at(changed.row(next)));
+        }
+        places[0] = (int) ids.touch(hashes, 0, count, places); // the store keeps the compiler from removing the reads
     }
 
     /** Inserts a record of the ring again as the youngest one. */
@@ -355,20 +369,18 @@ public final class RecordBooks {
     /** Builds the index of ids anew: the youngest record of each id, whatever its age, and every open hold. No capture may run. */
     public void index() {
         ids.clear();
-        final long[] hashes = new long[INDEXED_AT_ONCE];
-        final int[] places = new int[INDEXED_AT_ONCE];
         for (int younger = 0; younger < records.size(); younger += INDEXED_AT_ONCE) {
-            index(records.inserted() - younger, Math.min(INDEXED_AT_ONCE, records.size() - younger), hashes, places);
+            index(records.inserted() - younger, Math.min(INDEXED_AT_ONCE, records.size() - younger));
         }
         holds.slots.used().stream().filter(slot -> records.isKept(holds.record(slot)))
             .forEach(slot -> ids.addKept(records.hash(records.at(holds.record(slot))), slot));
     }
 
-    private void index(final long youngest, final int count, final long[] hashes, final int[] places) {
+    private void index(final long youngest, final int count) {
         for (int i = 0; i < count; i++) {
             hashes[i] = records.hash(records.at(records.rowOf(youngest - i)));
         }
-        places[0] = (int) ids.touch(hashes, 0, count, places); // the store keeps the compiler from removing the reads
+        places[0] = (int) ids.touch(hashes, 0, count, places);
         for (int i = 0; i < count; i++) {
             final int record = records.rowOf(youngest - i);
             final int at = records.at(record);

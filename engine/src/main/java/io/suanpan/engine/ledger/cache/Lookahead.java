@@ -15,6 +15,7 @@ import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.Mixing;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.recall.Recalls;
+import io.suanpan.engine.wire.OrderFrames;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -44,6 +45,7 @@ public final class Lookahead {
     private final HoldTable holds;
     private final IdIndex ids;
     private final NewNumbers numbers;
+    private final OrderLookahead orders;
     /** Place of each frame of the group among its commands. References read nothing, and have {@link #RUN}. */
     private final int[] places = new int[RUN];
     private final long[] idHashes = new long[RUN];
@@ -69,6 +71,7 @@ public final class Lookahead {
     public Lookahead(final Books books, final OpenBatch batch, final Recalls recalls) {
         this.books = books;
         numbers = new NewNumbers(books, batch, recalls);
+        orders = new OrderLookahead(books);
         accounts = books.accounts;
         records = books.records;
         holds = books.holds;
@@ -89,6 +92,7 @@ public final class Lookahead {
         resolve(named);
         touchRows();
         touchNextRecords();
+        sink += orders.touch(references, named);
         if (named > 0) {
             touchReferences(named);
         }
@@ -117,6 +121,11 @@ public final class Lookahead {
     /** Notes the number of fees of the current command. */
     public void fees(final int number) {
         usualFees = Math.min(number, FEES);
+    }
+
+    /** Notes the number of postings of the current payment, which has several parties. */
+    public void cartLegs(final int number) {
+        orders.cartLegs(number);
     }
 
     /** Hash of the current command's id, as the {@link IdIndex} wants it. */
@@ -149,6 +158,7 @@ public final class Lookahead {
         fees = 0;
         count = 0;
         numbers.begin(1 + usualFees);
+        orders.begin(1 + usualFees);
         for (int i = from; i < to; i++) {
             final int offset = commands.offset(i);
             final int operation = CommandFrame.operation(buffer, offset);
@@ -197,9 +207,16 @@ public final class Lookahead {
         accountHashes[2 * place] = Mixing.mix(CommandFrame.debitAccountId(buffer, offset));
         accountHashes[2 * place + 1] = Mixing.mix(CommandFrame.creditAccountId(buffer, offset));
         calls++;
-        if (!hasKey || CommandFrame.operation(buffer, offset) == PAY_ORDER) {
+        if (!hasKey) {
             return named;
         }
+        if (CommandFrame.operation(buffer, offset) == PAY_ORDER) {
+            if ((CommandFrame.flags(buffer, offset) & OrderFrames.HAS_PARTIES) != 0) {
+                orders.cart(numbers.lo(place, 1), numbers.hi(place, 1));
+            }
+            return named;
+        }
+        orders.step(numbers.lo(place, 1), numbers.hi(place, 1));
         referenceHashes[named] = numbers.hash(place, 1);
         return named + 1;
     }

@@ -171,7 +171,11 @@ final class Call {
     /** Appends the text of an extension to empty words, from a byte on. Returns its length. */
     private static int readText(final UnsafeBuffer buffer, final int frame, final long[] words, final int first) {
         final int length = ReferenceFrames.length(buffer, frame + ReferenceFrames.TEXT, ReferenceFrames.MAX_BYTES);
-        for (int i = 0; i < length; i++) {
+        int i = 0;
+        for (; first % Long.BYTES == 0 && i + Long.BYTES <= length; i += Long.BYTES) {
+            words[(first + i) / Long.BYTES] = FrameMemory.getLong(buffer, frame, ReferenceFrames.TEXT + i);
+        }
+        for (; i < length; i++) {
             words[(first + i) / Long.BYTES] |= (buffer.getByte(frame + ReferenceFrames.TEXT + i) & 0xFFL)
                 << ((first + i) % Long.BYTES * Byte.SIZE);
         }

@@ -553,6 +553,9 @@ public final class Orders {
         }
         if (isFirstAttempt && step.isDone()) {
             writer.pay();
+            if (call.has(OrderFrames.HAS_PARTIES)) {
+                lookahead.cartLegs(plan.count());
+            }
         } else if (isFirstAttempt && step.result.isTransient()) {
             writer.decline(ruling);
         } else if (step.isDone() || (step.result.isTransient() && hasAttempts() && !isCancelled)) {

@@ -124,8 +124,12 @@ public final class References {
             log.appendLegs(answer.timestamp() - postings + 1, postings, answer.idLo(), answer.idHi(), buffer,
                 number + ReferenceFrames.TEXT);
         } else if (postings > 0 || (isPayment && ResultCode.ofNumber(answer.resultCode()).isTransient())) {
-            takeLegs(walk.start(answer.idLo(), answer.idHi(), answer.timestamp(), null), buffer,
-                Operations.isOnRefund(answer.operation()) ? commands.offset(index + 1) : number);
+            final boolean isFound = walk.start(answer.idLo(), answer.idHi(), answer.timestamp(), null);
+            walk.justMade();
+            takeLegs(isFound, buffer, Operations.isOnRefund(answer.operation()) ? commands.offset(index + 1) : number);
+            if (isFound && !isPayment) {
+                log.markStep();
+            }
         }
     }
 
