@@ -149,12 +149,12 @@ final class MixedCluster implements AutoCloseable {
         return each(id -> "127.0.0.1:" + (basePort + id + TCP_ABOVE_HTTP), ",");
     }
 
-    /** Ends all processes, and prints the end of their output. */
+    /** Ends all processes, and prints the end of their output, without the frames of stacks. */
     @Override
     public void close() throws IOException {
         Stream.of(processes).filter(Objects::nonNull).forEach(process -> process.destroyForcibly().onExit().join());
         for (int id = 0; id <= STANDBY && logs[id] != null; id++) {
-            final List<String> lines = Files.readAllLines(logs[id]);
+            final List<String> lines = Files.readAllLines(logs[id]).stream().filter(line -> !line.startsWith("\tat ")).toList();
             System.out.println(id + " said: " + String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size())));
         }
         for (int port = basePort; port < basePort + PORTS; port += MemberAddress.PORTS) {
