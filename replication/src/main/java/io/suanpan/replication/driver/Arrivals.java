@@ -20,6 +20,7 @@ final class Arrivals {
     private static final int LOG_STREAM = ConsensusModule.Configuration.logStreamId();
     private static final int CONSENSUS_STREAM = ConsensusModule.Configuration.consensusStreamId();
 
+    final Votes votes = new Votes();
     private final AtomicInteger kinds = new AtomicInteger();
 
     /** Lets a driver report here, and ask a gate before it accepts a stream. */
@@ -30,7 +31,7 @@ final class Arrivals {
             public int onDataPacket(final DataHeaderFlyweight header, final UnsafeBuffer buffer, final int length,
                 final InetSocketAddress source, final int transport) {
                 final int bytes = super.onDataPacket(header, buffer, length, source, transport);
-                onData(header.streamId());
+                onData(header, length);
                 return bytes;
             }
 
@@ -44,7 +45,9 @@ final class Arrivals {
         });
     }
 
-    void onData(final int stream) {
+    void onData(final DataHeaderFlyweight packet, final int length) {
+        votes.onData(packet, length);
+        final int stream = packet.streamId();
         final int kind = stream == LOG_STREAM ? LOG : stream == CONSENSUS_STREAM ? CONSENSUS : OTHER;
         if ((kinds.get() & kind) == 0) {
             kinds.getAndAccumulate(kind, (known, added) -> known | added);

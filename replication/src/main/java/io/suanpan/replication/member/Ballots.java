@@ -3,6 +3,7 @@ package io.suanpan.replication.member;
 import io.aeron.Aeron;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.suanpan.replication.driver.Votes;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -12,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Timing of this member's part in elections. The first ballot after the loss of a leader is quick: the members stand in the order of their
- * ids behind that leader, and a candidate with a majority waits only briefly for further votes. Later ballots, and those after a start,
+ * ids behind that leader, and a candidate with a majority waits for no further votes. Later ballots, and those after a start,
  * have Aeron's random delays and the full timeout. Each of them that fails doubles it, because a candidate and then its voters must sync
  * their disks within it. The time to join a new leader grows in the same way. The rules of voting are always Aeron's.
  *
@@ -39,6 +40,7 @@ final class Ballots {
     private final Timeouts timeouts;
     private final int members;
     private final IntSupplier lastLeader;
+    private final Votes votes;
     private final AtomicLong failed = new AtomicLong();
 
     private ElectionState state = ElectionState.INIT;
@@ -55,7 +57,9 @@ final class Ballots {
 
     /** Takes the settings of a consensus module before its launch. The last leader is negative while it is unknown. */
     @SuppressWarnings("serial") // nobody stores the generator
-    Ballots(final ConsensusModule.Context consensus, final Timeouts timeouts, final int members, final IntSupplier lastLeader) {
+    Ballots(final ConsensusModule.Context consensus, final Timeouts timeouts, final int members, final IntSupplier lastLeader,
+        final Votes votes) {
+        this.votes = votes;
         this.consensus = consensus;
         this.timeouts = timeouts;
         this.members = members;
@@ -74,7 +78,13 @@ final class Ballots {
         adaptPatience(now, cycleNs);
         adaptLag(now, cycleNs);
         if (now == state) {
+            if (isQuick && now == ElectionState.CANDIDATE_BALLOT && votes.count() >= members / 2) {
+                consensus.electionTimeoutNs(timeouts.electionStatusNs() / QUICK); // the module reads the votes before its timeout
+            }
             return;
+        }
+        if (now != ElectionState.CANDIDATE_BALLOT) {
+            votes.clear();
         }
         if (isBallot(now)) {
             syncNs = cycleNs;

@@ -42,7 +42,7 @@ final class MemberConsensus {
         isAlone = context.members().size() == 1;
         longestAwayNs = parts.driverClock().silenceNs() * 3 / 4;
         clock = parts.time();
-        ballots = new Ballots(consensus, timeouts, context.members().size(), service::leaderMemberId);
+        ballots = new Ballots(consensus, timeouts, context.members().size(), service::leaderMemberId, parts.threads().votes());
         catchUpEnd = new CatchUpEnd(consensus, context.address(), timeouts.heartbeatTimeoutNs(), service::hasBothStreams);
         joinWatch = new JoinWatch(timeouts.imageLivenessNs() + timeouts.heartbeatTimeoutNs(), service::cycles, service::logPosition);
         consensus.clusterTimeConsumerSupplier(unused -> time -> onCycle())

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Timeouts between members, in nanoseconds. From the death of a leader to the first answer of the next one, a failover
- * takes about the heartbeat timeout, a fifth of the election timeout, and the time to connect. A second ballot takes the whole timeout.
+ * takes about the heartbeat timeout, and the time to vote and connect. A second ballot takes the whole election timeout.
  *
  * @param heartbeatTimeoutNs  a follower calls an election after this time without a heartbeat of the leader
  * @param heartbeatIntervalNs interval of the leader's heartbeats

@@ -5,6 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.codecs.BooleanType;
+import io.aeron.cluster.codecs.MessageHeaderEncoder;
+import io.aeron.cluster.codecs.VoteEncoder;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.suanpan.replication.driver.Votes;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,7 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BallotsTest {
     private final ConsensusModule.Context consensus = new ConsensusModule.Context().clusterMemberId(0);
     private int leader = 2;
-    private final Ballots ballots = new Ballots(consensus, Timeouts.DEFAULT, 3, () -> leader);
+    private final Votes votes = new Votes();
+    private final Ballots ballots = new Ballots(consensus, Timeouts.DEFAULT, 3, () -> leader, votes);
 
     /** After a start, a late voter can have the only whole log. */
     @ParameterizedTest
@@ -26,6 +34,33 @@ class BallotsTest {
         """)
     void shouldShortenOnlyTheFirstBallotAfterTheLossOfALeader(final String states, final long timeoutMs) {
         pass(states);
+        assertEquals(timeoutMs, TimeUnit.NANOSECONDS.toMillis(consensus.electionTimeoutNs()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # states before the vote                 | vote  | states after it                   | timeout, ms
+        CLOSED CANVASS NOMINATE CANDIDATE_BALLOT | TRUE  | CANDIDATE_BALLOT                  | 10
+        CLOSED CANVASS NOMINATE                  | TRUE  | CANDIDATE_BALLOT CANDIDATE_BALLOT | 10
+        CLOSED CANVASS NOMINATE CANDIDATE_BALLOT | FALSE | CANDIDATE_BALLOT                  | 100
+        CLOSED CANVASS NOMINATE CANDIDATE_BALLOT | TRUE  | CANDIDATE_BALLOT LEADER_REPLAY    | 500
+        CANVASS NOMINATE CANDIDATE_BALLOT        | TRUE  | CANDIDATE_BALLOT                  | 500
+        CLOSED CANVASS                           | TRUE  | NOMINATE CANDIDATE_BALLOT CANDIDATE_BALLOT | 100
+        """)
+    void shouldEndTheFirstBallotWhenAMajorityHasVoted(final String before, final BooleanType vote, final String after,
+        final long timeoutMs) {
+        final int first = 2 * DataHeaderFlyweight.HEADER_LENGTH; // a frame with another message comes before the vote
+        final DataHeaderFlyweight packet = new DataHeaderFlyweight(ByteBuffer.allocate(256));
+        packet.streamId(consensus.consensusStreamId()).frameLength(first);
+        final int length = DataHeaderFlyweight.HEADER_LENGTH + MessageHeaderEncoder.ENCODED_LENGTH + VoteEncoder.BLOCK_LENGTH;
+        packet.putInt(first, length, ByteOrder.LITTLE_ENDIAN);
+        new VoteEncoder().wrapAndApplyHeader(packet, first + DataHeaderFlyweight.HEADER_LENGTH, new MessageHeaderEncoder())
+            .followerMemberId(1).vote(vote);
+
+        pass(before);
+        votes.onData(packet, first + length);
+        pass(after);
+
         assertEquals(timeoutMs, TimeUnit.NANOSECONDS.toMillis(consensus.electionTimeoutNs()));
     }
 
