@@ -3,14 +3,18 @@ package io.suanpan.backoffice.night;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.backoffice.settle.PayoutBooks;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Runs;
+import io.suanpan.client.Command;
 import io.suanpan.client.OrderCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,6 +56,18 @@ class ResumedNightTest {
         assertTrue(shop.night().json().contains("--confirm-payee " + OTHER));
         shop.settlement().confirmPayee(OTHER, "777");
         assertEquals(Map.of(OTHER, 700L), nextDay());
+    }
+
+    @Test
+    void shouldNotShowAWithdrawnPayoutAsRejected() throws IOException {
+        shop.merchants(OTHER + ",Other,777,default,");
+        shop.settlement().takingChangedPlan().run(Shop.day(0));
+        final PayoutNumber inFile = new PayoutNumber(Shop.day(0), Shop.MERCHANT, false);
+        shop.send(Command.release(inFile.holdId()).id(UUID.randomUUID()));
+
+        final PayoutBooks books = new PayoutBooks(new Books(shop.client), null);
+        assertTrue(books.show(new PayoutNumber(Shop.day(0), OTHER, false)).contains("\"given_back_because\":\"withdrawn\""));
+        assertTrue(books.show(inFile).contains("\"given_back_because\":\"released\""));
     }
 
     @ParameterizedTest

@@ -16,8 +16,8 @@ import java.util.UUID;
  *
  * @param onlyRecord the one record that they have not forgotten; null = they have all
  */
-record PayoutBooks(Books books, UUID onlyRecord) implements PayoutView.Source {
-    String show(final PayoutNumber number) {
+public record PayoutBooks(Books books, UUID onlyRecord) implements PayoutView.Source {
+    public String show(final PayoutNumber number) {
         final JsonBytes json = new JsonBytes(1_024).startObject();
         new PayoutView(this, json).write(number);
         return json.toString();

@@ -206,8 +206,22 @@ public final class PayoutView {
                 Stream.of(Step.GIVE_BACK, Step.RETURN).flatMap(step -> reader.done(payout, step).stream()).mapToLong(Transfer::timestampNs)
                     .max().ifPresent(timeNs -> json.name("back_at").unsigned(timeNs));
             }
+            if (payout.state() == PayoutState.GIVEN_BACK) {
+                json.name("given_back_because").text(whyGivenBack(payout));
+            }
         }
         writeLines(number, record, data);
+    }
+
+    /** A bank rejects only what its file has. No file has a hold that was released before its run ended, or made after that. */
+    private String whyGivenBack(final Payout payout) {
+        final List<Transfer> releases = reader.done(payout, Step.GIVE_BACK);
+        if (releases.isEmpty()) {
+            return payout.isCaptured() ? "rejected" : "released";
+        }
+        final Run run = new Runs(books, payout.controlAccount(), NEWEST_MARKS, releases.getFirst().timestampNs())
+            .of(payout.number.bookDate());
+        return run != null && run.settledNs() < payout.hold.timestampNs() ? "withdrawn" : "rejected";
     }
 
     /** Returns true if the newest run of a plan is that of a date, and has not ended. It then has no bank file. */

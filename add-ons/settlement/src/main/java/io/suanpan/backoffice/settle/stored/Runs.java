@@ -65,10 +65,15 @@ public final class Runs {
 
     /** Reads the runs that have begun within the newest marks, inside a node. They can neither read payouts nor be changed. */
     Runs(final PayoutView.Source node, final long control, final int marks) {
+        this(node, control, marks, 0);
+    }
+
+    /** The same, as they were at a time; 0 = now. */
+    Runs(final PayoutView.Source node, final long control, final int marks, final long atNs) {
         this.books = null;
         this.control = control;
         areWhole = false;
-        node.credits(control, 0, marks).reversed().forEach(this::onRow);
+        node.credits(control, atNs, marks).reversed().forEach(this::onRow);
     }
 
     /** Reads the settlements from the ledger. */
