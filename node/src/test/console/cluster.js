@@ -1,6 +1,7 @@
-// A cluster of three under load: its leader steps down, and the next one is killed.
+// A cluster of three: a clerk works at a follower. Then, under load, the leader steps down, and the next one is killed.
 const fs = require('node:fs');
 const { click, confirm, fact, panel, photograph, run, search, see, signIn } = require('./browser');
+const clerk = require('./clerk');
 const { CHANNEL, MERCHANT, call, home, load, move, openAccounts, send, serve, suanpan, until } = require('./nodes');
 
 const IDS = [0, 1, 2];
@@ -9,7 +10,7 @@ const BASE_PORT = 27900;
 const WALLETS = 1000;
 const memory = fs.mkdtempSync('/dev/shm/suanpan-console-');
 process.on('exit', () => fs.rmSync(memory, { recursive: true }));
-let members, watched;
+let members, watched, follower;
 
 const leader = () => until('a leader', () =>
   Promise.any(members.map(member => call(member, '/health/leader').then(() => member))).catch(() => null));
@@ -27,9 +28,15 @@ async function start(page) {
   watched = await leader();
   await openAccounts(watched, WALLETS);
   await send(watched, move(CHANNEL, MERCHANT, 9940, { reference: 'ORDER-1' }));
-  load(watched, WALLETS);
-  await page.goto(`${members.find(member => member !== watched).url}/console`);
+  follower = members.find(member => member !== watched);
+  await page.goto(`${follower.url}/console`);
   await signIn(key);
+}
+
+async function watchTheLoad() {
+  watched = await leader();
+  load(watched, WALLETS);
+  await click('Overview', 'link');
   await see('Nothing if one machine fails');
   await see('equal on 3 of 3');
   await see(/in each second[0.]*[1-9]/, panel('Time to write to disk'));
@@ -100,4 +107,4 @@ async function disconnectInChinese(page) {
   await photograph('disconnected', ['desktop-dark']);
 }
 
-run(start, stepDown, failOver, readEvents, disconnectInChinese);
+run(start, ...clerk(() => follower, 'en'), watchTheLoad, stepDown, failOver, readEvents, disconnectInChinese);

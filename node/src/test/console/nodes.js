@@ -101,5 +101,5 @@ function load(node, wallets) {
 
 module.exports = {
   CHANNEL, DEADLINE_MS, FEES, GUARD, MERCHANT, SUSPENSE,
-  call, home, load, move, open, openAccounts, send, serve, started, suanpan, until, week,
+  call, home, load, move, open, openAccounts, send, serve, started, suanpan, times, until, week,
 };

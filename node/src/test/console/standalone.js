@@ -131,7 +131,7 @@ async function readTheBooks(page) {
   await see(transfers[25].id, panel('Statement').locator('tbody tr').first());
   await page.getByLabel('Until').fill('2001-01-01T00:00');
   await click('Show');
-  await see('No postings.');
+  await see('No postings until 2001-01-01 00:00.');
 }
 
 async function watchTheNights() {
@@ -209,7 +209,7 @@ async function holdRoles(page) {
   await signIn(reader);
   await see('needs a key with the role audit', panel('Hot accounts'));
   await page.goto(`${node.url}/console#account?id=${WALLET}`);
-  await see('alice #1console:alice', panel('Statement'));
+  await see('alice #1HOTEL-7 console:alice', panel('Statement'));
   await see('alice #1', fact('Opened with the key'));
   assert.deepEqual(await page.locator('main button').allTextContents(), ['Refresh', 'Show']);
   assert.equal(await total(/^suanpan_refused_total.*role_too_low/), 0);

@@ -7,7 +7,7 @@ const { CHANNEL, MERCHANT, home, send, suanpan, week } = require('./nodes');
 const BOTH = ['desktop-light', 'phone-dark'];
 const ODD = '<b>/50% #1?';
 const payday = () => panel('When does the merchant get it?');
-let node;
+let node, withdrawn;
 
 async function runTheWeek(page) {
   node = await week();
@@ -191,10 +191,30 @@ async function askWhyMoneyIsWithheld(page) {
   await photograph('merchant-waiting', BOTH);
 }
 
+/** The statement names the rows of a payout, and the console does not blame the bank for an operator's release. */
+async function withdrawAPayout(page) {
+  await page.goto(`${node.url}/console#account?id=20010002&from_date=2025-04-29&to_date=2025-04-29`);
+  await panel('Statement').locator('tr', { hasText: 'Hold' }).getByRole('link', { name: '20250428-20010002' }).click();
+  await see('Rejected, back on the account', page.locator('h2.sum'));
+  await click('Books', 'link');
+  const hold = panel('Open holds').locator('tr', { hasText: /20250505-\d+/ }).first();
+  withdrawn = await hold.getByRole('link', { name: /20250505-/ }).textContent();
+  await hold.getByRole('button', { name: 'Release' }).click();
+  await confirm(new RegExp(`the bank can still pay it.*Hold: ${withdrawn}`));
+  await search(withdrawn);
+  await see('Withdrawn by an operator, back on the account', page.locator('h2.sum'));
+  // ResumedNightTest has a run that withdraws a payout.
+  await page.route('**/v1/payouts/*', route => route.fetch()
+    .then(async response => route.fulfill({ response, body: (await response.text()).replace('"released"', '"withdrawn"') })), { times: 1 });
+  await click('Refresh');
+  await see('Withdrawn before its bank file, back on the account', page.locator('h2.sum'));
+}
+
 async function readInChinese(page) {
   await Promise.all([page.waitForEvent('load'), click('中文')]);
   for (const [place, text] of Object.entries({ 'order?number=FLIGHT&scope=shop-6': /610.00 CNY争议中.*商户何时.*全部退回.*2025-04-30/,
-    'merchant?id=20010002': '银行拒绝，已退回账户', 'orders?account=20010002': '部分退款', 'nights?': '出款失败' })) {
+    'merchant?id=20010002': '银行拒绝，已退回账户', 'orders?account=20010002': '部分退款', 'nights?': '出款失败',
+    [`payout?number=${withdrawn}`]: '已由操作员撤回' })) {
     await page.goto(`${node.url}/console#${place}`);
     await see(text, page.locator('main:not(:has(.loading))'));
     await photograph(`${place.split('?')[0]}-zh`);
@@ -202,4 +222,4 @@ async function readInChinese(page) {
 }
 
 run(runTheWeek, askWhatWasPaidAndRefunded, askForPaydays, findAMerchant, followAPayout, closeTheDay, listByState,
-  refundAndCancel, followChangedTerms, askWhyMoneyIsWithheld, tellStepsApart, readInChinese);
+  refundAndCancel, followChangedTerms, askWhyMoneyIsWithheld, tellStepsApart, withdrawAPayout, readInChinese);

@@ -1,25 +1,20 @@
 // Page of an account: balances, limits, open holds and the statement.
 import { freeze, setDailyLimits, setLimit, setName, unfreeze } from './actions.js';
-import { read, use, useOnce } from './api.js';
+import { read, use } from './api.js';
 import { holds } from './books.js';
 import { h } from './dom.js';
-import { nameOf, namesOf } from './names.js';
+import { namesOf } from './names.js';
 import { LIVE_MS } from './node.js';
-import {
-  accountLink, accountName, badge, codeName, empty, facts, filter, heading, href, keyName, marked, note, pager, panel,
-  paymentLink, refreshButton, table, tiles, when,
-} from './parts.js';
-import { postingName, term } from './terms.js';
+import { accountName, badge, codeName, empty, facts, heading, href, keyName, panel, refreshButton, tiles, when } from './parts.js';
+import { statement } from './statement.js';
+import { term } from './terms.js';
 import { amount, balance, count, currency, money, t, time } from './text.js';
 
-const STATEMENT_ROWS = 25;
 const BLOCKS = ['closed', 'debit_frozen', 'credit_frozen'];
-const PENDING = ['hold', 'increment', 'release'];
-const CONFIRMATIONS = ['confirm', 'unconfirm'];
 
 export const isAccountId = text => /^[1-9]\d*$/.test(text) && BigInt(text) < 1n << 63n;
 
-export function account(node, { id, until, next }) {
+export function account(node, { id, ...place }) {
   const source = isAccountId(id) ? use(`account ${id}`, LIVE_MS, () => read(`/v1/accounts/${id}`)) : { data: null };
   const isFrozen = source.data?.flags.some(flag => flag.endsWith('frozen'));
   return [
@@ -27,7 +22,7 @@ export function account(node, { id, until, next }) {
       source.data && [links(id), refreshButton(), freeze(node, source.data), isFrozen && unfreeze(node, source.data)]),
     when(source, found => !found ? empty(t('There is no such account.')) : [
       balances(found), h('div.grid.two', details(node, found), limits(node, found)), holds(node, id),
-      statement(found, until, next)]),
+      statement(node, found, place)]),
   ];
 }
 
@@ -68,31 +63,4 @@ function limits(node, found) {
       [t('Credit limit'), money(found.credit_limit, found.ledger)],
       [t('Daily amount'), usage(daily.used_debit_amount, daily.max_debit_amount, minor => money(minor, found.ledger))],
       [t('Daily debits'), usage(daily.used_debit_count, daily.max_debit_count, count)]])));
-}
-
-function statement({ id, ledger }, until, next) {
-  const untilMs = Date.parse(until);
-  const first = { reversed: true, limit: STATEMENT_ROWS, to: untilMs > 0 && BigInt(untilMs + 60000) * 1000000n - 1n };
-  const load = () => read(`/v1/accounts/${id}/transfers`, next ? { next } : first);
-  const isDebit = row => String(row.debit_account_id) === String(id);
-  const moved = row => PENDING.includes(row.kind) || CONFIRMATIONS.includes(row.kind) || row.reversed === 'hold'
-    ? h('small', `(${amount(row.amount, ledger)})`) : amount(row.amount, ledger);
-  const view = page => [
-    !page.transfers.length ? empty(t('No postings.')) : table(t('Statement'), page.transfers, [
-      [t('Time'), row => time(row.timestamp).slice(0, -4)],
-      [t('Kind'), row => [postingName(row), row.status && h('small', ' ', term(row.status)),
-        nameOf('transfer_codes', row.code) && [' · ', h('bdi', nameOf('transfer_codes', row.code))]]],
-      page.transfers.some(row => row.key) && [t('Key'), keyName],
-      [t('Order or id'), paymentLink],
-      [t('Other account'), row => accountLink(isDebit(row) ? row.credit_account_id : row.debit_account_id)],
-      [t('Debits'), row => isDebit(row) && moved(row), 'number'],
-      [t('Credits'), row => !isDebit(row) && moved(row), 'number'],
-      [t('Balance'), row => h('b', balance(row, ledger)), 'number'],
-      page.transfers.some(row => row.unconfirmed != null) && [t('Unconfirmed'), row => amount(row.unconfirmed, ledger), 'number']]),
-    note(t('Newest first. Amounts in brackets change only what is held or unconfirmed.')),
-    page.truncated_at && note(marked('warn',
-      t('Rows before {0} may be missing; suanpan statement has them.', time(page.truncated_at)))),
-    pager('next', page.next)];
-  return panel(t('Statement'), filter(t('Until'), { type: 'datetime-local', name: 'until', value: until }),
-    when(useOnce(`statement ${id} ${until} ${next}`, load), view));
 }

@@ -1,12 +1,13 @@
 // Actions of operators. Each shows what it will do, and asks once.
-import { command, refresh, request } from './api.js';
-import { h, patch } from './dom.js';
-import { namesOf } from './names.js';
+import { command, declined, request } from './api.js';
+import { ask } from './dialog.js';
+import { h } from './dom.js';
+import { namesOf, payoutOf } from './names.js';
 import { bookDate } from './node.js';
-import { button, field, marked, note, onValues } from './parts.js';
-import { amount, localTime, minorUnits, money, places, t } from './text.js';
-
-const dialog = document.querySelector('dialog');
+import { button } from './parts.js';
+import { explain, refundable } from './refusals.js';
+import { amount, localTime, money, t } from './text.js';
+import { readAmount, readCount, readName } from './typed.js';
 
 /** Button for operators only. The plan is made at the click, so that later updates cannot change what is confirmed. */
 const action = (node, title, plan) =>
@@ -15,110 +16,51 @@ const action = (node, title, plan) =>
 /** Button for keys that may change orders. */
 const onOrder = (node, title, plan) => action({ ...node, mayOperate: node.mayTransact }, title, plan);
 
-/** Opens the dialog. The effect describes the values of the fields, and run sends them. */
-function ask(key, title, { fields, effect, run, isOfKey = true, wasUnknown = false, onKnown = () => {} }) {
-  const [preview, outcome] = [h('p.effect', { id: 'effect' }), h('p', { role: 'status' })];
-  const inputs = h('fieldset', fields);
-  const cancel = button(t('Cancel'), () => dialog.close(), { autofocus: !fields });
-  const confirm = h('button.primary', { 'aria-describedby': 'effect' }, title);
-  const describe = () => patch(preview,
-    form.checkValidity() ? effect(Object.fromEntries(new FormData(form))) : t('Enter a valid value.'));
-  let isUnknown = wasUnknown;
-  // After an unknown outcome, only the same call is safe.
-  const lock = () => inputs.querySelectorAll('input').forEach(input => input.readOnly = isUnknown);
-  const submit = async values => {
-    confirm.disabled = inputs.disabled = true;
-    patch(cancel, t('Close'));
-    patch(outcome, t('Waiting for the node…'));
-    try {
-      const answer = await run(values);
-      isUnknown = false;
-      patch(outcome, marked('ok', answer?.outcome === 'under_way' ? t('Started.') : t('Done.')));
-      confirm.remove();
-    } catch (error) {
-      isUnknown = !isRefusal(error) || (isUnknown && !isFinal(error));
-      patch(outcome, isUnknown
-        ? [marked('warn', t('The outcome is unknown. It is safe to send this again.')), h('br'), error.message]
-        : marked('bad', t('Not done: {0}', error.message)));
-      confirm.disabled = inputs.disabled = false;
-    }
-    if (!isUnknown) onKnown();
-    lock();
-    cancel.focus();
-    refresh();
-  };
-  const form = h('form', { oninput: describe, onsubmit: onValues(submit) }, h('h2', { id: 'action' }, title),
-    fields && inputs, preview,
-    isOfKey && note(key.key ? t('The journal records this with key {0} ({1}).', key.key, key.name)
-      : t('This node has no keys, so the journal records no name.')),
-    outcome, h('div.tools', cancel, confirm));
-  describe();
-  lock();
-  if (isUnknown) patch(outcome, marked('warn', t('The outcome is unknown. It is safe to send this again.')));
-  dialog.replaceChildren(form);
-  dialog.showModal();
-}
-
-/** Results after which another call with the same number or id may have moved money. */
-const TAKEN = /^(exists_with_different_.*|previous_attempt_not_declined|id_expired)$/;
-const isRefusal = ({ status, answer, decline }) =>
-  !TAKEN.test(decline?.result) && ((status > 0 && status < 500) || answer?.applied === 'no' || answer?.outcome);
-/** Whether the ledger remembers a decline, so that a lost copy of the call gets it too. */
-const isFinal = ({ decline, isRemembered }) => isRemembered || decline?.result === 'order_cancelled';
-
-const numberField = (label, name, value, decimals) => field(label, { name, value, required: true, autocomplete: 'off',
-  inputmode: 'decimal', pattern: decimals ? `\\d+(\\.\\d{1,${decimals}})?` : '\\d+' });
-const amountField = (label, minor, ledger) =>
-  numberField(label, 'amount', amount(minor, ledger).replaceAll(',', ''), places(ledger));
+const input = (label, name, value, read, attributes) =>
+  ({ label, read, control: h('input', { name, value, autocomplete: 'off', ...attributes }) });
+const amountField = (label, minor, ledger, read = readAmount) =>
+  input(label, 'amount', amount(minor, ledger).replaceAll(',', ''), text => read(text, ledger), { inputmode: 'decimal' });
 
 const SIDES = { both: t('debits and credits'), debit: t('debits'), credit: t('credits') };
-const sideField = () => h('label', t('Side'),
-  h('select', { name: 'side' }, Object.entries(SIDES).map(([value, text]) => h('option', { value }, text))));
+const sideField = () => ({ label: t('Side'),
+  control: h('select', { name: 'side' }, Object.entries(SIDES).map(([value, text]) => h('option', { value }, text))) });
 
 export const freeze = (node, { id }) => action(node, t('Freeze'), () => ({
-  fields: sideField(),
+  fields: [sideField()],
   effect: ({ side }) => t('Account {0} will decline new {1}. Open holds can still be captured.', id, SIDES[side]),
   run: ({ side }) => command({ op: 'freeze', account_id: id, side }),
 }));
 
 export const unfreeze = (node, { id }) => action(node, t('Unfreeze'), () => ({
-  fields: sideField(),
+  fields: [sideField()],
   effect: ({ side }) => t('Account {0} will accept {1} again.', id, SIDES[side]),
   run: ({ side }) => command({ op: 'unfreeze', account_id: id, side }),
 }));
 
 export const setLimit = (node, { id, ledger, credit_limit }) => action(node, t('Change credit limit'), () => ({
-  fields: amountField(t('Credit limit'), credit_limit, ledger),
+  fields: [amountField(t('Credit limit'), credit_limit, ledger)],
   effect: values => t('The credit limit of account {0} will change from {1} to {2} ({3} in the smallest unit).', id,
-    money(credit_limit, ledger), money(minorUnits(values.amount, ledger), ledger), minorUnits(values.amount, ledger)),
-  run: values => command({ op: 'set_limit', account_id: id, credit_limit: minorUnits(values.amount, ledger) }),
+    money(credit_limit, ledger), money(values.amount, ledger), values.amount),
+  run: values => command({ op: 'set_limit', account_id: id, credit_limit: values.amount }),
 }));
 
 export const setDailyLimits = (node, { id, ledger }, limits) => action(node, t('Change daily limits'), () => ({
   fields: [amountField(t('Amount a day (0 = no limit)'), limits.max_debit_amount, ledger),
-    numberField(t('Debits a day (0 = no limit)'), 'count', limits.max_debit_count)],
+    input(t('Debits a day (0 = no limit)'), 'count', limits.max_debit_count, readCount, { inputmode: 'numeric' })],
   effect: values => t('Account {0} will have these limits in each book date. Amount: {1}. Number of debits: {2}.', id,
-    values.amount > 0 ? money(minorUnits(values.amount, ledger), ledger) : t('no limit'),
-    BigInt(values.count) || t('no limit')),
-  run: values => command({ op: 'set_velocity', account_id: id, max_debit_amount: minorUnits(values.amount, ledger),
-    max_debit_count: String(BigInt(values.count)) }),
+    values.amount > 0 ? money(values.amount, ledger) : t('no limit'), BigInt(values.count) || t('no limit')),
+  run: values => command({ op: 'set_velocity', account_id: id, max_debit_amount: values.amount, max_debit_count: values.count }),
 }));
 
-export const setName = (node, id) => action(node, t('Change name'), () => {
-  const old = { name: null, owner: null, ...namesOf(id) };
-  const textField = (label, name) => field(label, { name, value: old[name], autocomplete: 'off' });
-  return {
-    fields: [textField(t('Name'), 'name'), textField(t('Owner'), 'owner')],
-    effect: ({ name, owner }) => t('Account {0} will have these texts. Name: {1}. Owner: {2}.', id,
-      name || t('not set'), owner || t('not set')),
-    run: async values => {
-      for (const key of ['name', 'owner'].filter(one => values[one] !== (old[one] ?? ''))) {
-        await command({ op: 'set_name', account_id: id, [key]: values[key] });
-      }
-    },
-    isOfKey: false,
-  };
-});
+/** Both texts are one chain, so the ledger takes both or neither. The button waits for the present texts, which it would erase. */
+export const setName = (node, id) => 'name' in namesOf(id) && action(node, t('Change name'), () => ({
+  fields: [input(t('Name'), 'name', namesOf(id).name, readName), input(t('Owner'), 'owner', namesOf(id).owner, readName)],
+  effect: ({ name, owner }) => t('Account {0} will have these texts. Name: {1}. Owner: {2}.', id,
+    name || t('not set'), owner || t('not set')),
+  run: ({ name, owner }) => command([{ op: 'set_name', account_id: id, name, flags: ['linked'] },
+    { op: 'set_name', account_id: id, owner }]),
+  isOfKey: false,
+}));
 
 /** UUID of version 7 with the node's time, as decimal digits. */
 function newId(node) {
@@ -126,56 +68,97 @@ function newId(node) {
   return String(BigInt(Math.floor(node.nowS * 1000)) << 80n | 7n << 76n | high >> 52n << 64n | 1n << 63n | low >> 2n);
 }
 
+/** Refusal after which the dialog shows the present amounts, and asks again. */
+const changed = () => Object.assign(new Error(t('The amounts have changed. Read them again before you confirm.')), { status: 200 });
+
 /** Only calls on its order change the hold of an order. */
 export const release = (node, hold) => !hold.step && action(node, t('Release'), () => {
-  const id = newId(node); // the same for each attempt
+  // With the amount, the ledger declines if the hold has changed since the operator saw it. The id is the same for each attempt.
+  const call = { op: 'release', id: newId(node), hold_id: hold.id, amount: hold.remaining, reference: `console:${node.key.name}` };
   const closed = [hold.flags?.includes('closing_debit') && hold.debit_account_id,
     hold.flags?.includes('closing_credit') && hold.credit_account_id].filter(Boolean);
+  const payout = payoutOf(hold);
   return {
     effect: () => [...closed.map(account => t('This hold closes account {0}. The account will be open again, and take payments.', account)),
+      ...payout ? [t('This hold is a payout. If the bank has its file, the bank can still pay it.')] : [],
       t('Account {0} will get back {1}, and account {2} cannot capture it. You cannot undo this. Hold: {3}',
-        hold.debit_account_id, money(hold.remaining, hold.ledger), hold.credit_account_id, hold.reference ?? hold.id)].join(' '),
-    // With the amount, the ledger declines if the hold has changed since the operator saw it.
-    run: () => command(
-      { op: 'release', id, hold_id: hold.id, amount: hold.remaining, reference: `console:${node.key.name}` }),
+        hold.debit_account_id, money(call.amount, hold.ledger), hold.credit_account_id, payout ?? hold.reference ?? hold.id)].join(' '),
+    run: () => command(call).catch(async error => {
+      if (!['hold_has_different_amount', 'exceeds_hold_amount'].includes(error.decline?.result)) throw error;
+      const now = await command({ op: 'lookup_transfer', id: hold.id });
+      if (now.status !== 'held') throw declined({ result: now.status === 'expired' ? 'hold_expired' : `hold_already_${now.status}` });
+      call.amount = now.remaining;
+      throw changed();
+    }),
   };
 });
 
+/** Money of an order that has not gone back. */
+export const leftOf = order => BigInt(order.captured) - BigInt(order.refunded) - BigInt(order.disputed) - BigInt(order.charged_back);
+
+/** Sends a call that gives back an amount of an order. After a decline that the ledger remembers, the call has the next attempt. */
+const giveBack = (call, order, minor) => command(call).catch(async error => {
+  if (!error.decline) throw error;
+  const { result, next_attempt: next } = error.decline;
+  error.isRemembered = call.op === 'cancel_order' ? result === 'refund_failed' : next > call.attempt;
+  if (error.isRemembered) call.attempt = next;
+  error.message = await explain(error.decline, order, BigInt(minor));
+  throw error;
+});
+
 /** A refund whose outcome is unknown stays with the tab. So the next dialog repeats it, and makes no second one. */
-export const refund = (node, { number, scope, ledger }, left) => onOrder(node, t('Refund this order'), () => {
+export const refund = (node, order) => onOrder(node, t('Refund this order'), () => {
+  const { number, scope, ledger } = order;
   const key = `refund ${scope ?? ''}\n${number}`;
   const open = JSON.parse(sessionStorage.getItem(key));
   const call = open ?? { op: 'refund_order', scope, order_number: number, number: `console-${BigInt(newId(node)).toString(36)}`, attempt: 1 };
+  const readRefund = text => {
+    if (readAmount(text, ledger) === '0') throw new Error(refundable(leftOf(order), ledger));
+    return readAmount(text, ledger);
+  };
   return {
-    fields: amountField(t('Amount'), call.amount ?? left, ledger),
+    fields: [amountField(t('Amount'), call.amount ?? leftOf(order), ledger, readRefund)],
     effect: values => t('Order {0} will give back {1}, with its share of the fees. This tells no channel.', number,
-      money(minorUnits(values.amount, ledger), ledger)),
+      money(values.amount, ledger)),
     run: values => {
-      call.amount = minorUnits(values.amount, ledger);
+      call.amount = values.amount;
       sessionStorage.setItem(key, JSON.stringify(call));
-      return command(call).catch(error => {
-        error.isRemembered = error.decline?.next_attempt > call.attempt;
-        if (error.isRemembered) call.attempt = error.decline.next_attempt;
-        throw error;
-      });
+      return giveBack(call, order, call.amount);
     },
     wasUnknown: Boolean(open),
     onKnown: () => sessionStorage.removeItem(key),
   };
 });
 
-const retried = call => () => command(call).catch(error => {
-  error.isRemembered = error.decline?.result === 'refund_failed';
-  if (error.isRemembered) call.attempt = error.decline.next_attempt;
-  throw error;
+/**
+ * A cancellation has no amount that the ledger could compare. So this reads the order through the leader first, and asks again if it
+ * has changed. A change can still come between the two requests; the answer shows that.
+ */
+export const cancelOrder = (node, found) => onOrder(node, t('Cancel this order'), () => {
+  const { number, scope, ledger } = found;
+  const call = { op: 'cancel_order', scope, number };
+  let shown = found;
+  const run = async () => {
+    const now = await command({ op: 'lookup_order', scope, number }).catch(error => {
+      throw Object.assign(error, { status: 200 }); // a read that fails has cancelled nothing
+    });
+    if (now.disputed > 0 || now.charged_back > 0) throw declined({ result: 'order_disputed' });
+    if (now.state !== 'cancelled' && (leftOf(now) !== leftOf(shown) || String(now.reserved) !== String(shown.reserved))) {
+      shown = now;
+      throw changed();
+    }
+    const { step_amount: whole = 0, captured } = await giveBack(call, now, leftOf(now));
+    const isAsShown = BigInt(whole) === leftOf(shown) + BigInt(shown.reserved) && String(captured) === String(shown.captured);
+    return isAsShown || { warning:
+      t('The order is cancelled, but another call has changed it first. The cancellation has given back and freed {0} in all. See the timeline.',
+        money(whole, ledger)) };
+  };
+  return {
+    effect: () => t('Order {0} will give back {1} with all fees, and free {2}. You cannot undo this. It tells no channel.', number,
+      money(leftOf(shown), ledger), money(shown.reserved, ledger)),
+    run,
+  };
 });
-
-/** After the channel has failed a cancellation, the ledger names the next attempt. The operator confirms that again. */
-export const cancelOrder = (node, { number, scope, ledger, reserved }, left) => onOrder(node, t('Cancel this order'), () => ({
-  effect: () => t('Order {0} will give back {1}, and free {2}. You cannot undo this. It tells no channel.', number,
-    money(left, ledger), money(reserved, ledger)),
-  run: retried({ op: 'cancel_order', scope, number }),
-}));
 
 const addDays = (date, days) => new Date(Date.parse(date) + days * 86400e3).toISOString().slice(0, 10);
 
@@ -183,10 +166,13 @@ export const cutDay = node => action(node, t('Cut the day'), () => {
   const today = localTime(node.nowS * 1000).slice(0, 10);
   const min = bookDate(node) && addDays(bookDate(node), 1);
   const value = min > today ? min : today;
+  const max = addDays(value, 14); // a mistyped year could never be corrected
+  const readDate = date => {
+    if (date.length === max.length && date <= max && !(date < min)) return date;
+    throw new Error(min ? t('Enter a date from {0} to {1}.', min, max) : t('Enter a date up to {0}.', max));
+  };
   return {
-    // A mistyped year could never be corrected.
-    fields: field(t('New book date'),
-      { type: 'date', name: 'date', required: true, value, min, max: addDays(value, 14) }),
+    fields: [input(t('New book date'), 'date', value, readDate, { type: 'date', min, max })],
     effect: ({ date }) => t(
       'The book date will change from {0} to {1}. Daily limits start again. You cannot undo this.',
       bookDate(node) ?? t('not set'), date),

@@ -37,15 +37,19 @@ export async function read(path, parameters = {}) {
   }
 }
 
+export const declined = answer => Object.assign(new Error(term(answer.result)), { status: 200, decline: answer });
+
 /** Returns an answer of the ledger, or throws its decline. */
 export function accepted(answer) {
   if (['ok', 'exists'].includes(answer.result)) return answer;
-  throw Object.assign(new Error(term(answer.result)), { status: 200, decline: answer });
+  throw declined(answer);
 }
 
+/** Sends a command, or a chain as an array. Returns the last answer, or throws the decline that has failed the chain. */
 export async function command(body) {
-  const { sequence } = accepted(await request('/v1/commands', { method: 'POST', body }));
-  written = { sequence, until: performance.now() + 10000 };
+  const answers = [await request('/v1/commands', { method: 'POST', body })].flat();
+  written = { sequence: answers.at(-1).sequence, until: performance.now() + 10000 };
+  return accepted(answers.find(({ result }) => !['ok', 'exists', 'linked_event_failed'].includes(result)) ?? answers.at(-1));
 }
 
 /**

@@ -4,7 +4,7 @@ import { accepted, read, useOnce } from './api.js';
 import { h } from './dom.js';
 import { bookDate } from './node.js';
 import {
-  accountLink, badge, codeName, empty, filter, heading, keyName, needsAudit, note, pager, panel, paymentLink,
+  accountLink, badge, codeName, empty, filter, heading, keyName, marked, needsAudit, note, pager, panel, paymentLink,
   refreshButton, route, table, tiles, when,
 } from './parts.js';
 import { amount, balance, count, currency, duration, money, t } from './text.js';
@@ -17,6 +17,8 @@ const HOLD_ROWS = 10;
 const SUSPENSE_ROWS = 50;
 
 const ageS = (node, ns) => node.nowS - ns / 1e9;
+const codesIn = text => [...new Set(text.match(/\d+/g)?.map(Number))];
+const useTrial = date => useOnce(`trial ${date}`, () => read('/v1/trial-balance', { book_date: date }).then(accepted));
 
 export function books(node, { date, codes = SUSPENSE_CODES }) {
   const used = name => count(node.metrics.get('suanpan_table_used', name));
@@ -26,11 +28,11 @@ export function books(node, { date, codes = SUSPENSE_CODES }) {
       ...node.key.counts_hidden ? [] : [[t('Accounts'), used('accounts')], [t('Open holds'), used('holds')]]]),
     !node.mayAudit ? panel(t('Trial balance'), null, needsAudit()) : [
       panel(t('Trial balance'), filter(t('At the end of'), { type: 'date', name: 'date', value: date }),
-        when(useOnce(`trial ${date}`, () => read('/v1/trial-balance', { book_date: date }).then(accepted)), trial)),
+        when(useTrial(date), trial)),
       holds(node),
       panel(t('Suspense accounts that are not zero'),
         filter(t('Codes'), { name: 'codes', value: codes, pattern: '[0-9, ]+' }),
-        when(useOnce(`suspense ${codes}`, () => loadSuspense(codes)), pages => suspense(node, pages)))],
+        when(useOnce(`suspense ${codes}`, () => loadSuspense(codes)), pages => suspense(node, codes, pages)))],
   ];
 }
 
@@ -59,7 +61,7 @@ export function holds(node, accountId) {
       [t('Age'), hold => duration(ageS(node, hold.timestamp))],
       [t('Expires in'), hold => hold.timeout_s ? duration(hold.timeout_s - ageS(node, hold.timestamp)) : t('no limit')],
       page.holds.some(hold => hold.key) && [t('Key'), keyName],
-      [t('Order or id'), paymentLink],
+      [t('Order, payout or id'), paymentLink],
       [t('Amount'), hold => money(hold.remaining, hold.ledger), 'number'],
       [t('From'), hold => accountLink(hold.debit_account_id), 'number'],
       [t('To'), hold => accountLink(hold.credit_account_id)],
@@ -72,15 +74,19 @@ export function holds(node, accountId) {
 /** One code after the other, because the node makes only two lists at once. */
 async function loadSuspense(codes) {
   const pages = [];
-  for (const code of new Set(codes.match(/\d+/g))) {
+  for (const code of codesIn(codes)) {
     pages.push(await read('/v1/accounts', { code, limit: SUSPENSE_ROWS }));
   }
   return pages;
 }
 
-function suspense(node, pages) {
+/** The trial balance has a row for each code that an account has. */
+const noSuspense = codes => when(useTrial(), ({ rows }) => rows.some(row => codesIn(codes).includes(row.code))
+  ? empty(t('No account with these codes has a balance.')) : empty(marked('warn', t('No account has one of these codes.'))));
+
+function suspense(node, codes, pages) {
   const accounts = pages.flatMap(page => page.accounts).sort((a, b) => (a.moved_at ?? 0) - (b.moved_at ?? 0));
-  return !accounts.length ? empty(t('No account with these codes has a balance.')) : [
+  return !accounts.length ? noSuspense(codes) : [
     table(t('Accounts'), accounts, [
       [t('Unchanged for'), account => account.moved_at ? duration(ageS(node, account.moved_at)) : t('Unknown')],
       [t('Account'), account => accountLink(account.id)],

@@ -11,7 +11,7 @@ const SHOWN = 200;
 /** @typedef {(event: NodeEvent) => any} Cell */
 
 /** @type {(text: string) => Cell} */
-const ofAccount = text => event => [text, ' ', accountLink(event.account_id)];
+const ofAccount = text => event => h('span.sentence', text, ' ', accountLink(event.account_id));
 /** @type {Cell} */
 const keyOf = event => event.key_name ?? t('Key {0}', event.key);
 

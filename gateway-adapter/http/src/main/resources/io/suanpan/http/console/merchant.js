@@ -2,10 +2,10 @@
 import { blocks, isAccountId } from './account.js';
 import { read, useOnce } from './api.js';
 import { h } from './dom.js';
-import { orderList } from './orders.js';
+import { disputeList } from './orders.js';
 import {
-  accountLink, accountName, badge, empty, facts, filter, heading, href, none, note, pager, panel, payoutLink, refreshButton,
-  route, table, tiles, when,
+  accountLink, accountName, badge, empty, facts, filter, heading, href, none, note, orderLink, pager, panel, payoutLink,
+  refreshButton, table, tiles, when,
 } from './parts.js';
 import { dateOf, dayOf, loadPayouts } from './settlement.js';
 import { readInBounds } from './story.js';
@@ -25,6 +25,12 @@ const STATES = {
   withheld: ['warn', t('Withheld')], waiting: ['warn', t('Waiting')], debt: ['warn', t('Covers a debt')],
   unknown: ['unknown', t('No settlement is known')], hidden: ['unknown', t('Not visible with this key')],
 };
+/**
+ * Payouts that were given back, although no bank has rejected them.
+ * @type {Record<string, string[]>}
+ */
+const NOT_REJECTED = { withdrawn: ['warn', t('Withdrawn before its bank file, back on the account')],
+  released: ['warn', t('Withdrawn by an operator, back on the account')] };
 /** @type {Record<string, string>} */
 const ARREARS = { bad_row: t('Its row in the list of merchants is not valid.'), bad_account: t('An account of its row does not fit.'),
   bank_short: t('The bank account has too little money.'), declined: t('An account is frozen, closed or at its limit.'),
@@ -46,10 +52,11 @@ const CAUSES = { bill_awaited: t('The channel’s bill has not confirmed it yet.
 /** @typedef {Record<string, any>} Row */
 
 /** @type {(payout: Row) => any} */
-export function payoutState({ state, terms, cause, carried_because: because }) {
+export function payoutState({ state, terms, cause, carried_because: because, given_back_because: back }) {
   const why = { held_back: ARREARS[terms?.held_back], carried: CARRIED[because], withheld: CAUSES[cause], waiting: CAUSES[cause] };
   const text = /** @type {Record<string, string>} */ (why)[state];
-  return [badge(STATES[state][0], STATES[state][1]), text && h('small', ' ', text)];
+  const [level, name] = state === 'given_back' && NOT_REJECTED[back] || STATES[state];
+  return [badge(level, name), text && h('small', ' ', text)];
 }
 /** @type {(payout: Row) => string} */
 export const paydayOf = ({ state, payday: day }) => day && state !== 'withheld' ? dateOf(day) : NONE;
@@ -88,8 +95,8 @@ export function merchant(node, { id, before, next }) {
     when(source, found => !found ? empty(t('There is no such account.')) : [
       figures(node, found), found.money && prospects(found),
       found.money?.waiting_for.length > 0 && causes(t('What the money waits for'), found.money.waiting_for, found.account.ledger),
-      conditions(found), payouts(node, found),
-      panel(t('Disputes'), null, orderList(node, id, 'disputes'))]),
+      conditions(found), payouts(node, found, before),
+      panel(t('Disputes'), null, disputeList(node, id))]),
   ];
 }
 
@@ -117,8 +124,7 @@ function prospects({ account: { ledger }, money: { available, not_due: notDue, w
 /** @type {(title: string, claims: Row[], ledger: number, remark?: any) => any} */
 export const causes = (title, claims, ledger, remark) => panel(title, null, table(title, claims, [
   [t('Reason'), claim => CAUSES[claim.cause] ?? claim.cause],
-  [t('Order'), ({ order_number: number, scope }) =>
-    number ? h('a', { href: href({ page: 'order', number, scope }) }, h('bdi', number)) : NONE],
+  [t('Order'), ({ order_number: number, scope }) => number ? orderLink(number, scope) : NONE],
   [t('Source'), claim => Number(claim.source_account_id) ? accountLink(claim.source_account_id) : NONE],
   [t('Book date'), claim => claim.since ?? NONE],
   [t('Amount'), claim => money(claim.amount, ledger), 'number']]), remark);
@@ -132,10 +138,10 @@ const conditions = ({ account, terms, reserve }) => panel(t('Terms'), null,
     terms.reservePercent > 0 && [t('Kept in the reserve'), reserveOf(terms)],
     reserve && [t('Reserve account'), accountLink(reserve.id)]]));
 
-/** @type {(node: any, found: Row) => any} */
-const payouts = (node, { payouts: rows, next, reserve }) => panel(t('Payouts'),
-  filter(t('Before'), { type: 'date', name: 'before', value: /** @type {Row} */ (route()).before }),
-  !rows.length ? none(node, t('No payouts.')) : table(t('Payouts'), rows, [
+/** @type {(node: any, found: Row, before?: string) => any} */
+const payouts = (node, { payouts: rows, next, reserve }, before) => panel(t('Payouts'),
+  filter(t('Before'), { type: 'date', name: 'before', value: before }),
+  !rows.length ? none(node, before ? t('No payouts before {0}.', before) : t('No payouts.')) : table(t('Payouts'), rows, [
     [t('Payout'), payoutLink],
     [t('Payday'), paydayOf],
     [t('State'), payoutState],

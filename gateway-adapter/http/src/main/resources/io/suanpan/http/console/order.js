@@ -1,5 +1,5 @@
 // Page of an order: state, amounts, parties, the payout to each payee, and the timeline.
-import { cancelOrder, refund } from './actions.js';
+import { cancelOrder, leftOf, refund } from './actions.js';
 import { useOnce } from './api.js';
 import { h } from './dom.js';
 import { cycleOf, paydayOf, payoutState, reserveOf } from './merchant.js';
@@ -10,7 +10,7 @@ import {
 } from './parts.js';
 import { dayOf, loadWay } from './settlement.js';
 import { readInBounds } from './story.js';
-import { term } from './terms.js';
+import { reasonOf, term } from './terms.js';
 import { NONE, amount, money, t, time } from './text.js';
 
 const SETBACKS = ['dispute', 'dispute_lost', 'expiry', 'authorization_failed', 'refund_failed', 'capture_failed', 'reversal'];
@@ -48,9 +48,6 @@ function figures(found) {
     .map(([name, title]) => [title, amount(found[name], found.ledger)]));
 }
 
-/** @type {(found: Order) => bigint} */
-const leftOf = found => BigInt(found.captured) - BigInt(found.refunded) - BigInt(found.disputed) - BigInt(found.charged_back);
-
 /**
  * Calls do not change a number that a command with an id has paid, unless an earlier call has done so.
  * @type {(found: Order) => Promise<boolean>}
@@ -64,8 +61,8 @@ async function needsIds({ scope, id, timeline }) {
 function details(node, found) {
   const { number, scope, payers, payees, ledger, rule, rule_version: version, metadata } = found;
   const { data: isOfIds, error } = useOnce(`ids ${found.id}`, () => needsIds(found));
-  const actions = isOfIds ? h('small', term('order_needs_ids')) : (isOfIds === false || error) && [leftOf(found) > 0 && refund(node, found, leftOf(found)),
-    ['authorized', 'paid', 'partly_refunded'].includes(found.state) && cancelOrder(node, found, leftOf(found))];
+  const actions = isOfIds ? h('small', term('order_needs_ids')) : (isOfIds === false || error) && [leftOf(found) > 0 && refund(node, found),
+    ['authorized', 'paid', 'partly_refunded'].includes(found.state) && cancelOrder(node, found)];
   /** @type {(title: string, parties: Row[], page: string) => any[]} */
   const side = (title, parties, page) => parties.map(party =>
     [title, [accountLink(party.account, page), parties.length > 1 && ` · ${money(party.amount, ledger)}`]]);
@@ -123,7 +120,7 @@ function event({ kind, result, number, attempt, amount: minor, fee, timestamp, b
   return h(`li.${level}`,
     h('div.head', h('h3', term(kind), ' ', minor > 0 && money(minor, ledger), result !== 'ok' && badge(level, t('Declined'))),
       h('small', time(timestamp))),
-    result !== 'ok' && h('p.effect', h('b', term(result)), ' ', h('code', result)),
+    result !== 'ok' && h('p.effect', h('b', reasonOf(kind, result)), ' ', h('code', result)),
     note([number && h('bdi', number), attempt > 1 && t('Attempt {0}', attempt), fee && `${t('Fees')} ${money(fee, ledger)}`,
       more.payer && [t('Payer'), ' ', accountLink(more.payer)], more.payee && [t('Payee'), ' ', accountLink(more.payee)],
       more.round > 1 && t('Round {0}', more.round), more.fee_returned && t('Fees given back'), more.by_channel && t('Taken by the channel'),

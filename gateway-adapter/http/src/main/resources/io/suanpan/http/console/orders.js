@@ -3,17 +3,22 @@ import { isAccountId } from './account.js';
 import { read, request, useOnce } from './api.js';
 import { h } from './dom.js';
 import {
-  accountLink, accountName, badge, empty, field, go, heading, href, marked, none, note, onValues, pager, panel, refreshButton,
-  route, table, when,
+  accountLink, accountName, badge, choice, empty, field, filters, heading, marked, note, orderLink, pager, panel, refreshButton, route,
+  table, when,
 } from './parts.js';
+import { emptyList, lastRow, periodFault, periodFields } from './period.js';
+import { hasRefundIn, refundedIn, refundsIn } from './refunds.js';
 import { parentOf, readInBounds } from './story.js';
 import { NONE, amount, money, t, time } from './text.js';
+import { plain } from './typed.js';
 
 /** A page ends after this many orders, or after the lookups or rows below. */
 const ORDERS_A_PAGE = 25;
 const MOST_LOOKUPS = 100;
 const MOST_EMPTY_PAGES = 25;
 const STATEMENT_ROWS = 1000;
+/** The postings of one command are at most this far apart. */
+const COMMAND_NS = 254n;
 const OPENINGS = ['payment', 'authorization'];
 const DERIVED_ID = /^.{13}-8/;
 
@@ -65,14 +70,35 @@ export async function loadOrder({ reference: number, scope }) {
  * Follows a record back to the payment or authorization. A reversal and its tombstone name each other.
  * @type {(record: Row | null, hops?: number) => Promise<Row | null>}
  */
-export const attemptOf = async (record, hops = 3) => hops && record && parentOf(record) && !isAttempt(record)
+const attemptOf = async (record, hops = 3) => hops && record && parentOf(record) && !isAttempt(record)
   ? attemptOf(await readInBounds(`/v1/transfers/${parentOf(record)}`), hops - 1) : record;
 
 /**
- * Orders of records, each once. `rest` is the first record that was not looked at.
- * @type {(records: Row[], state?: string) => Promise<{orders: Row[], rest?: Row}>}
+ * Record with the number of a posting's order; null = none is known. The fee of a later step does not lead back to the payment, but
+ * another posting of its command does.
+ * @type {(posting: Row) => Promise<Row | null>}
  */
-export async function loadOrders(records, state) {
+export async function orderOf(posting) {
+  const first = await attemptOf(posting);
+  if (!first?.step || isAttempt(first)) return first;
+  const [from, to] = [BigInt(first.timestamp) - COMMAND_NS, BigInt(first.timestamp) + COMMAND_NS];
+  for (const account of [first.debit_account_id, first.credit_account_id]) {
+    /** @type {Row[]} */
+    const rows = (await readInBounds(`/v1/accounts/${account}/transfers`, { from, to, limit: 2n * COMMAND_NS }))?.transfers ?? [];
+    const sequence = rows.find(row => row.id === first.id)?.sequence;
+    for (const row of rows.filter(other => other.sequence === sequence && parentOf(other))) {
+      const attempt = await attemptOf(row);
+      if (attempt && isAttempt(attempt)) return attempt;
+    }
+  }
+  return null;
+}
+
+/**
+ * Wanted orders of records, each once. `rest` is the first record that was not looked at.
+ * @type {(records: Row[], isWanted?: (order: Row) => boolean) => Promise<{orders: Row[], rest?: Row}>}
+ */
+async function loadOrders(records, isWanted = Boolean) {
   const [seen, orders] = [new Set(), /** @type {Row[]} */ ([])];
   for (const record of records) {
     const attempt = await attemptOf(record);
@@ -80,7 +106,7 @@ export async function loadOrders(records, state) {
       if (orders.length === ORDERS_A_PAGE || seen.size === MOST_LOOKUPS) return { orders, rest: record };
       seen.add(keyOf(attempt));
       const order = await loadOrder(attempt);
-      if (order && (!state || order.state === state)) orders.push(order);
+      if (order && isWanted(order)) orders.push(order);
     }
   }
   return { orders };
@@ -97,15 +123,19 @@ export const findOrders = (node, text, records) =>
 const scopesOf = node =>
   node.key.bounds?.match(/scopes=(\S+)/)?.[1].split(',').map(scope => decodeURIComponent(scope.replaceAll('+', ' ')));
 
+/** @type {(node: {key: {bounds?: string}}) => boolean} */
+const mayReadStatements = node => !/(^| )(scopes|codes)=/.test(node.key.bounds ?? '');
+
 /**
  * Page of the node's own list. One of its pages can be empty, so this reads on for a while.
- * @type {(account: string, state: string, place: Row) => Promise<Row>}
+ * @type {(account: string, place: Row, isWanted?: (order: Row) => boolean) => Promise<Row>}
  */
-async function readList(account, state, { from_date: from, to_date: to, next }) {
+async function readList(account, { state, from_date: from, to_date: to, next }, isWanted = Boolean) {
   let page = { orders: [], next };
   for (let i = 0; i < MOST_EMPTY_PAGES && !page.orders.length && (i === 0 || page.next); i++) {
     page = await read('/v1/orders',
       { account_id: account, state, own: true, from_date: from, to_date: to, limit: ORDERS_A_PAGE, next: page.next }) ?? { orders: [] };
+    page.orders = page.orders.filter(isWanted);
   }
   return { found: page.orders, next: page.next };
 }
@@ -117,9 +147,9 @@ async function readList(account, state, { from_date: from, to_date: to, next }) 
 async function readDisputes(node, account, { next }) {
   const unlisted = (/** @type {any} */ error) => error.status === 400 ? { found: [] } : Promise.reject(error); // the node has no history
   /** @type {Row[]} */
-  const lists = next ? [] : await Promise.all(['disputed', 'charged_back'].map(state => readList(account, state, {}).catch(unlisted)));
+  const lists = next ? [] : await Promise.all(['disputed', 'charged_back'].map(state => readList(account, { state }).catch(unlisted)));
   const listed = lists.flatMap(list => list.found);
-  if (/(^| )(scopes|codes)=/.test(node.key.bounds)) return { found: listed, isCut: lists.some(list => list.next) };
+  if (!mayReadStatements(node)) return { found: listed, isCut: lists.some(list => list.next) };
   const page = await read(`/v1/accounts/${account}/transfers`, { reversed: true, limit: STATEMENT_ROWS, to: next });
   /** @type {Row[]} */
   const rows = page?.transfers ?? [];
@@ -129,16 +159,16 @@ async function readDisputes(node, account, { next }) {
 }
 
 /**
- * Orders of all accounts, or declined ones. The node searches the dates, and this reads on until it has an order in the state.
- * @type {(account: string, state: string, place: Row) => Promise<Row>}
+ * Orders of all accounts, or declined ones. The node searches the dates, and this reads on until it has a wanted order.
+ * @type {(account: string, place: Row, isWanted: (order: Row) => boolean) => Promise<Row>}
  */
-async function readAttempts(account, state, { from_date: from, to_date: to, next }) {
+async function readAttempts(account, { state, from_date: from, to_date: to, next }, isWanted) {
   const [, , kind, fits = Boolean] = STATES[state] ?? [];
   /** @type {Row} */
   let list = { found: [], untilNs: next };
   for (let i = 0; i < MOST_EMPTY_PAGES && !list.found.length && !list.lacksNumbers && (i === 0 || list.untilNs); i++) {
     const page = await read('/v1/attempts', { account_id: account, kind, from_date: from, to_date: to, to: list.untilNs });
-    const { orders: found, rest } = await loadOrders(page.attempts.filter(fits), state);
+    const { orders: found, rest } = await loadOrders(page.attempts.filter(fits), isWanted);
     const isNew = (/** @type {Row} */ one) => !list.untilNs || BigInt(lastAttempt(one)?.timestamp ?? 0) <= BigInt(list.untilNs);
     list = { found: found.filter(one => isNew(one) && !(to && lastAttempt(one)?.book_date > to)),
       untilNs: rest?.timestamp ?? page.next, lacksNumbers: page.attempts.some((/** @type {Row} */ one) => !one.reference) };
@@ -147,31 +177,91 @@ async function readAttempts(account, state, { from_date: from, to_date: to, next
 }
 
 /**
- * Newest orders of an account, or of all. The state can be empty, or 'disputes' for orders that have had one.
- * @type {(node: any, account: string, state: string) => any}
+ * Orders of the refunds in the statement of an account, by the time of their newest refund in the period.
+ * @type {(account: string, place: Row, isWanted: (order: Row) => boolean) => Promise<Row>}
  */
-export function orderList(node, account, state) {
-  const place = /** @type {Row} */ (route());
-  const isListed = account && state !== 'declined';
-  if (!isListed && !node.mayAudit) {
-    return empty(t('Without the role audit, a key lists only the orders in the statement of an account.'));
+async function readRefunds(account, place, isWanted) {
+  const last = !place.next && await lastRow(account, place.to_date);
+  /** @type {Row} */
+  let list = { found: [], untilNs: last ? last.row?.timestamp : place.next, isCut: last && last.isUnsure };
+  // The only payer or payee has each refund in its statement, so an earlier page has shown an order with a newer one.
+  const isNew = (/** @type {Row} */ one) => !place.next
+    || ![one.payers, one.payees].some(side => side.length === 1 && String(side[0].account) === account)
+    || refundsIn(one, place).every(refund => BigInt(refund.timestamp) <= BigInt(place.next));
+  for (let i = 0; i < MOST_EMPTY_PAGES && !list.found.length && list.untilNs; i++) {
+    const page = await read(`/v1/accounts/${account}/transfers`, { reversed: true, limit: STATEMENT_ROWS, to: list.untilNs });
+    /** @type {Row[]} */
+    const rows = page.transfers.filter((/** @type {Row} */ row) => !place.from_date || row.book_date >= place.from_date);
+    // The postings of one command stay on one page.
+    const cut = rows.length === STATEMENT_ROWS ? rows.find(row => row.sequence === rows.at(-1)?.sequence) : undefined;
+    const { orders: found, rest } = await loadOrders(rows.filter(row => row.sequence !== cut?.sequence
+      && ['refund', 'reverse', 'cancellation'].includes(row.step ?? row.kind)), one => isWanted(one) && isNew(one));
+    list = { found, untilNs: (rest ?? cut)?.timestamp, isCut: list.isCut || (rows.length === page.transfers.length && page.truncated_at) };
   }
-  const load = () => state === 'disputes' ? readDisputes(node, account, place) : (isListed ? readList : readAttempts)(account, state, place);
-  return when(useOnce(`orders ${account} ${state} ${place.from_date} ${place.to_date} ${place.next}`, load), page => [
-    page.found.length ? orderTable(page.found) : none(node, page.untilNs || page.next ? t('None so far. The next page searches on.') : t('None was found.')),
-    page.untilNs && note(t('Searched back to {0}.', time(page.untilNs).slice(0, 19))),
-    page.lacksNumbers && !page.found.length && note(marked('warn', t('Lists need the order numbers in the history of the node.'))),
-    page.isCut && note(marked('warn', t('Older orders may be missing here.'))),
-    pager('next', page.untilNs ?? page.next)]);
+  return list;
 }
 
-/** @type {(found: Row[]) => any} */
-export const orderTable = found => table(t('Orders'), found, [
-  [t('Order'), ({ number, scope }) => h('a.reference', { href: href({ page: 'order', number, scope }) }, h('bdi', number))],
+/**
+ * The node knows orders by the date of their payment. So a search for refunds without a statement reads all older orders too.
+ * @type {(node: any, account: string, place: Row) => Promise<Row>}
+ */
+function readOrders(node, account, place) {
+  const { state, by } = place;
+  const isWanted = (/** @type {Row} */ one) => (!state || one.state === state) && (by !== 'refund' || hasRefundIn(one, place));
+  if (by !== 'refund') return (account && state !== 'declined' ? readList : readAttempts)(account, place, isWanted);
+  if (!account) return readAttempts(account, { ...place, from_date: '', state: 'refunded' }, isWanted);
+  return mayReadStatements(node) ? readRefunds(account, place, isWanted) : readList(account, { ...place, from_date: '' }, isWanted);
+}
+
+/**
+ * Page of a list. The parameter `cursor` of the address has its place.
+ * @type {(node: any, account: string, place: Row, cursor: string) => (page: Row) => any[]}
+ */
+const pageView = (node, account, place, cursor) => page => [
+  page.found.length ? orderTable(page.found, place.by === 'refund' ? place : undefined)
+    : emptyList(node, account, place, page.untilNs || page.next ? t('None so far. The next page searches on.') : t('None was found.')),
+  place.by !== 'refund' && (place.from_date || place.to_date) && ['partly_refunded', 'refunded', 'cancelled'].includes(place.state)
+    && note(t('These dates are those of the payments. To find what was refunded on them, choose the dates of refunds.')),
+  page.untilNs && note(t('Searched back to {0}.', time(page.untilNs).slice(0, 19))),
+  page.lacksNumbers && !page.found.length && note(marked('warn', t('Lists need the order numbers in the history of the node.'))),
+  page.isCut && note(marked('warn', t('Older orders may be missing here.'))),
+  pager(cursor, page.untilNs ?? page.next)];
+
+/** @type {(node: any, account: string) => any} */
+export function disputeList(node, account) {
+  const { disputes: next } = /** @type {Row} */ (route());
+  return when(useOnce(`disputes ${account} ${next}`, () => readDisputes(node, account, { next })), pageView(node, account, {}, 'disputes'));
+}
+
+/** @type {(node: any, account: string, place: Row) => any} */
+function orderList(node, account, place) {
+  if (account && !isAccountId(account)) return empty(marked('warn', t('There is no account {0}.', account)));
+  if (!(account && (place.state !== 'declined' || place.by === 'refund')) && !node.mayAudit) {
+    return empty(t('Without the role audit, a key lists only the orders in the statement of an account.'));
+  }
+  return periodFault(node, place) || when(useOnce(`orders ${account} ${JSON.stringify(place)}`, () => readOrders(node, account, place)),
+    pageView(node, account, place, 'next'));
+}
+
+/** @type {(one: Row, period: Row) => any} */
+function refundCell(one, period) {
+  const minor = refundedIn(one, period);
+  return minor === null ? t('Unknown') : h('b', amount(minor, one.ledger));
+}
+
+/**
+ * With the period of a search for refunds, the table has the refunds of that period.
+ * @type {(found: Row[], period?: Row) => any}
+ */
+export const orderTable = (found, period) => table(t('Orders'), found, [
+  [t('Order'), ({ number, scope }) => orderLink(number, scope)],
   found.some(one => one.scope) && [t('Scope'), one => h('bdi', one.scope)],
   [t('Amount'), one => one.amount ? h('b', money(one.amount, one.ledger)) : NONE, 'number'],
   [t('State'), orderState],
   [t('Refunded'), one => one.refunded ? amount(one.refunded, one.ledger) : NONE, 'number'],
+  period !== undefined && [t('Of it in these dates'), one => refundCell(one, period), 'number'],
+  period !== undefined && [t('Refunded on'),
+    one => [...new Set(refundsIn(one, period).map(refund => refund.book_date ?? NONE))].join(', ')],
   found.some(one => one.disputed || one.charged_back)
     && [t('Disputes'), one => amount(BigInt(one.disputed) + BigInt(one.charged_back), one.ledger), 'number'],
   [t('Payer'), one => one.payer ? accountLink(one.payer) : NONE],
@@ -179,18 +269,13 @@ export const orderTable = found => table(t('Orders'), found, [
   [t('Book date'), one => dateOf(one) ?? NONE]]);
 
 /** @type {(node: any, route: Row) => any[]} */
-export function orders(node, { account = '', state = '', from_date: from, to_date: to }) {
-  const options = [['', t('All')], ...Object.entries(STATES).map(([name, [, title]]) => [name, title])];
-  const form = h('form.tools',
-    { 'data-key': `${account} ${state} ${from} ${to}`,
-      onsubmit: onValues((/** @type {Row} */ values) => go({ ...values, next: null })) },
-    field(t('Account'), { name: 'account', value: account, pattern: '[1-9][0-9]*', inputmode: 'numeric' }),
-    h('label', t('State'), h('select', { name: 'state' },
-      options.map(([value, title]) => h('option', { value, selected: value === state }, title)))),
-    field(t('From date'), { type: 'date', name: 'from_date', value: from }),
-    field(t('To date'), { type: 'date', name: 'to_date', value: to }),
-    h('button', t('Show')));
+export function orders(node, { account: typed = '', state = '', by = '', from_date: from, to_date: to, next }) {
+  const account = plain(typed);
+  const place = { state: Object.hasOwn(STATES, state) ? state : '', by, from_date: from, to_date: to, next };
+  const form = filters([typed, state, by, from, to],
+    field(t('Account'), { name: 'account', value: typed, inputmode: 'numeric' }),
+    choice(t('State'), 'state', state, [['', t('All')], ...Object.entries(STATES).map(([name, [, title]]) => [name, title])]),
+    choice(t('Dates of'), 'by', by, [['', t('payments')], ['refund', t('refunds, also in part')]]), periodFields(place));
   return [heading([t('Orders'), isAccountId(account) && accountName(account)], refreshButton()),
-    panel(t('Newest first'), form, account && !isAccountId(account) ? empty(t('There is no such account.'))
-      : orderList(node, account, Object.hasOwn(STATES, state) ? state : ''))];
+    panel(t('Newest first'), form, orderList(node, account, place))];
 }

@@ -1,7 +1,7 @@
 // Building blocks of the pages. A level is 'ok', 'warn', 'bad' or 'unknown'; each has a colour and a sign.
 import { refresh } from './api.js';
 import { h } from './dom.js';
-import { nameOf, namesOf } from './names.js';
+import { nameOf, namesOf, payoutOf } from './names.js';
 import { t } from './text.js';
 
 export const badge = (level, text) => h(`span.badge.${level}`, text);
@@ -71,10 +71,12 @@ export const onValues = handle => event => {
   handle(Object.fromEntries(new FormData(event.currentTarget)));
 };
 
-/** Form with one field that sets a parameter of the page, and leads back to the first rows. */
-export const filter = (label, attributes) => h('form.tools',
-  { 'data-key': attributes.value, onsubmit: onValues(values => go({ ...values, next: null })) },
-  field(label, attributes), h('button', t('Show')));
+/** Form whose fields set parameters of the page, and which leads back to the first rows. It is made anew when their values change. */
+export const filters = (values, ...fields) => h('form.tools',
+  { 'data-key': values.join('\n'), onsubmit: onValues(entered => go({ ...entered, next: null })) }, fields, h('button', t('Show')));
+export const filter = (label, attributes) => filters([attributes.value], field(label, attributes));
+export const choice = (label, name, chosen, options) => h('label', label,
+  h('select', { name }, options.map(([value, title]) => h('option', { value, selected: value === chosen }, title))));
 
 /** Buttons to the first and the next page of a list, whose place is in a parameter. */
 export const pager = (name, next) => (next || route()[name]) && h('div.tools.pager',
@@ -96,5 +98,6 @@ export const keyName = ({ key, key_name: name }) => key && [name && [h('bdi', na
 
 export const accountLink = (id, page = 'account') => h('a.account', { href: href({ page, id }) }, id, accountName(id));
 export const payoutLink = ({ number }) => h('a', { href: href({ page: 'payout', number }) }, number);
-export const paymentLink = ({ id, reference }) =>
-  h('a.reference', { href: href({ page: 'search', q: id }) }, h('bdi', reference ?? id));
+export const orderLink = (number, scope) => h('a.reference', { href: href({ page: 'order', number, scope }) }, h('bdi', number));
+export const paymentLink = record => payoutOf(record) ? payoutLink({ number: payoutOf(record) })
+  : h('a.reference', { href: href({ page: 'search', q: record.id }) }, h('bdi', record.reference ?? record.id));

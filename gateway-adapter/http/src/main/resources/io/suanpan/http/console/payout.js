@@ -2,9 +2,9 @@
 import { read, useOnce } from './api.js';
 import { h } from './dom.js';
 import { PAYOUTS_A_PAGE, causes, paydayOf, payoutState, withheldColumn } from './merchant.js';
-import { attemptOf } from './orders.js';
+import { orderOf } from './orders.js';
 import {
-  accountLink, facts, heading, href, none, note, pager, panel, payoutLink, refreshButton, route, table, when,
+  accountLink, facts, heading, none, note, orderLink, pager, panel, payoutLink, refreshButton, route, table, when,
 } from './parts.js';
 import { findPayout, loadPayouts, loadStart } from './settlement.js';
 import { idOf, parentOf } from './story.js';
@@ -60,8 +60,7 @@ const reasons = ({ withheld_for: claims, ledger }) => causes(t('Why money is wit
 
 /** @type {(calls: Row[], ledger: number) => any} */
 const postings = (calls, ledger) => table(t('Postings'), calls, [
-  [t('Order'), ({ order }) => !order?.reference ? NONE
-    : h('a.reference', { href: href({ page: 'order', number: order.reference, scope: order.scope }) }, h('bdi', order.reference))],
+  [t('Order'), ({ order }) => order?.reference ? orderLink(order.reference, order.scope) : NONE],
   [t('Kind'), ({ first, order }) => [postingName(first),
     first.reference && first.reference !== order?.reference && h('small', ' ', h('bdi', first.reference))]],
   [t('Book date'), ({ first }) => first.book_date ?? NONE],
@@ -87,7 +86,7 @@ async function addUp(rows, account) {
     || (row.kind === 'transfer' && !isCredit(row) && row.credit_account_id !== first.credit_account_id);
   /** @type {(some: Row[]) => bigint} */
   const total = some => some.reduce((all, row) => all + (isCredit(row) ? BigInt(row.amount) : -BigInt(row.amount)), 0n);
-  return { first, order: first.reference && await attemptOf(first), gross: total(rows.filter(row => !isFee(row))),
+  return { first, order: first.reference && await orderOf(first), gross: total(rows.filter(row => !isFee(row))),
     fee: total(rows.filter(isFee)) };
 }
 

@@ -13,7 +13,7 @@ import {
 import { payoutView } from './payout.js';
 import { findPayout } from './settlement.js';
 import { idOf, loadStory, parentOf } from './story.js';
-import { term } from './terms.js';
+import { reasonOf, term } from './terms.js';
 import { count, money, t, time } from './text.js';
 
 const MOST_STEPS = 300;
@@ -74,7 +74,7 @@ function step(node, record, all) {
       h('small', time(record.timestamp))),
     Boolean(record.debit_account_id) && h('p', t('From'), ' ', accountLink(record.debit_account_id), ' → ',
       t('To'), ' ', accountLink(record.credit_account_id)),
-    reason && h('p.effect', h('b', term(reason)), ' ', h('code', reason), h('br'),
+    reason && h('p.effect', h('b', reasonOf(record.step ?? record.kind, reason)), ' ', h('code', reason), h('br'),
       record.leg > 0 && [t('At leg {0}.', record.leg), ' '], figures(record, ledger)),
     record.key && h('p', t('Key'), ' ', keyName(record)),
     record.rule && h('p', t('Fee rule'), ' ', h('bdi', record.rule), ' ',

@@ -39,14 +39,44 @@ const TERMS = {
   book_date_must_advance: t('The book date is already this date or later'),
   book_date_too_far: t('This book date is too far ahead'),
   day_cut_needed: t('The books have no date yet: set day-cut.at and day-cut.zone'),
+  order_not_paid: t('Nothing of the order is paid'),
+  order_not_found: t('The order does not exist'),
+  steps_exhausted: t('The order has as many steps as it can have'),
+  previous_attempt_not_declined: t('An earlier attempt is still in effect'),
+  account_not_found: t('The account does not exist'),
+  velocities_exhausted: t('There is no room for more daily limits'),
   out_of_bounds: t('Outside the restrictions of the key'),
   names_exhausted: t('There is no room for more names'),
   rule_not_found: t('Fee rule does not exist'),
-  book_date_not_closed: t('This book date is not closed'),
+  book_date_not_closed: t('This book date is not over, or is before the first day-cut'),
   book_date_forgotten: t('This book date has left the memory; use suanpan export'),
 };
 
+/** In a refund the money goes back, so the debited account is not the payer's. */
+const OF_REFUNDS = {
+  debit_account_frozen: t('The account of a payee or a fee is frozen'),
+  debit_account_closed: t('The account of a payee or a fee is closed'),
+  credit_account_frozen: t('The account that gets the money back is frozen'),
+  credit_account_closed: t('The account that gets the money back is closed'),
+  exceeds_credits: t('The account of a payee or a fee has too little money'),
+  exceeds_debits: t('The account that gets the money back is at its limit'),
+  refund_failed: t('The channel has failed the last attempt. Confirm again for a new one'),
+};
+
+/** By the end of the `type` of an HTTP error. */
+const PROBLEMS = {
+  key_revoked: t('The key is revoked'), key_expired: t('The key has expired'), role_too_low: t('The role of the key does not allow this'),
+  out_of_bounds: TERMS.out_of_bounds, rate_exceeded: t('The key has sent too many requests'), overloaded: t('The node is overloaded'),
+  read_only: t('The node refuses payments'), no_leader: t('The cluster is electing a leader'), not_ready: t('The node is not ready'),
+  not_the_leader: t('This member is not the leader'), stopped: t('The node has stopped'),
+};
+
 export const term = name => TERMS[name] ?? name;
+export const backReason = result => OF_REFUNDS[result] ?? term(result);
+/** Reason why a step of some kind was declined. */
+export const reasonOf = (kind, result) => ['refund', 'reverse', 'cancellation'].includes(kind) ? backReason(result) : term(result);
+/** An HTTP error in the page's language, because its own text is English; undefined = there are no words for it. */
+export const problemOf = error => PROBLEMS[error.answer?.type?.match(/\w+$/)];
 
 /** A posting of an order is called by its step. The node tells the role, by which a fee stands out from the money of that step. */
 export function postingName({ step, role, kind }) {

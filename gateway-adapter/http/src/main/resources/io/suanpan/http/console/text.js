@@ -34,7 +34,8 @@ export const localTime = ms =>
   new Date(ms - new Date(ms).getTimezoneOffset() * 60000).toISOString().replace('T', ' ').slice(0, -1);
 export const time = ns => localTime(Number(BigInt(ns) / 1000000n));
 
-export const currency = ledger => nameOf('ledgers', ledger) ?? currencies[ledger]?.[0] ?? t('ledger {0}', ledger);
+export const currencyCode = ledger => currencies[ledger]?.[0];
+export const currency = ledger => nameOf('ledgers', ledger) ?? currencyCode(ledger) ?? t('ledger {0}', ledger);
 export const places = ledger => currencies[ledger]?.[1] ?? 0;
 
 /** Amount in the main unit of its currency. Ledgers that are no currencies have no decimal places. */
@@ -46,13 +47,7 @@ export function amount(minor, ledger) {
 }
 
 export const money = (minor, ledger) =>
-  `${amount(minor, ledger)} ${currencies[ledger]?.[0] ?? nameOf('ledgers', ledger) ?? t('smallest units')}`;
-
-/** Converts digits with at most the currency's decimal places to the smallest unit. */
-export function minorUnits(text, ledger) {
-  const [whole, fraction = ''] = text.split('.');
-  return String(BigInt(whole + fraction.padEnd(places(ledger), '0')));
-}
+  `${amount(minor, ledger)} ${currencyCode(ledger) ?? nameOf('ledgers', ledger) ?? t('smallest units')}`;
 
 /** Difference of posted credits and debits, with the side that is larger. */
 export function balance(sums, ledger) {
