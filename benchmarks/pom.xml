@@ -19,6 +19,7 @@
         <!-- The folders of perf-reports from which suanpan plan calculates. The jar has their figures. -->
         <plan.orders>2027-01-05-orders</plan.orders>
         <plan.crossing>2027-01-05-crossing</plan.crossing>
+        <plan.feed>2027-01-05-feed</plan.feed>
         <plan.night>2027-01-05-night</plan.night>
     </properties>
 
@@ -146,6 +147,13 @@
             <resource>
                 <directory>${house}/perf-reports/${plan.crossing}</directory>
                 <targetPath>io/suanpan/benchmarks/plan/crossing</targetPath>
+                <includes>
+                    <include>results.json</include>
+                </includes>
+            </resource>
+            <resource>
+                <directory>${house}/perf-reports/${plan.feed}</directory>
+                <targetPath>io/suanpan/benchmarks/plan/feed</targetPath>
                 <includes>
                     <include>results.json</include>
                 </includes>

@@ -33,22 +33,22 @@ import picocli.CommandLine.ParseResult;
  */
 final class Against {
     /** Options that a comparison in turns honours. With any other, whole runs follow each other. */
-    private static final Set<String> IN_TURNS = Set.of("--against", "--only", "--part", "--side", "--scenario", "--accounts", "--retained",
+    private static final Set<String> IN_TURNS = Set.of("--against", "--only", "--mix", "--part", "--side", "--accounts", "--retained",
         "--batch", "--warmup", "--seconds", "--seed", "--data", "--keep", "--report", "--repeat", "--name", "--raw", "--format");
-    /** More of them, with the scenario {@code orders}. */
+    /** More of them, which choose nodes unless {@code --only} names other parts. */
     private static final Set<String> OF_NODES = Set.of("--members", "--via", "--ids", "--legs", "--fees", "--call", "--sessions",
         "--in-flight", "--drivers", "--driver-idle", "--durability", "--cluster-durability", "--entry-interval", "--preload", "--config",
-        "--program", "--timeouts", "--orders");
+        "--program", "--timeouts", "--calls");
     /** Options that fit all systems of {@code --beside}. */
-    private static final Set<String> OF_SYSTEMS = Set.of("--beside", "--scenario", "--accounts", "--retained", "--warmup", "--seconds",
+    private static final Set<String> OF_SYSTEMS = Set.of("--beside", "--mix", "--accounts", "--retained", "--warmup", "--seconds",
         "--seed", "--data", "--keep", "--report", "--repeat", "--name", "--raw", "--format", "--config");
     /** Options that choose the duration, or can slow the load. With these or those of nodes, the part {@code node} ends after a time. */
     private static final Set<String> TIMED = Set.of("--warmup", "--seconds", "--batch");
     /**
-     * Orders of the part {@code node} otherwise. The history's largest merge recurs every 2^26 records, or 22.4 million orders, and by then
+     * Calls of the part {@code node} otherwise. The history's largest merge recurs every 2^26 records, or 22.4 million orders, and by then
      * a node that keeps an index has one. So the first half passes that point, and the measured half has one whole cycle.
      */
-    private static final String NODE_ORDERS = "45000000";
+    private static final String NODE_CALLS = "45000000";
     private static final String LEDGER = "ledger";
     /** Chooses G1 also on one core. Other collectors put a table anywhere in a cache line, which changes its speed by chance. */
     private static final String ALIGNED_TABLES = "-XX:+AlwaysActAsServerClassMachine";
@@ -69,8 +69,8 @@ final class Against {
 
     /** Whether the load of the options can be given in turns. */
     boolean isInTurns() {
-        return (options.hasOrders() || options.hasTransfers()) && line.matchedOptions().stream().map(OptionSpec::longestName)
-            .allMatch(name -> IN_TURNS.contains(name) || (options.hasOrders() && OF_NODES.contains(name)));
+        return line.matchedOptions().stream().map(OptionSpec::longestName)
+            .allMatch(name -> IN_TURNS.contains(name) || OF_NODES.contains(name));
     }
 
     /** Runs the chosen parts, and returns their reports. */
@@ -113,10 +113,9 @@ final class Against {
     /** Compares two ledgers in this JVM. */
     Report compareLedgers(final Progress progress) throws IOException {
         final RunSettings settings = options.settings(null, 0);
-        require(
-            settings.ids() != IdKind.NUMBERS ? !options.hasOrders() && settings.shape().traffic().legs() == 1 : settings.orders().byRule(),
-            "--only " + report.part, "is not possible with these --ids, --fees or --legs");
-        return new LedgerTurns(settings).run(Build.of(report.against), Build.own(), progress);
+        require(settings.ids() == IdKind.NUMBERS && settings.orders().byRule(),
+            "--only " + report.part, "is not possible with these --ids or --fees");
+        return new LedgerTurns(settings, report.part.equals("ledger-transfers")).run(Build.of(report.against), Build.own(), progress);
     }
 
     /** Compares the nodes of two builds, two ages of books, or two kinds of ids. Each side has its files in a folder of the directory. */
@@ -135,7 +134,6 @@ final class Against {
         final Build other = Build.of(report.against);
         final List<String> base = side(0, settings, other.client());
         base.addAll(List.of("--program", report.against.toString()));
-        List.of(base, own).forEach(side -> side.addAll(List.of("--call", settings.orders().isOrderCall() ? "pay_order" : "pay")));
         return new NodeTurns(settings, progress).compareBuilds(List.of(base, own));
     }
 
@@ -158,25 +156,28 @@ final class Against {
     /** Arguments of the parts that {@code --only} names, or else that the other options imply. */
     Map<String, List<String>> parts() {
         final Map<String, List<String>> parts = Suite.AGAINST.runs(options.accounts,
-            ReportOptions.argumentsWithout(spec, "--only", "--scenario"));
+            ReportOptions.argumentsWithout(spec, "--only"));
         if (line.matchedOptions().stream().map(OptionSpec::longestName)
             .noneMatch(name -> TIMED.contains(name) || OF_NODES.contains(name))) {
-            parts.get("node").addAll(List.of("--orders", NODE_ORDERS));
+            parts.get("node").addAll(List.of("--calls", NODE_CALLS));
         }
         final String ofOrders = line.hasMatchedOption("--members") ? "member" : options.hasHttp() ? "http" : "node";
-        final List<String> names = !report.only.isEmpty() ? report.only : options.hasOrders() ? List.of(ofOrders)
-            : line.hasMatchedOption("--scenario") ? List.of("ledger-transfers") : List.of(LEDGER, "node", "http", "member");
+        final boolean choosesNodes = line.matchedOptions().stream().map(OptionSpec::longestName)
+            .anyMatch(name -> OF_NODES.contains(name) || name.equals("--mix"));
+        final List<String> names = !report.only.isEmpty() ? report.only : choosesNodes ? List.of(ofOrders)
+            : List.of(LEDGER, "node", "http", "member");
         names.forEach(name -> require(name.equals(LEDGER) || parts.containsKey(name), "--only",
             "no part is called " + name + ": ledger, " + String.join(", ", parts.keySet())));
         parts.keySet().removeIf(part -> !names.contains(part) && !(part.startsWith(LEDGER) && names.contains(LEDGER)));
         return parts;
     }
 
-    /** A side gets no count, so that it sends the usual mix for as long as it is asked to. */
+    /** A side gets no count, so that it sends the mix for as long as it is asked to. */
     private List<String> side(final int number, final RunSettings settings, final List<Path> client) {
         final List<String> command = JavaCommand.withFirst(client, "bench");
-        command.addAll(ReportOptions.argumentsWithout(spec, "--turns", "--beside", "--orders"));
-        command.addAll(List.of("--side", Integer.toString(number), "--data", settings.directory().resolve("side-" + number).toString()));
+        command.addAll(ReportOptions.argumentsWithout(spec, "--turns", "--beside", "--calls"));
+        command.addAll(List.of("--mix", settings.orders().mix().toString(), "--side", Integer.toString(number), "--data",
+            settings.directory().resolve("side-" + number).toString()));
         return command;
     }
 }

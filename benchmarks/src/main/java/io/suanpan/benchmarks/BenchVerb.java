@@ -1,23 +1,17 @@
 package io.suanpan.benchmarks;
 
-import io.suanpan.benchmarks.baseline.PlainTarget;
 import io.suanpan.benchmarks.cluster.ClusterTarget;
 import io.suanpan.benchmarks.cluster.EchoCluster;
-import io.suanpan.benchmarks.cluster.FailoverDrill;
-import io.suanpan.benchmarks.cluster.LocalTarget;
 import io.suanpan.benchmarks.cluster.MemberSettings;
 import io.suanpan.benchmarks.cluster.OrderDrill;
 import io.suanpan.benchmarks.cluster.SnapshotStallRun;
-import io.suanpan.benchmarks.reconcile.ReconcileRun;
 import io.suanpan.benchmarks.remote.CrossingRun;
 import io.suanpan.benchmarks.remote.DayRun;
 import io.suanpan.benchmarks.remote.EmbeddedOrders;
 import io.suanpan.benchmarks.remote.ImportRun;
-import io.suanpan.benchmarks.remote.NodeTarget;
 import io.suanpan.benchmarks.remote.OrderNodes;
 import io.suanpan.benchmarks.remote.Postgres;
 import io.suanpan.benchmarks.remote.Redis;
-import io.suanpan.benchmarks.remote.SettleRun;
 import io.suanpan.benchmarks.remote.SqlRun;
 import io.suanpan.benchmarks.remote.TailLanes;
 import io.suanpan.benchmarks.remote.TcpEcho;
@@ -28,30 +22,21 @@ import io.suanpan.benchmarks.report.OrderSummary;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.report.ReportFolder;
 import io.suanpan.benchmarks.report.ReportText;
-import io.suanpan.benchmarks.run.BenchRun;
-import io.suanpan.benchmarks.run.EngineTarget;
 import io.suanpan.benchmarks.run.JavaCommand;
-import io.suanpan.benchmarks.run.LogSource;
 import io.suanpan.benchmarks.run.OrderRun;
 import io.suanpan.benchmarks.run.OrderSide;
 import io.suanpan.benchmarks.run.OrderTarget;
-import io.suanpan.benchmarks.run.PastRun;
 import io.suanpan.benchmarks.run.Progress;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.SearchGoal;
-import io.suanpan.benchmarks.run.SnapshotBench;
 import io.suanpan.benchmarks.run.TailRun;
-import io.suanpan.benchmarks.run.Target;
-import io.suanpan.benchmarks.statement.StatementRun;
 import io.suanpan.benchmarks.suite.ChildRuns;
 import io.suanpan.benchmarks.suite.Suite;
 import io.suanpan.client.UnansweredException;
-import io.suanpan.engine.log.Durability;
 import io.suanpan.node.cli.BuildInfo;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.OutputFormat;
 import io.suanpan.node.cli.Terminal;
-import io.suanpan.node.cli.Tools;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.compose.ClusterConnection;
@@ -74,27 +59,34 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /**
  * {@code suanpan bench}: measures the throughput and latency of this machine, and checks that all results were right.
  */
-@Command(name = "bench", sortOptions = false, usageHelpAutoWidth = true,
-    subcommands = {SearchVerb.class, CompareVerb.class, RenderVerb.class, HelpVerb.class, EchoMemberVerb.class},
+@Command(name = "bench", sortOptions = false, usageHelpAutoWidth = true, preprocessor = RemovedOptions.class,
+    subcommands = {SearchVerb.class, RenderVerb.class, HelpVerb.class, EchoMemberVerb.class},
     customSynopsis = {"suanpan bench [@SCENARIO-FILE] [OPTIONS]", "       suanpan bench COMMAND"},
-    descriptionHeading = "%n", description = {"Measures how many transfers this machine can process, and checks every result.", ""},
+    descriptionHeading = "%n",
+    description = {"Measures how fast a node on this machine answers a day's mix of calls, and checks every answer.", ""},
     commandListHeading = "%nCommands:%n",
-    footer = {"", "More options: suanpan bench help run|cluster|orders|snapshots|parts|reports",
+    footer = {"", "More options: suanpan bench help run|cluster|orders|parts|reports",
         "Exit codes: 0 measured, 1 a check failed or the rate was missed, 2 usage."})
 public final class BenchVerb extends Verb {
+    private static final String FOR_ALL = "--(accounts|retained|seed|data|keep|report|name|repeat|raw|format|against)|";
+    private static final String FOR_DRILL = FOR_ALL + "--(failover-drill|silent-leader|planned-stop|timeouts|rate)";
+    private static final String FOR_SNAPSHOT = FOR_ALL + "--(cluster-snapshot|snapshot-compression|members|timeouts)";
+    private static final String FOR_PARTS = FOR_ALL + "--(night|import|crossing|seata|sql|micro|rate|warmup|seconds|program)";
+    private static final String FOR_RUNNING = FOR_ALL
+        + "--(cluster|secret|mix|calls|legs|preload|batch|sessions|in-flight|drivers|driver-idle|rate|arrival|warmup|seconds|yardsticks)";
+
     @Mixin
     private BenchOptions options;
 
     @Mixin
     private ClusterOptions cluster;
-
-    @Mixin
-    private SnapshotOptions snapshots;
 
     @Mixin
     private PartOptions parts;
@@ -119,10 +111,9 @@ public final class BenchVerb extends Verb {
 
     @Override
     public Integer call() throws InterruptedException {
-        options.checkScenario(spec.commandLine().getParseResult());
         final Suite suite = suite();
-        final boolean isPlain = suite == null && !cluster.drill && !cluster.snapshot && !snapshots.snapshots && !parts.isAny();
-        BenchOptions.require(isPlain || !options.needsPlainRun(), "search, --payments, --legs, --arrival and --force-delay",
+        checkMode();
+        BenchOptions.require(options.search == null || (suite == null && !cluster.drill && !cluster.snapshot && !parts.isAny()), "search",
             "not possible with suites, failover tests, snapshots or parts");
         BenchOptions.require(suite == null || !options.hasTurns(), "--turns", "is a single run; remove --suite and --rivals");
         BenchOptions.require(options.beside().isEmpty() || (suite == null && report.against == null && options.search == null), "--beside",
@@ -132,7 +123,8 @@ public final class BenchVerb extends Verb {
         if (parts.micro != null) {
             return MicroBenchmarks.run(parts.micro, err());
         }
-        parts.check(options.settings(null, options.hasOrders() ? cluster.members : 0));
+        parts.check();
+        options.settings(null, cluster.members);
         BenchOptions.require(report.against == null || (suite == null && options.search == null), "--against",
             "compares single runs, not suites or searches");
         report.check();
@@ -157,17 +149,28 @@ public final class BenchVerb extends Verb {
 
     /** The suite that the options ask for; null = none. */
     private Suite suite() {
-        if (options.hasOrders()) {
-            return report.latency ? Suite.ORDERS_AT_RATES : report.rivals ? Suite.ORDERS_AND_RIVALS : report.suite ? Suite.ORDERS : null;
+        return report.latency ? Suite.ORDERS_AT_RATES : report.rivals ? Suite.ORDERS_AND_RIVALS : report.suite ? Suite.ORDERS : null;
+    }
+
+    /** Refuses the options that the chosen measurement would ignore. */
+    private void checkMode() {
+        final ParseResult line = spec.commandLine().getParseResult();
+        options.check(line);
+        if (cluster.drill) {
+            allowOnly(line, FOR_DRILL, "--failover-drill");
+            options.fitDrill(line);
+        } else if (cluster.snapshot) {
+            allowOnly(line, FOR_SNAPSHOT, "--cluster-snapshot");
+        } else if (parts.isAny()) {
+            allowOnly(line, FOR_PARTS, "--night, --import, --crossing, --sql or --micro");
+        } else if (cluster.isElsewhere()) {
+            allowOnly(line, FOR_RUNNING, "--cluster, which measures a running cluster");
         }
-        BenchOptions.require(!report.latency, "--latency", "needs --scenario orders");
-        if (cluster.isSuite()) {
-            return Suite.CLUSTER;
-        }
-        if (report.rivals || options.isNetworkSuite()) {
-            return report.rivals ? Suite.RIVALS : Suite.NETWORK;
-        }
-        return !report.suite ? null : options.history ? Suite.HISTORY : Suite.SUITE;
+    }
+
+    private static void allowOnly(final ParseResult line, final String allowed, final String mode) {
+        line.matchedOptions().stream().map(OptionSpec::longestName)
+            .forEach(name -> BenchOptions.require(name.matches(allowed), name, "is not possible with " + mode + "; remove it"));
     }
 
     private Against against() {
@@ -193,12 +196,11 @@ public final class BenchVerb extends Verb {
         return ExitCode.OK;
     }
 
-    /** Compares whole runs, for a load that cannot take turns. Orders need only the nodes of the other build. */
+    /** Compares whole runs, for a load that cannot take turns. A load of orders needs only the nodes of the other build. */
     private int compareRuns() throws IOException, InterruptedException {
         final String other = ReportOptions.launcher("--against", report.against).toString();
-        final List<String> turn = new ArrayList<>(options.hasOrders() ? List.of("--call", "pay") : List.of());
-        turn.addAll(ReportOptions.argumentsWithout(spec, "--against"));
-        final Map<String, List<String>> builds = options.hasOrders()
+        final List<String> turn = ReportOptions.argumentsWithout(spec, "--against");
+        final Map<String, List<String>> builds = !cluster.drill && !cluster.snapshot && !parts.isAny()
             ? ChildRuns.commands(JavaCommand.shipped(),
                 Map.of("before", Stream.concat(turn.stream(), Stream.of("--program", other)).toList()))
             : ChildRuns.commands(List.of(other), Map.of("before", turn));
@@ -213,12 +215,13 @@ public final class BenchVerb extends Verb {
         return comparison.isWorse() ? ExitCode.FAILED : ExitCode.OK;
     }
 
-    /** Makes runs in JVMs of their own. Those of orders get no further option that their nodes would inherit. */
+    /** Makes runs in JVMs of their own. They get no further option that their nodes would inherit. */
     private List<Report> repeat(final Map<String, List<String>> runs) throws IOException, InterruptedException {
         final Map<String, List<String>> commands = new LinkedHashMap<>();
-        runs.forEach((name, words) -> commands.putAll(ChildRuns.commands(!options.hasOrders() ? JavaCommand.of()
-            : (report.latency || options.hasTail()) && !words.contains("--embedded") ? JavaCommand.ofLoad() : JavaCommand.shipped(),
-            Map.of(name, words))));
+        runs.forEach((name,
+            words) -> commands.putAll(ChildRuns.commands(
+                (report.latency || options.hasTail()) && !words.contains("--embedded") ? JavaCommand.ofLoad() : JavaCommand.shipped(),
+                Map.of(name, words))));
         return ChildRuns.repeat(commands, report.repeat(), err());
     }
 
@@ -247,20 +250,6 @@ public final class BenchVerb extends Verb {
         if (against().isLedger()) {
             return against().compareLedgers(progress);
         }
-        if (parts.statements) {
-            return new StatementRun(parts.postings, options.seconds, options.seed, done -> progress.onProgress("posting", done, "")).run()
-                .put("seed", options.seed);
-        }
-        if (cluster.isElsewhere()) {
-            final List<MemberAddress> members = cluster.elsewhere();
-            return BenchRun.run(options.settings(null, members.size()), (settings, logs) -> {
-                final ClusterConnection connection = new ClusterConnection(cluster.client(), members);
-                return new ClusterTarget(connection.client(), connection);
-            }, LogSource::journal, progress);
-        }
-        if (options.durability == Durability.MEMORY && !snapshots.snapshots && !parts.isAny() && !cluster.isLocal()) {
-            return runOn(null, progress);
-        }
         try (DataDirectory directory = new DataDirectory(options.data, options.keep)) {
             return runOn(directory.path(), progress);
         }
@@ -270,10 +259,6 @@ public final class BenchVerb extends Verb {
         if (parts.closed != null) {
             return new DayRun(parts.closed, options.program(), (int) options.rate, directory, progress)
                 .run(options.warmup(0), options.seconds);
-        }
-        if (parts.rows != null) {
-            Tools.requireSettlement();
-            return new ReconcileRun(parts.rows, directory, task -> progress.onProgress(task, 0, "")).run();
         }
         if (parts.queried != null) {
             return new SqlRun(parts.queried, directory, progress).run();
@@ -285,51 +270,36 @@ public final class BenchVerb extends Verb {
             return new CrossingRun(SeataJars.connect(parts.seata, parts.coordinator), directory, progress)
                 .run(options.warmup(0), options.seconds);
         }
-        if (parts.merchants != null) {
-            Tools.requireSettlement();
-            return new SettleRun(parts.merchants, directory, progress).run();
-        }
         if (!options.beside().isEmpty()) {
             return against().compareSystems(options.settings(directory, cluster.members), progress);
         }
         if (options.hasTurns() || options.age() > 0 || report.part != null) {
             return against().compareNodes(options.settings(directory, cluster.members), progress);
         }
-        if (options.hasOrders() && !cluster.drill) {
-            final RunSettings run = options.settings(directory, cluster.members);
-            if (!run.orders().lanes().isEmpty()) {
-                return runTail(run, progress);
-            }
-            return new OrderRun(run, progress).run(openOrders(run, cluster.patience),
-                (same, logs) -> same.members() > 0 ? new EchoCluster(same) : new TcpEcho(same));
+        if (cluster.isElsewhere()) {
+            final List<MemberAddress> members = cluster.elsewhere();
+            final RunSettings run = options.settings(directory, members.size(), true);
+            return new OrderRun(run, progress).run(new ClusterTarget(run, new ClusterConnection(cluster.client(), members)), null);
         }
-        if (cluster.isLocal()) {
+        if (cluster.drill || cluster.snapshot) {
             return runCluster(directory, progress);
         }
-        final RunSettings settings = options.settings(directory, 0);
-        if (parts.past != null) {
-            return new PastRun(settings, progress).run(parts.past);
+        final RunSettings run = options.settings(directory, cluster.members);
+        if (options.hasTail()) {
+            return runTail(run, progress);
         }
-        return snapshots.snapshots && settings.via() == null ? new SnapshotBench(settings, snapshots.context(), progress).run()
-            : BenchRun.run(settings, this::open, LogSource::journal, progress);
+        return new OrderRun(run, progress).run(openOrders(run, cluster.patience),
+            same -> same.members() > 0 ? new EchoCluster(same) : new TcpEcho(same));
     }
 
     private Report runTail(final RunSettings settings, final Progress progress) throws IOException, InterruptedException {
         BenchOptions.require(!settings.isRival() && settings.shape().isClosed() && settings.search() == null, "--tail",
-            "names its servers and takes --rates; remove --engine, --rate, --payments and search");
+            "names its servers and takes --rates; remove --engine, --rate and search");
         try (TailLanes lanes = new TailLanes(settings)) {
             final TailRun run = new TailRun(settings, progress);
-            lanes.open(run, options.isEmbedded(), (same, logs) -> new EchoCluster(same));
+            lanes.open(run, options.isEmbedded(), EchoCluster::new);
             return run.run(lanes);
         }
-    }
-
-    private Target open(final RunSettings settings, final LogSource logs) throws IOException {
-        return switch (options.engine) {
-            case SUANPAN -> settings.via() == null ? new EngineTarget(settings, logs) : new NodeTarget(settings);
-            case HASHMAP -> new PlainTarget(options.accounts, settings.retained());
-            case REDIS, POSTGRESQL -> openRival(settings.directory());
-        };
     }
 
     private OrderTarget openOrders(final RunSettings run, final TimeoutsName patience) throws IOException {
@@ -342,35 +312,22 @@ public final class BenchVerb extends Verb {
     }
 
     private Report runCluster(final Path directory, final Progress progress) throws IOException, InterruptedException {
-        if (cluster.drill && options.rate == 0) {
-            options.rate = ClusterOptions.DRILL_RATE;
-        }
         final RunSettings settings = options.settings(directory, Math.max(1, cluster.members));
         final MemberSettings members = cluster.settings(settings, directory);
-        if (cluster.snapshot) {
-            return SnapshotStallRun.run(settings.population(), settings.shape(), members, snapshots.compression);
-        }
-        if (options.hasOrders()) {
-            return new OrderDrill(settings, progress).run(members, cluster.failure());
-        }
-        return cluster.drill ? FailoverDrill.stopLeader(settings, members, cluster.failure()) : BenchRun.run(settings,
-            (run, logs) -> LocalTarget.start(members, cluster.together, cluster.ipc), LogSource::journal, progress);
+        return cluster.drill ? new OrderDrill(settings, progress).run(members, cluster.failure())
+            : SnapshotStallRun.run(settings.population(), settings.shape(), members, cluster.compression);
     }
 
     private int runSuite(final Suite suite) throws IOException, InterruptedException {
         final Map<String, List<String>> runs = suite.runs(options.accounts,
-            options.hasOrders() ? ReportOptions.argumentsWithout(spec, "--suite", "--rivals", "--latency") : options.shared());
+            ReportOptions.argumentsWithout(spec, "--suite", "--rivals", "--latency"));
         report.only.forEach(name -> BenchOptions.require(runs.containsKey(name), "--only",
             "no run is called " + name + ": " + String.join(", ", runs.keySet())));
         runs.keySet().removeIf(name -> !report.only.isEmpty() && !report.only.contains(name));
-        if (options.hasOrders()) {
-            report.onceByDefault();
-        }
+        report.onceByDefault();
         final List<Report> reports = new ArrayList<>(repeat(runs));
-        if (options.hasOrders()) {
-            reports.add(0, OrderSummary.of(reports));
-        }
-        report.keep(reports, report.latency ? "latency" : options.hasOrders() ? "orders" : suite.name().toLowerCase(Locale.ROOT), spec);
+        reports.add(0, OrderSummary.of(reports));
+        report.keep(reports, report.latency ? "latency" : "orders", spec);
         print(reports);
         return reports.stream().allMatch(Report::isGood) ? ExitCode.OK : ExitCode.FAILED;
     }

@@ -2,7 +2,7 @@ package io.suanpan.benchmarks;
 
 import static io.suanpan.benchmarks.BenchOptions.require;
 
-import io.suanpan.benchmarks.cluster.FailoverDrill;
+import io.suanpan.benchmarks.cluster.Failure;
 import io.suanpan.benchmarks.cluster.MemberSettings;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.node.cli.VerbException;
@@ -10,20 +10,20 @@ import io.suanpan.node.config.ClusterSettings;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.node.config.TimeoutsName;
 import io.suanpan.replication.member.MemberAddress;
+import io.suanpan.snapshot.format.Compression;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Option;
 
 /** Options of a run on a cluster, for {@code @Mixin}. */
 final class ClusterOptions {
-    /** Default rate while the leader is killed, in commands per second. */
-    static final double DRILL_RATE = 20_000;
 
     private static final int DRILL_MEMBERS = 3;
+    /** The default of a node. */
+    private static final int HOLDS = 1_000_000;
 
-    @Option(names = "--cluster", paramLabel = "HOST[:PORT],...", arity = "0..1", fallbackValue = "",
-        description = "Measures the running cluster that has these members. It must not have the accounts 1 to --accounts yet. Without "
-            + "members: runs all benchmarks of clusters on this machine, as --suite does.")
+    @Option(names = "--cluster", paramLabel = "HOST[:PORT],...",
+        description = "Measures the running cluster that has these members. It must not have the accounts 1 to --accounts yet.")
     private String cluster;
 
     @Option(names = "--secret", paramLabel = "FILE", hidden = true, description = "With --cluster HOST: file with the cluster's secret.")
@@ -33,23 +33,13 @@ final class ClusterOptions {
         description = "Starts a cluster with this number of members on this machine, and measures it.")
     int members;
 
-    @Option(names = "--together", hidden = true, description = "With --members: starts all members in this process.")
-    boolean together;
-
-    @Option(names = "--ipc", hidden = true, description = "With --members 1: connects through shared memory instead of UDP.")
-    boolean ipc;
-
-    @Option(names = "--no-member-journals", hidden = true, description = "With --together: members keep no journals beside their logs.")
-    private boolean noJournals;
-
     @Option(names = "--timeouts", paramLabel = "default|fast|patient", defaultValue = "default", hidden = true,
         description = "With --members or --failover-drill: timeouts between members (default ${DEFAULT-VALUE}).")
     TimeoutsName patience;
 
     @Option(names = "--failover-drill", hidden = true,
-        description = "Runs a fault-injection test: starts three members, kills the leader under load (20000 commands a second, or "
-            + "--rate), measures the interruption, and checks that no command was lost or applied twice. With --scenario orders, the Java "
-            + "client pays 5000 orders a second between 10000 accounts.")
+        description = "Runs a fault-injection test: starts three members, kills the leader while the Java client pays 5000 orders a "
+            + "second (--rate) between 10000 accounts, measures the interruption, and checks that no order was lost or paid twice.")
     boolean drill;
 
     @Option(names = "--silent-leader", hidden = true,
@@ -65,12 +55,12 @@ final class ClusterOptions {
             + "--accounts, --retained and --snapshot-compression.")
     boolean snapshot;
 
-    boolean isSuite() {
-        return "".equals(cluster);
-    }
+    @Option(names = "--snapshot-compression", paramLabel = "none|lz4|zstd", defaultValue = "lz4", hidden = true,
+        description = "With --cluster-snapshot: compression of the snapshot (default ${DEFAULT-VALUE}).")
+    Compression compression;
 
     boolean isElsewhere() {
-        return cluster != null && !cluster.isEmpty();
+        return cluster != null;
     }
 
     /** The members of a cluster that runs already. */
@@ -87,31 +77,22 @@ final class ClusterOptions {
         return secret == null ? NodeSettings.defaults() : NodeSettings.parse(MemberSettings.naming(secret));
     }
 
-    /** Whether the run starts a cluster on this machine. */
-    boolean isLocal() {
-        return members != 0 || drill || snapshot;
-    }
-
     void check() {
-        require(!(isElsewhere() && isLocal()), "--cluster HOST measures a running cluster",
-            "remove --members, --failover-drill and --cluster-snapshot");
         require(secret == null || isElsewhere(), "--secret", "needs --cluster HOST; a cluster that a run starts gets its own");
-        require(!noJournals || together || snapshot, "--no-member-journals", "needs --together, because nodes always keep a journal");
         require(!silent || drill, "--silent-leader", "needs --failover-drill");
         require(!planned || (drill && !silent), "--planned-stop", "needs --failover-drill, without --silent-leader");
-        require(!ipc || members == 1, "--ipc", "needs --members 1");
         require(members == 0 || members == 1 || members == 3 || members == 5, "--members", "must be 1, 3 or 5");
     }
 
-    FailoverDrill.Failure failure() {
+    Failure failure() {
         if (planned) {
-            return FailoverDrill.Failure.STOP;
+            return Failure.STOP;
         }
-        return silent ? FailoverDrill.Failure.SILENCE : FailoverDrill.Failure.KILL;
+        return silent ? Failure.SILENCE : Failure.KILL;
     }
 
     MemberSettings settings(final RunSettings run, final Path directory) {
         return new MemberSettings(drill ? DRILL_MEMBERS : Math.max(1, members), MemberSettings.anyBasePort(), directory, patience,
-            !noJournals, run.population().accounts(), run.retained(), run.holds());
+            run.population().accounts(), run.retained(), HOLDS);
     }
 }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /** {@code suanpan bench help}: shows all options of one topic. The first page of help hides most of them. */
 @Command(name = "help", description = "Shows all options of a topic.")
 final class HelpVerb extends Verb {
-    @Parameters(paramLabel = "run|cluster|orders|snapshots|parts|reports", description = "The topic.")
+    @Parameters(paramLabel = "run|cluster|orders|parts|reports", description = "The topic.")
     private Topic topic;
 
     /** Topic of options: those of one class. */
@@ -21,11 +21,9 @@ final class HelpVerb extends Verb {
         RUN(BenchOptions.class, "Options of the load and the engine."),
         /** Clusters. */
         CLUSTER(ClusterOptions.class, "Options that measure a cluster."),
-        /** The scenario {@code orders}. */
-        ORDERS(OrderOptions.class, "Options of --scenario orders."),
+        /** Orders. */
+        ORDERS(OrderOptions.class, "Options of the orders, and of further measurements with them."),
 
-        /** Snapshots. */
-        SNAPSHOTS(SnapshotOptions.class, "Options that measure the effect of snapshots."),
         /** Parts of the program. */
         PARTS(PartOptions.class, "Options that measure one part of the program alone."),
         /** Suites and reports. */

@@ -3,6 +3,7 @@ package io.suanpan.benchmarks;
 import static io.suanpan.benchmarks.BenchOptions.require;
 
 import io.suanpan.benchmarks.load.IdKind;
+import io.suanpan.benchmarks.load.Mix;
 import io.suanpan.benchmarks.load.NumberKind;
 import io.suanpan.benchmarks.load.Order;
 import io.suanpan.benchmarks.run.OrderSettings;
@@ -11,10 +12,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** Options that only the scenario {@code orders} has, for {@code @Mixin}. */
+/** Options of the orders, and of further measurements with them, for {@code @Mixin}. */
 final class OrderOptions {
     private static final int TAIL_RATE = 20_000;
     private static final long MOST_AGE = 1_000_000_000_000L;
@@ -26,13 +26,13 @@ final class OrderOptions {
     private String fees;
 
     @Option(names = "--call", paramLabel = "pay_order|pay", hidden = true,
-        description = "Command that pays: pay_order with a scope (default), or pay, which older builds have too. Runs with ids, "
-            + "--fees legs or --program take pay by default.")
+        description = "Command that pays: pay_order with a scope (default), or pay, which older builds have too. Runs with ids "
+            + "or --fees legs take pay.")
     private String call;
 
-    @Option(names = "--orders", paramLabel = "N", hidden = true,
-        description = "Pays N new orders without a break, in place of --warmup and --seconds, and reports the rate over time. With "
-            + "--against: the nodes of each build pay N orders in the usual mix, and the second half is compared.")
+    @Option(names = "--calls", paramLabel = "N",
+        description = "Makes N calls to a new node without a break, in place of --warmup and --seconds. With --against: each build gets N "
+            + "calls, and the second half is compared.")
     private Long count;
 
     @Option(names = "--preload", paramLabel = "N", defaultValue = "0", hidden = true,
@@ -102,33 +102,26 @@ final class OrderOptions {
         return program == null ? null : ReportOptions.launcher("--program", program);
     }
 
-    /** Orders after which the load ends; 0 = it ends after a time. */
+    /** Calls after which the load ends; 0 = it ends after a time. */
     long count() {
         return Objects.requireNonNullElse(count, 0L);
     }
 
-    void checkUnused(final boolean takesProgram) {
-        require(count == null, "--orders", "needs --scenario orders");
-        require(age == 0 && numbers == null, "--age and --numbers", "need --scenario orders");
-        require(!feed && kafka == null, "--feed and --kafka", "need --scenario orders");
-        require(!turns && beside.isEmpty(), turns ? "--turns" : "--beside", "needs --scenario orders");
-        require(rates.isEmpty() && lanes.isEmpty() && !embedded, "--rates, --tail and --embedded", "need --scenario orders");
-        require(preload == 0 && !echo && Stream.of(fees, call, durability, config, takesProgram ? null : program).allMatch(Objects::isNull),
-            "--fees, --call, --preload, --cluster-durability, --echo, --config and --program", "need --scenario orders");
+    /** Whether a run with some ids sends calls on orders; false = commands with ids or references. */
+    boolean isOrderCall(final IdKind ids) {
+        return !"legs".equals(fees) && ids == IdKind.NUMBERS && !"pay".equals(call);
     }
 
     /** Checks the options of a run on a number of members; 0 = no cluster. */
-    OrderSettings settings(final int legs, final int members, final IdKind ids) {
+    OrderSettings settings(final Mix mix, final int legs, final int members, final IdKind ids, final boolean isElsewhere) {
         require(fees == null || fees.matches("rule|legs"), "--fees", "must be rule or legs");
         final boolean byRule = !"legs".equals(fees);
         require(legs >= 1 && legs <= (byRule ? Order.MOST_LEGS : Order.LEGS), "--legs",
-            "must be 1 to " + Order.MOST_LEGS + " for orders, and at most " + Order.LEGS + " with --fees legs");
-        final boolean canOrder = byRule && ids == IdKind.NUMBERS;
-        require(call == null || call.equals("pay") || (call.equals("pay_order") && canOrder), "--call",
+            "must be 1 to " + Order.MOST_LEGS + ", and at most " + Order.LEGS + " with --fees legs");
+        final boolean isOrderCall = isOrderCall(ids);
+        require(call == null || call.equals("pay") || (call.equals("pay_order") && isOrderCall), "--call",
             "must be pay or pay_order; pay_order needs order numbers and --fees rule");
-        final boolean isOrderCall = call == null ? canOrder && (program == null || !lanes.isEmpty() || count != null)
-            : call.equals("pay_order");
-        require(count == null || (count >= 1 && count <= MOST_COUNT), "--orders", "must be 1 to " + MOST_COUNT);
+        require(count == null || (count >= 1 && count <= MOST_COUNT), "--calls", "must be 1 to " + MOST_COUNT);
         require(preload >= 0, "--preload", "must be 0 or more");
         require(durability == null || durability.matches("cluster(\\+disk)?"), "--cluster-durability", "must be cluster or cluster+disk");
         require(members > 0 || (durability == null && (!echo || !rates.isEmpty())), "--cluster-durability and --echo",
@@ -145,7 +138,8 @@ final class OrderOptions {
         require(lanes.stream().allMatch(lane -> lane.matches(known)), "--tail", "must be some of " + known.replace("|", ", ") + " here");
         require(lanes.isEmpty() || (isOrderCall && !echo && !turns && !feed && lanes.contains("other") == (program != null)), "--tail",
             "sends pay_order; remove --call, --ids, --fees, --echo, --turns and --feed. The lane other and --program need each other");
-        return new OrderSettings(legs, byRule, isOrderCall, preload, durability == null ? "cluster+disk" : durability, echo,
+        return new OrderSettings(mix, legs, byRule, isOrderCall, preload,
+            Objects.requireNonNullElse(durability, isElsewhere ? "cluster" : "cluster+disk"), echo,
             rates.isEmpty() && !lanes.isEmpty() ? List.of(TAIL_RATE) : rates.stream().sorted().distinct().toList(),
             program(), config, feed, kafka, List.copyOf(lanes),
             numbers(isOrderCall), count());

@@ -2,7 +2,7 @@ package io.suanpan.benchmarks;
 
 import static io.suanpan.benchmarks.BenchOptions.require;
 
-import io.suanpan.benchmarks.load.Traffic;
+import io.suanpan.benchmarks.load.Mix;
 import io.suanpan.benchmarks.plan.Calibration;
 import io.suanpan.benchmarks.plan.Plan;
 import io.suanpan.benchmarks.plan.Published;
@@ -40,10 +40,19 @@ import picocli.CommandLine.Option;
     footer = {"", "Exit codes: 0 yes or probably, 1 any other answer, 2 usage."})
 public final class PlanVerb extends Verb {
     private static final double DAY_SECONDS = 86_400;
+    private static final int MOST_LEGS = 254;
     private static final double TOLERANCE = 0.2;
 
-    @Option(names = "--orders", paramLabel = "N", description = "Orders a second at the peak.")
+    @Option(names = "--orders", paramLabel = "N", description = "New orders a second at the peak. The other calls of --mix come on top.")
     private double orders;
+
+    @Option(names = "--mix", paramLabel = "SHARES", defaultValue = "day", converter = MixText.class,
+        description = "Shares of all calls, as in bench: " + MixText.HELP)
+    private Mix mix;
+
+    @Option(names = "--hold", paramLabel = "TIME", defaultValue = "10m", converter = DurationText.class,
+        description = "Mean time for which an authorization stays open (default ${DEFAULT-VALUE}).")
+    private double holdSeconds;
 
     @Option(names = "--legs", paramLabel = "N", defaultValue = "3",
         description = "Postings of each order: the sale and its fees (default ${DEFAULT-VALUE}).")
@@ -138,7 +147,7 @@ public final class PlanVerb extends Verb {
     }
 
     private Wish wish() {
-        require(legs >= 1 && legs <= Traffic.MOST_LEGS, "--legs", "must be 1 to " + Traffic.MOST_LEGS);
+        require(legs >= 1 && legs <= MOST_LEGS, "--legs", "must be 1 to " + MOST_LEGS);
         require(orders >= 0.01 && orders * legs <= 1e9, "--orders", "is required, and must be 0.01 to 1000000000 / --legs");
         require(p99Seconds >= 1e-6 && p99Seconds <= 60, "--p99", "must be 1us to 60s");
         require(accounts >= 2 && accounts <= 100_000_000_000L, "--accounts", "must be 2 to 100000000000");
@@ -154,7 +163,7 @@ public final class PlanVerb extends Verb {
         require(seconds >= 0.01 && seconds <= 600, "--seconds", "must be 0.01 to 600");
         return new Wish(orders, legs, p99Seconds * 1e6, accounts, daily, keepSeconds / DAY_SECONDS,
             historySeconds / DAY_SECONDS, members, forceSeconds * 1e6, crossingPercent / 100,
-            numbers.equals("random"), forgets);
+            numbers.equals("random"), forgets, mix, holdSeconds);
     }
 
     private List<Report> crossingRuns() {
@@ -187,7 +196,7 @@ public final class PlanVerb extends Verb {
     }
 
     private Calibration calibrate(final Wish wish) throws IOException, InterruptedException {
-        err().println("Measuring this machine: orders in batches, and then one at a time, through the TCP port.");
+        err().println("Measuring this machine: the mix in batches, and then one at a time, through the TCP port.");
         final List<Report> runs = ChildRuns.repeat(ChildRuns.commands(JavaCommand.shipped(), Calibration.runs(wish, seconds)), 1, err());
         try {
             return Calibration.of(new Results("the calibration", "", Environment.of(Path.of("")), runs));

@@ -24,32 +24,30 @@ final class ReportOptions {
     private static final int REPETITIONS = 5;
 
     @Option(names = "--suite",
-        description = "Runs the usual benchmarks of an engine, each in its own JVM, and prints their results. Takes 15 minutes "
-            + "for each repetition.")
+        description = "Runs the usual benchmarks of a node and a cluster, each in its own JVM, and prints their results.")
     boolean suite;
 
     @Option(names = "--rivals", hidden = true,
-        description = "Runs all benchmarks of the network ports, as --via does, and gives Redis and PostgreSQL the same work. Both must be "
-            + "installed. With --scenario orders: the suite of orders, and the same orders for both; about 20 minutes.")
+        description = "Runs the suite with --mix basic, and gives Redis and PostgreSQL the same calls. Both must be installed.")
     boolean rivals;
 
     @Option(names = "--latency", hidden = true,
-        description = "With --scenario orders: measures latency against rate: embedded, over TCP and in a cluster, compared with bare echo "
+        description = "Measures latency against rate: embedded, over TCP and in a cluster, compared with bare echo "
             + "servers, Redis and PostgreSQL. Then it measures the same systems interleaved, see --tail. Takes about 55 minutes; --only "
             + "chooses runs. With --data in /dev/shm, the files are in memory.")
     boolean latency;
 
     @Option(names = "--against", paramLabel = "LAUNCHER", hidden = true,
         description = "Compares this build with another, such as ../old/suanpan. Both run at once, and get the same load in short "
-            + "interleaved periods, for --seconds each. Without it and other options of the load, the part node has --orders 45000000. "
+            + "interleaved periods, for --seconds each. Without it and other options of the load, the part node has --calls 45000000. "
             + "Prints the rate and each stage's CPU time as ratios. Exit code 1 means a "
             + "regression of 10 %% or more. Loads that cannot be interleaved, such as --rate, are compared in five whole runs "
             + "of each build.")
     Path against;
 
     @Option(names = "--only", paramLabel = "NAME", split = ",", hidden = true,
-        description = "With --suite or --cluster: runs only these benchmarks. With --against: only these parts: node, http, member, "
-            + "ledger, or one of ledger-orders, ledger-single-orders, ledger-pay and ledger-transfers.")
+        description = "With --suite: runs only these benchmarks. With --against: only these parts: node, http, member, "
+            + "ledger, or one of ledger-orders, ledger-day, ledger-single-orders, ledger-pay and ledger-transfers.")
     List<String> only = new ArrayList<>();
 
     @Option(names = "--report", paramLabel = "DIR",

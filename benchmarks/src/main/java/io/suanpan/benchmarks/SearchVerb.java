@@ -14,14 +14,14 @@ import picocli.CommandLine.Unmatched;
 /** {@code suanpan bench search}: finds the highest rate that holds a limit of latency. */
 @Command(name = "search", description = "Finds the highest rate that meets a latency limit.",
     customSynopsis = "suanpan bench search --p99=TIME [--times=N] [OPTIONS OF BENCH]",
-    footer = {"", "A period lasts --seconds (default 60). --rate or --payments adds a period at that rate. A search takes about 5 minutes.",
+    footer = {"", "A period lasts --seconds (default 60). --rate adds a period at that rate. A search takes about 5 minutes.",
         "Exit codes: 0 found, 1 no rate met the limit or a check failed, 2 usage."})
 final class SearchVerb extends Verb {
     @ParentCommand
     private BenchVerb bench;
 
     @Option(names = "--p99", paramLabel = "TIME", required = true, converter = DurationText.class,
-        description = "Time within which 99 %% of the commands must be answered, for example 10ms.")
+        description = "Time within which 99 %% of the calls must be answered, for example 10ms.")
     private double p99Seconds;
 
     @Option(names = "--times", paramLabel = "N", defaultValue = "3",

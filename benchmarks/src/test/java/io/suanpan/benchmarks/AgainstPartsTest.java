@@ -13,10 +13,10 @@ class AgainstPartsTest {
     @CsvSource(delimiter = '|', value = {
         "--only ledger-pay,node,http    | node | 45000000",
         "--only ledger-pay,node,http    | http | 0",
-        "--scenario orders              | node | 45000000",
-        "--scenario orders --orders 7   | node | 7",
+        "--mix pay=1                    | node | 45000000",
+        "--calls 7                      | node | 7",
         "--only node --seconds 5        | node | 0",
-        "--scenario orders --sessions 2 | node | 0",
+        "--sessions 2                   | node | 0",
     })
     void shouldCompareNodesWithOldBooksUnlessTheUserChoosesTheLoad(final String options, final String part, final long orders) {
         final CommandSpec spec = parse(List.of(("--against old " + options).split(" ", -1)));

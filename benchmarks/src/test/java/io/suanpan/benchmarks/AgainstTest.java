@@ -39,7 +39,7 @@ class AgainstTest {
     void shouldCompareTheLedgerWithThatOfARelease() throws Exception {
         final List<Report> reports = compare("--only ledger");
 
-        assertEquals(List.of("ledger-orders", "ledger-single-orders", "ledger-pay", "ledger-transfers"),
+        assertEquals(List.of("ledger-orders", "ledger-day", "ledger-single-orders", "ledger-pay", "ledger-transfers"),
             reports.stream().map(Report::name).toList());
         for (final Report report : reports) {
             assertTrue(report.number("gain") > 0 && report.text("against").contains(RELEASE.substring(0, 7)), report::headline);
@@ -48,9 +48,9 @@ class AgainstTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "--scenario orders --members 1 | member | pay_order",
-        "--only http                   | http   | pay_order",
-        "--scenario orders             | node   | pay_order",
+        "--members 1 | member | pay_order",
+        "--only http | http   | pay_order",
+        "--mix day   | node   | pay_order",
     })
     void shouldCompareNodesWithThoseOfARelease(final String options, final String part, final String call) throws Exception {
         final Report report = compare(options + " --data " + directory.resolve("data")).get(0);
@@ -63,10 +63,10 @@ class AgainstTest {
     }
 
     @Test
-    void shouldCompareTheSecondHalfOfANumberOfOrders() throws Exception {
-        final Report report = compare("--scenario orders --orders 400000 --data " + directory.resolve("data")).get(0);
+    void shouldCompareTheSecondHalfOfANumberOfCalls() throws Exception {
+        final Report report = compare("--calls 100000 --data " + directory.resolve("data")).get(0);
 
-        assertTrue(report.number("warmup_orders") >= 200_000 && report.number("orders") >= 400_000, report.members()::toString);
+        assertTrue(report.number("warmup_calls") >= 50_000 && report.number("calls") >= 100_000, report.members()::toString);
         for (final Report check : report.parts("checks")) {
             assertTrue(!check.text("name").endsWith("as expected") || check.text("detail").contains("exists="), "the load is mixed");
         }
@@ -75,7 +75,7 @@ class AgainstTest {
     @Test
     void shouldCompareWholeRunsOfALoadThatCannotTakeTurns() throws Exception {
         assertEquals(List.of("before", "after"),
-            compare("--scenario hold-capture --durability memory").stream().map(Report::name).toList());
+            compare("--rate 200 --durability process --data " + directory.resolve("data")).stream().map(Report::name).toList());
     }
 
     /** Returns the reports in the folder, which are all valid. */

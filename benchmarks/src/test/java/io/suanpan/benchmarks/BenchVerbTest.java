@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.benchmarks.load.Mix;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.report.ReportText;
 import io.suanpan.benchmarks.report.Results;
@@ -32,8 +33,8 @@ class BenchVerbTest {
     private static final String SHORT = "bench --accounts 500 --retained 2000 --seconds 0.2 --warmup 0 --in-flight 4 --batch 16 ";
     /** Names that programs rely on. */
     private static final List<String> NUMBERS = List.of("accounts", "batch", "tps", "p50_us", "p90_us", "p99_us", "p999_us",
-        "p9999_us", "max_us", "bytes_per_command", "memory_bytes", "seed", "accepted", "declined", "gc_pauses", "cpu_cores");
-    private static final List<String> TEXTS = List.of("engine", "scenario", "durability", "threading", "ids", "version");
+        "p9999_us", "max_us", "commands_per_s", "orders_per_s", "seed", "accepted", "declined", "gc_pauses", "cpu_cores");
+    private static final List<String> TEXTS = List.of("engine", "scenario", "durability", "mix", "ids", "version");
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -43,77 +44,51 @@ class BenchVerbTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "bench --accounts 1                                | --accounts: must be 2 or more",
+        "bench --accounts 1                                | --accounts: must be 10 or more",
         "bench --accounts many                             | Invalid value for option '--accounts'",
-        "bench --hot-share 1.5                             | --hot-share: must be 0 to 1",
-        "bench --scenario refund                           | Invalid value for option '--scenario'",
         "bench --durability cluster                        | Invalid value for option '--durability'",
-        "bench --batch 8191                                | --batch: must be 1 to 8190",
-        "bench --batch 0                                   | --batch: must be 1 to 8190",
+        "bench --batch 1025                                | --batch: must be 1 to 1024",
+        "bench --batch 0                                   | --batch: must be 1 to 1024",
         "bench --sessions 1 --drivers 2                    | --sessions: must be at least --drivers",
         "bench --in-flight 0                               | --in-flight: must be 1 or more",
         "bench --rate -1                                   | --rate: must be 1 to",
-        "bench --ring 10000                                | --ring: must be a power of two",
         "bench --retained 0                                | --retained: must be",
         "bench --seconds 0                                 | --seconds: must be more than 0",
-        "bench --driver-idle doorbell                      | --driver-idle: doorbell is only for --idle",
-        "bench --engine hashmap --scenario hold-capture    | --engine: hashmap supports only",
-        "bench --scenario double11 --batch 2               | --scenario: double11 needs",
-        "bench --scenario double11 --hot-share 0.5         | --scenario: double11 needs",
-        "bench --scenario double11 --accounts 9            | --scenario: double11 needs",
-        "bench --engine hashmap --scenario double11        | --engine: hashmap supports only",
-        "bench --statements --postings 1000                | --postings: must be a multiple of 1000 from 2000",
-        "bench --statements --postings 2500                | --postings: must be a multiple of 1000 from 2000",
-        "bench --snapshot --snapshot-rate -1               | --snapshot-rate: must be 0 to 1048576",
-        "bench --snapshot --snapshot-copied 0              | --snapshot-copied: must be 1 to 16384",
-        "bench --reconcile 0                               | --reconcile: must be 1 to 100000000",
+        "bench --driver-idle doorbell                      | --driver-idle: must be busy-spin",
         "bench --suite --only speed                        | --only: no run is called speed",
         "bench --members 2                                 | --members: must be 1, 3 or 5",
-        "bench --cluster --only speed                      | --only: no run is called speed",
-        "bench --cluster localhost --members 1             | --cluster HOST measures a running cluster: remove --members",
+        "bench --cluster localhost --members 1             | --members: is not possible with --cluster",
         "bench --cluster localhost:x                       | --cluster: members: there is no port after the colon of localhost:x",
-        "bench --members 3 --ipc                           | --ipc: needs --members 1",
         "bench --failover-drill --timeouts none            | Invalid value for option '--timeouts'",
-        "bench --failover-drill --scenario orders --feed   | --feed: is not possible with --failover-drill --scenario orders",
-        "bench --via udp                                   | --via: must be tcp, tls or http",
-        "bench --via tcp --durability memory               | --via: needs --scenario transfer",
+        "bench --failover-drill --feed                     | --feed: is not possible with --failover-drill",
+        "bench --via udp                                   | Invalid value for option '--via'",
         "bench --via http --in-flight 2                    | --in-flight: must be 1 here",
-        "bench --engine redis --durability memory          | --engine: redis and postgresql support only",
         "bench --rivals --only speed                       | --only: no run is called speed",
         "bench --name ../../etc                            | --name: use small letters",
-        "bench --legs 3 --batch 2                          | --legs: must be 1 to 254, and at most --batch",
-        "bench --payments 5 --rate 5                       | --payments: needs",
         "bench --arrival poisson                           | --arrival: needs --rate",
-        "bench --force-delay 1ms --via tcp                 | --force-delay: needs",
-        "bench --ids numbers                               | --ids: numbers needs --scenario orders",
-        "bench --orders 5                                  | --orders: needs --scenario orders",
-        "bench --scenario orders --orders 0                | --orders: must be 1 to",
-        "bench --scenario orders --orders 5 --rate 5       | --rate: is not possible with --orders",
-        "bench search --p99 1s --scenario orders --orders 5 | --orders: is not possible with search",
-        "bench --preload 5                                 | need --scenario orders",
-        "bench --scenario orders --ring 65536              | --ring: is not possible with --scenario orders",
-        "bench --scenario orders --feed --members 3        | --feed: measures a standalone node",
-        "bench --scenario orders --legs 17                 | --legs: must be 1 to 16",
-        "bench --latency                                   | --latency: needs --scenario orders",
-        "bench --scenario orders --rates 0                 | --rates: must be 1 or more",
-        "bench --scenario orders --rates 5 --rate 5        | --rates: needs the highest rate",
-        "bench --scenario orders --embedded --members 3    | --embedded: sends pay_order to this build",
-        "bench --scenario orders --call transfer           | --call: must be pay or pay_order",
-        "bench --scenario orders --tail execute            | --tail: must be some of echo, socket",
-        "bench --scenario orders --tail other              | The lane other and --program need each other",
-        "bench --turns                                     | --turns: needs --scenario orders",
-        "bench --scenario orders --turns --ids uuidv7      | --turns: compares the highest rates",
-        "bench --scenario orders --turns --suite           | --turns: is a single run",
-        "bench --scenario orders --turns --feed            | --turns: is not possible with --echo or --feed",
-        "bench --scenario orders --echo                    | need --members",
-        "bench --scenario orders --engine redis --legs 2   | --engine: redis and postgresql take only",
-        "bench --scenario orders --beside mysql            | --beside: no system is called mysql",
-        "bench --scenario orders --beside http --legs 2    | --legs: is not possible with --beside",
+        "bench --calls 0                                   | --calls: must be 1 to",
+        "bench --calls 5 --rate 5                          | --rate: is not possible with --calls",
+        "bench search --p99 1s --calls 5                   | --calls: is not possible with search",
+        "bench --feed --members 3                          | --feed: measures a standalone node",
+        "bench --legs 17                                   | --legs: must be 1 to 16",
+        "bench --rates 0                                   | --rates: must be 1 or more",
+        "bench --rates 5 --rate 5                          | --rates: needs the highest rate",
+        "bench --embedded --members 3                      | --embedded: sends pay_order to this build",
+        "bench --call transfer                             | --call: must be pay or pay_order",
+        "bench --tail execute                              | --tail: must be some of echo, socket",
+        "bench --tail other                                | The lane other and --program need each other",
+        "bench --turns --ids uuidv7                        | --turns: compares the highest rates",
+        "bench --turns --suite                             | --turns: is a single run",
+        "bench --turns --feed                              | --turns: is not possible with --echo or --feed",
+        "bench --echo                                      | need --members",
+        "bench --engine redis --legs 2                     | --engine: redis and postgresql take only",
+        "bench --beside mysql                              | --beside: no system is called mysql",
+        "bench --beside http --legs 2                      | --legs: is not possible with --beside",
         "bench --against nowhere                           | --against: nowhere is no program",
         "bench --suite --against nowhere                   | --against: compares single runs",
         "bench --against ../suanpan --only speed           | --only: no part is called speed",
-        "bench --scenario orders --via http --batch 2      | --via: http sends one pay_order in each request",
-        "bench --scenario orders --via tls                 | through its TCP or HTTP port",
+        "bench --via http --batch 2                        | --via: http sends one call in each request",
+        "bench --via tls --members 3                       | --via: tls measures a standalone node",
         "bench --repeat 0                                  | --repeat: must be 1 to 100",
         "bench search --p99 10                             | must be a number above 0 with a unit",
         "bench search --p99 10ms --suite                   | not possible with suites",
@@ -124,6 +99,24 @@ class BenchVerbTest {
         "plan --orders 5 --measure --from plans            | --measure and --from: use only one",
         "plan --orders 5 --seconds 60                      | --seconds: needs --measure",
         "plan --orders 5 --from nowhere                    | --from: nowhere contains no results.json",
+        "bench --mix pay=1,refund=2                        | pay must be at least",
+        "bench --mix day --engine redis                    | --mix: commands with ids and other databases",
+        "bench --mix day --beside transfers                | --mix: commands with ids and other databases",
+        "bench --engine redis --durability process         | --engine: redis and postgresql take only",
+        "bench --night 5 --mix day                         | --mix: is not possible with --night",
+        "plan --orders 5 --mix gift=1                      | is not KIND=WEIGHT",
+        "bench --scenario orders                           | --scenario was removed: every run sends orders",
+        "bench --seconds 1 --orders=5                      | --orders was removed: use --calls",
+        "bench search --p99 1s --payments 5                | --payments was removed: use --rate",
+        "bench --settle 5                                  | --settle was removed: use --night",
+        "bench --past 5                                    | --past was removed: use --mix",
+        "bench --snapshot                                  | --snapshot was removed: use --tail",
+        "bench --engine hashmap                            | --engine hashmap was removed: use --against",
+        "bench compare before after                        | compare was removed: use --against",
+        "bench --durability memory                         | --durability memory was removed: use --durability process",
+        "bench --ring 65536                                | the file of --config",
+        "bench --cluster --only failover                   | without a value, use --suite",
+        "bench --via                                       | without a value, use --suite",
         "bench fast                                        | Unmatched argument",
     })
     void shouldRefuseWhatItCannotDo(final String line, final String why) {
@@ -141,54 +134,8 @@ class BenchVerbTest {
     }
 
     @Test
-    void shouldKeepAReportOfStatements() throws IOException {
-        assertEquals(0, run("bench --statements --postings 4000 --seconds 0.1 --format json --repeat 1 --report " + directory),
-            err::toString);
-        final List<String> lines = out.toString().lines().toList();
-        final Report report = Report.read("run", lines.get(lines.size() - 1));
-        assertTrue(report.isValid() && report.number("ratio") > 0, out::toString);
-        try (Stream<Path> folders = Files.list(directory)) {
-            final Path folder = folders.filter(Files::isDirectory).findFirst().orElseThrow();
-            final String page = Files.readString(folder.resolve("report.md"));
-            assertTrue(page.contains("pages random") && page.contains("long p50"), page);
-            assertTrue(Files.exists(folder.resolve("run-random-long.hlog")));
-        }
-    }
-
-    @Test
-    void shouldKeepAReportOfSnapshots() throws IOException {
-        final Path reports = directory.resolve("reports");
-        assertEquals(0,
-            run(SHORT + "--snapshot --durability process --data " + directory.resolve("data") + " --repeat 1 --report " + reports),
-            err::toString);
-        assertTrue(words().contains("ledger thread without"), out::toString);
-        try (Stream<Path> folders = Files.list(reports)) {
-            final Path folder = folders.filter(Files::isDirectory).findFirst().orElseThrow();
-            final String page = Files.readString(folder.resolve("report.md"));
-            assertTrue(page.contains("  without"), page);
-            assertTrue(Files.exists(folder.resolve("run-with.hlog")));
-        }
-        assertFalse(Files.exists(directory.resolve("data")));
-    }
-
-    @Test
-    void shouldKeepAReportOfAReconciliation() throws IOException {
-        final Path reports = directory.resolve("reports");
-        assertEquals(0, run("bench --reconcile 2000 --data " + directory.resolve("data") + " --repeat 1 --report " + reports),
-            err::toString);
-        assertTrue(words().contains(" rows/s reconciled"), out::toString);
-        try (Stream<Path> folders = Files.list(reports)) {
-            final Path folder = folders.filter(Files::isDirectory).findFirst().orElseThrow();
-            final String page = Files.readString(folder.resolve("report.md"));
-            assertTrue(page.contains("reading our postings "), page);
-        }
-        assertTrue(Files.readString(reports.resolve("README.md")).contains(" rows/s reconciled"));
-        assertFalse(Files.exists(directory.resolve("data")));
-    }
-
-    @Test
     void shouldPrintEveryFigureAsOneLineOfJson() throws IOException {
-        assertEquals(0, run(SHORT + "--durability memory --format json"), err::toString);
+        assertEquals(0, run(SHORT + "--via tls --durability process --format json --keep --data " + directory), err::toString);
         final List<String> lines = out.toString().lines().toList();
         final Report report = Report.read("run", lines.get(lines.size() - 1));
         for (final String name : NUMBERS) {
@@ -202,19 +149,20 @@ class BenchVerbTest {
         assertNull(report.members().get("why_invalid"));
         assertTrue(report.members().containsKey("offered"));
         assertNull(report.members().get("offered"));
-        assertEquals("transfer", report.text("scenario"));
-        assertEquals("memory", report.text("durability"));
+        assertEquals(Mix.DAY.toString(), report.text("mix"));
+        assertEquals("process", report.text("durability"));
         assertEquals(500, report.number("accounts"));
-        assertTrue(report.number("tps") > 0);
+        assertTrue(report.number("tps") > 0 && !report.list("rate_log").isEmpty());
+        assertTrue(Files.exists(directory.resolve("node-0/journal")), "--keep keeps the files");
     }
 
     @Test
     void shouldMeasureAMemberInAProcessOfItsOwn() throws IOException {
         final Path data = directory.resolve("data");
-        assertEquals(0, run(SHORT + "--members 1 --ipc --format json --data " + data), err::toString);
+        assertEquals(0, run(SHORT + "--members 1 --format json --data " + data), err::toString);
         final Report report = Report.read("run", out.toString().strip());
         assertTrue(report.isValid(), out::toString);
-        assertEquals("cluster", report.text("durability"));
+        assertEquals("cluster+disk", report.text("durability"));
         assertEquals(1, report.number("members"));
         assertTrue(report.number("leader_cpu_ns_per_command") > 0, out::toString);
         assertFalse(Files.exists(data));
@@ -223,38 +171,23 @@ class BenchVerbTest {
     /** One command at a time between threads takes more than half a microsecond on any machine. */
     @Test
     void shouldFailWhenTheRateIsMissed() {
-        final String few = "bench --accounts 500 --retained 2000 --seconds 0.05 --warmup 0 --durability memory --in-flight 1 --batch 1";
-        assertEquals(1, run(few + " --rate 2000000"), err::toString);
+        final String few = "bench --accounts 500 --retained 2000 --seconds 0.005 --warmup 0 --durability process"
+            + " --embedded --in-flight 1 --batch 1";
+        assertEquals(1, run(few + " --rate 2000000 --data " + directory.resolve("data")), err::toString);
         assertTrue(out.toString().startsWith("2,000,000/s offered, "), out::toString);
         assertFalse(words().contains("FAILED"), out::toString);
     }
 
     @Test
-    void shouldPrintAHeadlineForPeople() {
-        assertEquals(0, run(SHORT + "--durability memory"), err::toString);
-        assertTrue(words().contains(" commands/s, p99 "), out::toString);
-        assertTrue(words().contains("debits = credits in ledger 156"), out::toString);
-        assertFalse(words().contains("INVALID"), out::toString);
-    }
-
-    @Test
-    void shouldRemoveTheJournalUnlessItIsToBeKept() throws IOException {
-        final Path gone = directory.resolve("gone");
-        final Path kept = directory.resolve("kept");
-        assertEquals(0, run(SHORT + "--durability process --data " + gone), err::toString);
-        assertEquals(0, run(SHORT + "--durability process --keep --data " + kept), err::toString);
-        assertFalse(Files.exists(gone));
-        assertTrue(Files.exists(kept.resolve("journal")));
-    }
-
-    @Test
     void shouldKeepAReport() throws IOException {
-        assertEquals(0, run(SHORT + "--durability memory --name first --repeat 1 --report " + directory), err::toString);
-        assertEquals(0, run(SHORT + "--durability memory --name first --repeat 1 --report " + directory), err::toString);
+        assertEquals(0, run(SHORT + "--embedded --durability process --mix pay=1 --name first --repeat 1 --report " + directory),
+            err::toString);
+        assertEquals(0, run(SHORT + "--embedded --durability process --mix pay=1 --name first --repeat 1 --report " + directory),
+            err::toString);
         try (Stream<Path> folders = Files.list(directory).filter(Files::isDirectory)) {
             for (final Path folder : folders.toList()) {
                 assertTrue(folder.getFileName().toString().matches("\\d{4}-\\d\\d-\\d\\d-first(-2)?"), folder::toString);
-                assertTrue(Files.readString(folder.resolve("report.md")).contains(" commands/s, p99 "));
+                assertTrue(Files.readString(folder.resolve("report.md")).contains(" new orders/s, p99 "));
                 assertTrue(Files.size(folder.resolve("results.json")) > 0);
             }
         }
@@ -262,38 +195,20 @@ class BenchVerbTest {
     }
 
     @Test
-    void shouldRunTheChosenRunsOfASuite() throws IOException {
-        assertEquals(0, run(SHORT + "--suite --only memory-10x-accounts,hashmap --format json"), err::toString);
-
-        final Map<String, Object> results = Report.read("suite", out.toString()).members();
-        final Map<?, ?> runs = (Map<?, ?>) results.get("runs");
-        assertEquals(List.of("memory-10x-accounts", "hashmap"), List.copyOf(runs.keySet()));
-        assertEquals(List.of(5_000L, 500L), runs.values().stream().map(run -> ((Map<?, ?>) run).get("accounts")).toList());
-    }
-
-    @Test
-    void shouldRefundPaymentsOfThePast() throws IOException {
-        assertEquals(0, run(SHORT + "--history --past 9000 --durability process --format json --data " + directory), err::toString);
-
-        final Report report = Report.read("run", out.toString());
-        assertTrue(report.number("refunds") > 0 && report.number("history_bytes_per_payment") > 0, out::toString);
-    }
-
-    @Test
     void shouldRepeatAScenarioFile() throws IOException {
-        final Path file = Files.writeString(directory.resolve("own.args"), "# legs\n--legs 2 --durability memory\n");
-        assertEquals(0, run(SHORT + "@" + file + " --legs 3 --repeat 2"), err::toString);
-        assertTrue(words().contains("payments/s of 3 legs") && words().contains("Medians of 2 runs"), out::toString);
+        final Path file = Files.writeString(directory.resolve("own.args"), "# legs\n--legs 2 --embedded --durability process\n");
+        assertEquals(0, run(SHORT + "@" + file + " --legs 4 --repeat 2"), err::toString);
+        assertTrue(words().contains("legs 4,") && words().contains("Medians of 2 runs"), out::toString);
     }
 
     @Test
     void shouldSummariseTheSuiteOfOrders() throws IOException {
-        assertEquals(0, run(SHORT + "--scenario orders --suite --only standalone,standalone-uuidv7,cluster --timeouts patient "
+        assertEquals(0, run(SHORT + "--suite --only standalone,cluster --timeouts patient "
             + "--format json --report " + directory + " --data " + directory.resolve("data")), () -> out + "\n" + err);
         try (Stream<Path> folders = Files.list(directory)) {
             final Path folder = folders.filter(Files::isDirectory).findFirst().orElseThrow();
             final List<Report> runs = Results.read(folder).runs();
-            assertEquals(Set.of("numbers", "cluster", "p99_at_half_rate"), runs.get(0).numbers("ratios").keySet());
+            assertEquals(Set.of("cluster", "p99_at_half_rate"), runs.get(0).numbers("ratios").keySet());
             assertTrue(Files.readString(folder.resolve("orders.svg")).contains("standalone"));
             for (final Report run : runs.subList(1, runs.size())) {
                 assertTrue(run.number("history_bytes_per_order") > 0 && run.number("server_most_bytes") > 0, run::name);
@@ -303,24 +218,24 @@ class BenchVerbTest {
     }
 
     @Test
-    void shouldPayANumberOfNewOrdersOnceAndPlotTheirRate() throws IOException {
-        assertEquals(0, run(SHORT + "--scenario orders --orders 10001 --drivers 3 --sessions 3 --report " + directory + " --data "
+    void shouldMakeANumberOfCallsAndPlotTheirRateAndCosts() throws IOException {
+        assertEquals(0, run(SHORT + "--calls 10001 --drivers 3 --sessions 3 --report " + directory + " --data "
             + directory.resolve("data")), () -> out + "\n" + err);
 
         try (Stream<Path> folders = Files.list(directory)) {
             final Path folder = folders.filter(Files::isDirectory).findFirst().orElseThrow();
             final Report report = Results.read(folder).runs().get(0);
-            assertEquals(Map.of("ok", 10_001.0), report.numbers("answers"));
-            assertTrue(report.numbers("late_stage_ns_per_order").keySet().containsAll(Set.of("ledger", "history", "port", "client")));
-            assertTrue(Files.readString(folder.resolve("report.html")).contains("Orders a second over time"));
+            assertEquals(10_001, report.numbers("sent").values().stream().mapToDouble(Double::doubleValue).sum());
+            assertTrue(report.numbers("late_stage_ns_per_call").keySet().containsAll(Set.of("ledger", "history", "port", "client")));
+            assertTrue(Files.readString(folder.resolve("report.html")).matches("(?s).*Rate over time.*CPU time of the node for a call.*"));
         }
-        assertTrue(words().startsWith("10,001 orders at") && words().contains("ok after kill -9"), out::toString);
+        assertTrue(words().startsWith("10,001 calls at") && words().contains("ok after kill -9"), out::toString);
         assertFalse(words().contains("Medians"), out::toString);
     }
 
     @Test
     void shouldMeasureLatencyAgainstRateAndReplay() throws IOException {
-        assertEquals(0, run(SHORT + "--scenario orders --latency --only embedded,standalone --rates 200 --seconds 0.8 --report " + directory
+        assertEquals(0, run(SHORT + "--latency --only embedded,standalone --rates 200 --seconds 0.8 --report " + directory
             + " --data "
             + directory.resolve("data")), () -> out + "\n" + err);
 
@@ -340,7 +255,7 @@ class BenchVerbTest {
     @ParameterizedTest
     @ValueSource(strings = {"echo,socket,client,direct,http", "execute,spin --embedded"})
     void shouldMeasureLanesInTurns(final String lanes) throws IOException {
-        assertEquals(0, run(SHORT + "--scenario orders --rates 200 --format json --tail " + lanes + " --data " + directory.resolve("data")),
+        assertEquals(0, run(SHORT + "--rates 200 --format json --tail " + lanes + " --data " + directory.resolve("data")),
             () -> out + "\n" + err);
         final Report report = Report.read("run", out.toString());
         for (final String lane : lanes.replaceFirst(" .*", "").split(",", -1)) {
@@ -351,7 +266,7 @@ class BenchVerbTest {
 
     @Test
     void shouldCompareOldBooksWithNewOnes() throws IOException {
-        assertEquals(0, run(SHORT + "--scenario orders --age 150000000 --numbers random-unscoped --members 1 --format json --data "
+        assertEquals(0, run(SHORT + "--age 150000000 --numbers random-unscoped --members 1 --format json --data "
             + directory.resolve("data")), () -> out + "\n" + err);
         final Report report = Report.read("run", out.toString());
         assertTrue(report.number("gain") > 0 && report.numbers("filters_asked_per_order").get("old") >= 3, out::toString);
@@ -360,7 +275,7 @@ class BenchVerbTest {
 
     @Test
     void shouldGiveNumbersAndIdsTheirOwnBooksInTurns() throws IOException {
-        assertEquals(0, run(SHORT + "--scenario orders --turns --members 1 --format json --data "
+        assertEquals(0, run(SHORT + "--turns --members 1 --format json --data "
             + directory.resolve("data")), () -> out + "\n" + err);
         final Report report = Report.read("run", out.toString());
         assertTrue(report.number("orders_per_s") > 0, out::toString);
@@ -371,7 +286,7 @@ class BenchVerbTest {
 
     @Test
     void shouldGiveEachSystemItsTurns() throws IOException {
-        assertEquals(0, run("bench --scenario orders --beside embedded,transfers,redis --accounts 500 --retained 2000 --seconds 1 "
+        assertEquals(0, run("bench --beside embedded,transfers,redis --accounts 500 --retained 2000 --seconds 1 "
             + "--warmup 0 --format json --data " + directory.resolve("data")), () -> out + "\n" + err);
         final Report report = Report.read("run", out.toString());
         assertEquals(List.of("tcp", "embedded", "transfers", "redis"), List.copyOf(report.numbers("rates").keySet()));
@@ -384,8 +299,11 @@ class BenchVerbTest {
 
     @Test
     void shouldSendOneOrderInEachHttpRequest() throws IOException {
-        assertEquals(0, run("bench --scenario orders --via http --accounts 500 --retained 2000 --seconds 1 --warmup 0 --format json --data "
-            + directory.resolve("data")), () -> out + "\n" + err);
+        assertEquals(0, run(
+            "bench --via http --mix pay=9,authorize=2,capture=1,cancel=1,cart=1,read-old=1 "
+                + "--accounts 500 --retained 2000 --seconds 1 --warmup 0 --format json --data "
+                + directory.resolve("data")),
+            () -> out + "\n" + err);
         final Report report = Report.read("run", out.toString());
         assertEquals(List.of(256.0, 1.0, 1.0), Stream.of("sessions", "batch", "drivers").map(report::number).toList());
         assertTrue(report.number("orders_per_s") > 0 && report.number(Report.COMPILER_SHARE) > 0, out::toString);
@@ -393,7 +311,7 @@ class BenchVerbTest {
 
     @Test
     void shouldMeasureAFeed() {
-        assertEquals(0, run(SHORT + "--scenario orders --feed --data " + directory.resolve("data")), () -> out + "\n" + err);
+        assertEquals(0, run(SHORT + "--feed --data " + directory.resolve("data")), () -> out + "\n" + err);
         assertTrue(words().contains("The feed catches up at") && words().contains("from answer to event"), out::toString);
     }
 

@@ -11,8 +11,8 @@ import java.io.StringWriter;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 
 class HelpVerbTest {
     private static final int FIRST_PAGE = 50;
@@ -28,7 +28,7 @@ class HelpVerbTest {
         final String page = help("bench", "--help");
         assertTrue(page.lines().count() <= FIRST_PAGE, page);
         assertTrue(page.contains("--rate=N") && page.contains("bench help run|cluster"), page);
-        assertFalse(page.contains("--ring"), page);
+        assertFalse(page.contains("--retained"), page);
     }
 
     @Test

@@ -12,13 +12,12 @@ class SuiteTest {
     @ParameterizedTest
     @EnumSource
     void shouldHaveOnlyRunsThatBenchAccepts(final Suite suite) {
-        final String option = suite.name().matches("ORDERS.*|SYSTEMS") ? "--scenario=orders" : "--seed=1";
-        suite.runs(1_000, List.of("--retained", "2000", option)).forEach((name, arguments) -> assertDoesNotThrow(() -> {
+        suite.runs(1_000, List.of("--retained", "2000")).forEach((name, arguments) -> assertDoesNotThrow(() -> {
             final CommandLine line = new CommandLine(new BenchVerb()).setCaseInsensitiveEnumValuesAllowed(true);
             line.parseArgs(arguments.toArray(String[]::new));
             final BenchOptions options = (BenchOptions) line.getMixins().get("options");
             final ClusterOptions cluster = (ClusterOptions) line.getMixins().get("cluster");
-            options.checkScenario(line.getParseResult());
+            options.check(line.getParseResult());
             options.settings(null, cluster.members);
             cluster.check();
         }, name));

@@ -1,5 +1,6 @@
 package io.suanpan.benchmarks.cluster;
 
+import io.suanpan.benchmarks.load.CallKind;
 import io.suanpan.benchmarks.load.Order;
 import io.suanpan.benchmarks.load.Population;
 import io.suanpan.benchmarks.report.Report;
@@ -120,7 +121,7 @@ final class CheckedOrders {
     /** Order with a serial number. The merchants have the lower half of the accounts, after that of the fees. */
     private Order order(final int serial) {
         final SplittableRandom random = new SplittableRandom(seed + serial);
-        return new Order(new UUID(serial, serial), null, random.nextInt(accounts / 2, accounts + 1),
+        return new Order(CallKind.PAY, new UUID(serial, serial), null, random.nextInt(accounts / 2, accounts + 1),
             random.nextInt(Order.FEE_ACCOUNT + 1, accounts / 2), random.nextInt(LEAST_AMOUNT, MOST_AMOUNT));
     }
 

@@ -1,44 +1,46 @@
 package io.suanpan.benchmarks.cluster;
 
-import io.suanpan.benchmarks.run.Target;
+import io.suanpan.benchmarks.run.FrameTarget;
+import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.engine.acts.NightNote.State;
-import io.suanpan.engine.command.CommandBatch;
-import io.suanpan.engine.ring.ResultHandler;
-import io.suanpan.engine.ring.Submission;
+import io.suanpan.engine.ring.Submitter;
+import io.suanpan.node.compose.ClusterConnection;
 import io.suanpan.replication.client.ClientState;
-import io.suanpan.replication.client.ClusterClient;
+import java.util.List;
 import org.agrona.CloseHelper;
 
-/**
- * Cluster in the place of an engine, seen through one client. Values that only members know are 0: digest and memory.
- */
-public class ClusterTarget implements Target {
-    private final ClusterClient client;
-    private final AutoCloseable sessions;
+/** Cluster that runs already, seen through one client. Its processes and digests are not visible. */
+public final class ClusterTarget extends FrameTarget {
+    private final ClusterConnection connection;
 
-    /** Measures through a running client. Closes it, and then the owner of its sessions. */
-    public ClusterTarget(final ClusterClient client, final AutoCloseable sessions) {
-        this.client = client;
-        this.sessions = sessions;
+    /** Measures through a connection, and closes it. */
+    public ClusterTarget(final RunSettings settings, final ClusterConnection connection) {
+        super(settings.orders().legs());
+        this.connection = connection;
     }
 
     @Override
-    public Submission submit(final CommandBatch batch, final ResultHandler handler) {
-        return client.submit(batch, handler);
+    protected Submitter ledger() {
+        return connection.client();
+    }
+
+    @Override
+    public List<ProcessHandle> servers() {
+        return List.of();
     }
 
     @Override
     public boolean isRunning() {
-        return client.status().state() != ClientState.CLOSED;
+        return connection.client().status().state() != ClientState.CLOSED;
     }
 
     @Override
     public State state() {
-        return new State(client.status().lastSequence(), client.status().answered(), 0); // each command leaves one record at most
+        return new State(connection.client().status().lastSequence(), 0, 0);
     }
 
     @Override
     public void close() {
-        CloseHelper.closeAll(client, sessions);
+        CloseHelper.closeAll(connection.client(), connection);
     }
 }

@@ -33,7 +33,6 @@ final class LocalCluster implements AutoCloseable {
     private static final long BETWEEN_LOOKS_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final int WINDOW_BYTES = 2 << 20;
     private static final int TERM_BYTES = 16 << 20;
-    private static final String SHARED_MEMORY = "aeron:ipc?term-length=16m";
 
     private final MemberSettings settings;
     private final ClusterNodes nodes;
@@ -46,12 +45,12 @@ final class LocalCluster implements AutoCloseable {
         this.nodes = settings.nodes();
     }
 
-    /** Starts all members, and waits for a leader. */
-    static LocalCluster start(final MemberSettings settings, final boolean together) throws IOException {
-        return start(settings, together ? settings::context : null);
+    /** Starts real nodes, and waits for a leader. */
+    static LocalCluster start(final MemberSettings settings) throws IOException {
+        return start(settings, null);
     }
 
-    /** As {@link #start(MemberSettings, boolean)}, with the settings of members in this process by id; null = real nodes. */
+    /** As {@link #start(MemberSettings)}, with the settings of members in this process by id; null = real nodes. */
     static LocalCluster start(final MemberSettings settings, final IntFunction<ClusterMemberContext> contexts) throws IOException {
         final LocalCluster cluster = new LocalCluster(settings);
         try {
@@ -71,17 +70,9 @@ final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /**
-     * Creates the one client. Close it before the cluster.
-     *
-     * @param ipc whether it reaches a single member by the memory that its media driver shares
-     */
-    ClusterClient connect(final boolean ipc) {
-        final List<MemberAddress> addresses = settings.addresses();
-        sessions = new AeronSessions(ipc
-            ? new AeronSessionContext().ingressChannel(SHARED_MEMORY).egressChannel(SHARED_MEMORY)
-                .aeronDirectory(addresses.get(0).driverDirectory())
-            : overUdp(addresses).secret(settings.secret()));
+    /** Creates the one client. Close it before the cluster. */
+    ClusterClient connect() {
+        sessions = new AeronSessions(overUdp(settings.addresses()).secret(settings.secret()));
         return new ClusterClient(new ClusterClientContext(), sessions);
     }
 
@@ -100,7 +91,7 @@ final class LocalCluster implements AutoCloseable {
     List<MemberState> states() {
         return processes == null ? members.stream().map(MemberState::of).toList()
             : nodes.ask().nodes().stream().filter(node -> node.fault() == null)
-                .map(node -> MemberState.of(node, processes.process(node.member()))).toList();
+                .map(node -> MemberState.of(node)).toList();
     }
 
     /** Waits until the running members have applied a command, and checks their number and that their states are equal. */
@@ -135,14 +126,14 @@ final class LocalCluster implements AutoCloseable {
     }
 
     /** Stops a member that has its own process, and returns when it is down. */
-    void stop(final int id, final FailoverDrill.Failure failure) {
+    void stop(final int id, final Failure failure) {
         try {
             new ProcessBuilder("sh", "-c", "kill -" + failure.signal + ' ' + processes.process(id).pid()).inheritIO().start().onExit()
                 .join();
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot run sh, to stop member " + id, e);
         }
-        if (failure == FailoverDrill.Failure.STOP) {
+        if (failure == Failure.STOP) {
             await(() -> !processes.process(id).isAlive(), BETWEEN_LOOKS_NS);
         }
     }

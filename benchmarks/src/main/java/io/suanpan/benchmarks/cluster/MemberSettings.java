@@ -37,13 +37,12 @@ import org.agrona.CloseHelper;
  * @param basePort  first port of the first member
  * @param directory parent of the members' directories
  * @param patience  timeouts between the members
- * @param journals  whether each member keeps a journal beside its log
  * @param accounts  capacity of the ledger
  * @param transfers number of transfers that the ledger remembers
  * @param holds     capacity of the ledger
  */
 public record MemberSettings(
-    int members, int basePort, Path directory, TimeoutsName patience, boolean journals, int accounts, int transfers, int holds) {
+    int members, int basePort, Path directory, TimeoutsName patience, int accounts, int transfers, int holds) {
     private static final int FIRST_PORT = 10_000;
     private static final int PLACES = 50;
     private static final int FEW_HOLDS = 10_000;
@@ -78,7 +77,7 @@ public record MemberSettings(
 
     /** The same with spare accounts, so that no member warns of a full table, and with few holds, which paid orders do not need. */
     MemberSettings forOrders() {
-        return new MemberSettings(members, basePort, directory, patience, journals, accounts + accounts / 2, transfers, FEW_HOLDS);
+        return new MemberSettings(members, basePort, directory, patience, accounts + accounts / 2, transfers, FEW_HOLDS);
     }
 
     /** Addresses of the members. */
@@ -111,7 +110,7 @@ public record MemberSettings(
             .timeouts(patience.timeouts()).network(new NetworkContext().secret(ClusterSecret.read(secret(), false)))
             .service(new LedgerServiceContext().ledger(
                 new LedgerContext().accounts(accounts).transfers(transfers).holds(holds)))
-            .journal(journals ? new JournalContext().durability(Durability.PROCESS) : null);
+            .journal(new JournalContext().durability(Durability.PROCESS));
     }
 
     /** Members in processes of their own: real nodes, which take no snapshots. */

@@ -1,6 +1,5 @@
 package io.suanpan.benchmarks.cluster;
 
-import io.suanpan.benchmarks.cluster.FailoverDrill.Failure;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.run.Progress;
 import io.suanpan.benchmarks.run.RunSettings;
@@ -35,7 +34,7 @@ public final class OrderDrill {
     public Report run(final MemberSettings members, final Failure failure) throws IOException {
         progress.onProgress("starting " + members.members() + " members", 0, "");
         final String[] addresses = IntStream.range(0, members.members()).mapToObj(members::tcpAddress).toArray(String[]::new);
-        try (LocalCluster cluster = LocalCluster.start(members.forOrders(), false);
+        try (LocalCluster cluster = LocalCluster.start(members.forOrders());
             SuanpanClient client = SuanpanClient.connect(addresses).within(Duration.ofMinutes(1))) {
             final CheckedOrders orders = new CheckedOrders(client, settings.population().accounts(), settings.seed());
             orders.open();

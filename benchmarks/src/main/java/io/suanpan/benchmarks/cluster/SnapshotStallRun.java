@@ -41,7 +41,7 @@ public final class SnapshotStallRun {
         })) {
             final List<Double> stallsMs = new ArrayList<>();
             final List<Double> tookMs = new ArrayList<>();
-            try (ClusterClient client = cluster.connect(false)) {
+            try (ClusterClient client = cluster.connect()) {
                 Load.sendAll(shape, client, new Openings(population), AnswerListener.IGNORED);
                 boolean isTaken = LocalCluster.await(() -> cluster.members().stream().allMatch(one -> one.lagBytes() == 0), LOOK_NS);
                 while (isTaken && stallsMs.size() < ROUNDS) {

@@ -1,5 +1,5 @@
 /**
- * Measurements of a cluster: the loads of every run, sent through a client, and the silence after the leader is lost.
+ * Measurements of a cluster: a load on one that runs already, and the pauses of a failover and of a snapshot.
  * Members on this machine run in this process, or {@link io.suanpan.node.local.MemberProcesses} starts them in their own.
  */
 @Internal

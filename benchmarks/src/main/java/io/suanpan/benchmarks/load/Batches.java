@@ -36,7 +36,7 @@ public final class Batches {
         this.count = entries;
         this.frames = new UnsafeBuffer(
             BufferUtil.allocateDirectAligned(entries * SIZE * CommandFrame.BYTES, CACHE_LINE));
-        final Workload transfers = new Transfers(population(accounts), IdKind.UUIDV7, 1, 0);
+        final Workload transfers = new Transfers(new Population(accounts), 1);
         final CommandBatch batch = new CommandBatch(SIZE);
         for (int i = 0; i < entries; i++) {
             fill(transfers, batch);
@@ -53,7 +53,7 @@ public final class Batches {
     public Ledger ledger(final int accounts) {
         final Ledger ledger = new Ledger(
             new LedgerContext().accounts(accounts).transfers(count * SIZE / 2).holds(1_000));
-        final Workload openings = new Openings(population(accounts));
+        final Workload openings = new Openings(new Population(accounts));
         final CommandBatch batch = new CommandBatch(SIZE);
         for (int filled = fill(openings, batch); filled > 0; filled = fill(openings, batch)) {
             sequence = stamp(batch.buffer(), 0, filled, sequence);
@@ -78,10 +78,6 @@ public final class Batches {
     /** Last sequence that was given to a command; 0 before the first. */
     public long sequence() {
         return sequence;
-    }
-
-    private static Population population(final int accounts) {
-        return new Population(accounts, 0, 1L << 52);
     }
 
     private static int fill(final Workload workload, final CommandBatch batch) {

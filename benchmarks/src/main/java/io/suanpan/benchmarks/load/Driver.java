@@ -9,7 +9,7 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 
 /**
- * Thread that sends batches and takes their flights back. Allocates nothing while it works.
+ * Thread that sends batches and takes their flights back.
  *
  * <p>The driver's thread writes the counters; any thread may read them after it has ended.
  */
@@ -43,8 +43,7 @@ abstract class Driver implements Runnable {
         this.grounded = new Flight[flights];
         final Schedule schedule = shape.isClosed() ? null : new Schedule(shape, number);
         for (int i = 0; i < flights; i++) {
-            grounded[groundedCount++] = new Flight(answers, returns, workload.memoWords(shape.batch()),
-                workload.expectations(shape.batch()), schedule == null ? null : new Schedule(schedule));
+            grounded[groundedCount++] = new Flight(answers, returns, shape.batch(), schedule == null ? null : new Schedule(schedule));
         }
     }
 
@@ -71,14 +70,18 @@ abstract class Driver implements Runnable {
 
     /** A flight that is free, or null. */
     final Flight take() {
-        if (groundedCount == 0) {
-            final Flight flight = returns.poll();
-            if (flight == null) {
-                return null;
-            }
-            grounded[groundedCount++] = flight;
+        return land() || groundedCount > 0 ? grounded[--groundedCount] : null;
+    }
+
+    /** Takes back a flight that was answered; false = there is none. */
+    private boolean land() {
+        final Flight flight = returns.poll();
+        if (flight == null) {
+            return false;
         }
-        return grounded[--groundedCount];
+        workload.onReturn(flight);
+        grounded[groundedCount++] = flight;
+        return true;
     }
 
     /** Writes the next commands of a flight into the batch. If there are none, the driver is done. */
@@ -124,9 +127,7 @@ abstract class Driver implements Runnable {
     private void awaitReturns() {
         long deadline = clock.nanoTime() + patienceNs;
         while (groundedCount < flights && clock.nanoTime() < deadline) {
-            final Flight flight = returns.poll();
-            if (flight != null) {
-                grounded[groundedCount++] = flight;
+            if (land()) {
                 deadline = clock.nanoTime() + patienceNs;
             } else {
                 idle.idle();

@@ -3,6 +3,7 @@ package io.suanpan.benchmarks.load;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.ring.ResultHandler;
+import io.suanpan.engine.sbe.OrderResultDecoder;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
@@ -11,37 +12,35 @@ import java.util.Queue;
  * egress thread reads it until it returns it through the queue of returns.
  */
 public final class Flight implements ResultHandler {
-    private static final int OK = ResultCode.OK.number();
-
     private final AnswerListener answers;
     private final Queue<Flight> returns;
-    private final long[] memo;
-    private final byte[] expected;
     private final Schedule schedule;
-    private int held;
+    private final CallKind[] kinds;
+    private final long[] serials;
+    private final long[] figures;
+    private int calls;
     private int orders;
+    private int postings;
     private long firstIntendedNs;
     private long startNs;
-    private long heldLo;
-    private long heldHi;
 
-    Flight(
-        final AnswerListener answers, final Queue<Flight> returns, final int memoWords, final int expectations, final Schedule schedule) {
+    Flight(final AnswerListener answers, final Queue<Flight> returns, final int room, final Schedule schedule) {
         this.schedule = schedule;
         this.answers = answers;
         this.returns = returns;
-        this.memo = new long[memoWords];
-        this.expected = new byte[expectations];
+        this.kinds = new CallKind[room];
+        this.serials = new long[room];
+        this.figures = new long[room];
     }
 
-    /** Creates a flight that remembers commands but no holds, for callers who do not need the answers. */
+    /** Creates a flight for commands that are no calls on orders, and whose sender reads the answers itself. */
     public static Flight none() {
-        return new Flight(null, new ArrayDeque<>(), 0, 0, null);
+        return of(0);
     }
 
-    /** Creates a flight for a caller who reads the answers itself, before it fills the next batch of at most a number of commands. */
-    public static Flight of(final Workload workload, final int count) {
-        return new Flight(null, new ArrayDeque<>(), workload.memoWords(count), workload.expectations(count), null);
+    /** Creates a flight with room for some calls, for a sender who reads the answers itself. */
+    public static Flight of(final int room) {
+        return new Flight(null, new ArrayDeque<>(), room, null);
     }
 
     @Override
@@ -78,26 +77,62 @@ public final class Flight implements ResultHandler {
     }
 
     /**
-     * Expected result of a command.
+     * Compares an answer with the only right one: its result, and the order's figures if it has them. Other commands must answer ok.
      *
-     * @param index index of the command in the batch
-     * @return number of the result code
+     * @param call  index of the command in the batch
+     * @param index index of its answer
+     * @return description of the fault; null = the answer is right
      */
-    public int expected(final int index) {
-        return expected.length == 0 ? OK : expected[index] & 0xFF;
+    public String fault(final int call, final ResultBatch results, final int index) {
+        final ResultCode expected = call < calls ? kinds[call].result() : ResultCode.OK;
+        if (results.resultCode(index) != expected.number()) {
+            return ResultCode.ofNumber(results.resultCode(index)).text() + " instead of " + expected.text()
+                + (call < calls ? " to " + kinds[call].text() : "");
+        }
+        if (call >= calls || !results.isOrder(index)) {
+            return null;
+        }
+        final OrderResultDecoder order = results.order(index);
+        return Books.figures(order.reserved(), order.captured(), order.fee(), order.refunded()) == figures[call] ? null
+            : "wrong figures to " + kinds[call].text() + ": reserved " + order.reserved() + ", captured " + order.captured() + ", fee "
+                + order.fee() + ", refunded " + order.refunded();
     }
 
-    /** New orders of the batch that must be paid; 0 in other scenarios. */
+    /** New orders of the batch that must be accepted. */
     public int orders() {
         return orders;
     }
 
-    void orders(final int count) {
-        orders = count;
+    /** Postings that the batch must make. */
+    public int postings() {
+        return postings;
     }
 
-    void expect(final int index, final ResultCode code) {
-        expected[index] = (byte) code.number();
+    void clear() {
+        calls = 0;
+        orders = 0;
+        postings = 0;
+    }
+
+    /** Notes the next call, with the serial number of its order, and the {@link Books#figures} of its answer. */
+    void add(final CallKind kind, final long serial, final long expected, final int legs) {
+        kinds[calls] = kind;
+        serials[calls] = serial;
+        figures[calls++] = expected;
+        orders += kind.isNewOrder() ? 1 : 0;
+        postings += kind.postings(legs);
+    }
+
+    int calls() {
+        return calls;
+    }
+
+    CallKind kind(final int call) {
+        return kinds[call];
+    }
+
+    long serial(final int call) {
+        return serials[call];
     }
 
     void schedule(final long nowNs) {
@@ -108,29 +143,5 @@ public final class Flight implements ResultHandler {
         startNs = loadStartNs;
         schedule.moveTo(first);
         firstIntendedNs = loadStartNs + first.dueNs();
-    }
-
-    int held() {
-        return held;
-    }
-
-    void hold(final long idLo, final long idHi) {
-        memo[2 * held] = idLo;
-        memo[2 * held + 1] = idHi;
-        held++;
-    }
-
-    void takeHeld() {
-        held--;
-        heldLo = memo[2 * held];
-        heldHi = memo[2 * held + 1];
-    }
-
-    long heldLo() {
-        return heldLo;
-    }
-
-    long heldHi() {
-        return heldHi;
     }
 }

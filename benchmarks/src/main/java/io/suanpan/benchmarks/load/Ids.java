@@ -5,62 +5,52 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Makes unique 128-bit ids. Owned by one driver thread; allocates only to read the date for order numbers. */
+/** Makes unique 128-bit ids from a serial number and the time. Owned by one thread; allocates only to read the date for order numbers. */
 final class Ids {
     private static final long VERSION_7 = 0x7000L;
     private static final long VARIANT = 0x8000_0000_0000_0000L;
     private static final int COUNTER_MASK = 0xFFF;
-    private static final int DRIVER_BITS = 13;
+    /** Spreads successive serial numbers over all shuffled characters of {@link Order#number}. */
+    private static final int SPREAD_BITS = 13;
     private static final DateTimeFormatter SECOND = DateTimeFormatter.ofPattern("yyMMddHHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private final IdKind kind;
-    private final SplitMix random;
-    private final long driver;
-    private long millis;
-    private long counter;
-    private long hi;
-    private long lo;
+    private final long seed;
+    private long second;
+    private long digits;
 
-    Ids(final IdKind kind, final long seed, final int driver) {
+    Ids(final IdKind kind, final long seed) {
         this.kind = kind;
-        this.random = new SplitMix(seed ^ SplitMix.mix(driver + 1L));
-        this.driver = driver + 1L;
+        this.seed = SplitMix.mix(seed);
     }
 
-    /** Reads the clock once for all ids of a batch. */
-    void startBatch() {
-        final long now = System.currentTimeMillis();
-        if (kind == IdKind.NUMBERS && now / 1_000 != millis / 1_000) {
-            hi = Long.parseLong(SECOND.format(Instant.ofEpochMilli(now)));
+    /** Reads the clock, in the form that the ids contain. */
+    long time() {
+        final long millis = System.currentTimeMillis();
+        if (kind == IdKind.NUMBERS && millis / 1_000 != second) {
+            second = millis / 1_000;
+            digits = Long.parseLong(SECOND.format(Instant.ofEpochMilli(millis)));
         }
-        millis = now;
+        return kind == IdKind.UUIDV7 ? millis : digits;
     }
 
-    /** Creates the next id; {@link #hi()} and {@link #lo()} are its halves. */
-    void next() {
-        counter++;
-        switch (kind) {
-            case UUIDV7 -> {
-                hi = (millis << 16) | VERSION_7 | (counter & COUNTER_MASK);
-                lo = VARIANT | (random.next() >>> 2);
-            }
-            case RANDOM -> {
-                hi = random.next();
-                lo = random.next();
-            }
-            case SEQUENTIAL -> {
-                hi = driver;
-                lo = counter;
-            }
-            case NUMBERS -> lo = counter << DRIVER_BITS | driver;
-        }
+    /** High half of the id that a serial number has at a {@link #time}. */
+    long hi(final long serial, final long time) {
+        return switch (kind) {
+            case UUIDV7 -> (time << 16) | VERSION_7 | (serial & COUNTER_MASK);
+            case RANDOM -> SplitMix.mix(~seed - serial);
+            case SEQUENTIAL -> 1;
+            case NUMBERS -> time;
+        };
     }
 
-    long hi() {
-        return hi;
-    }
-
-    long lo() {
-        return lo;
+    /** Low half of that id. */
+    long lo(final long serial) {
+        return switch (kind) {
+            case UUIDV7 -> VARIANT | (SplitMix.mix(seed + serial) >>> 2);
+            case RANDOM -> SplitMix.mix(seed + serial);
+            case SEQUENTIAL -> serial;
+            case NUMBERS -> serial << SPREAD_BITS | 1;
+        };
     }
 }

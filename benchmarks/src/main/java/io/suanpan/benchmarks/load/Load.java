@@ -2,9 +2,9 @@ package io.suanpan.benchmarks.load;
 
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.Submitter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntFunction;
 
 /** Drivers of one phase of a run. Call {@link #start}, then {@link #stop} or {@link #join}; for one use, by one thread. */
 public final class Load {
@@ -19,13 +19,12 @@ public final class Load {
      *
      * @param shape     way in which commands are sent
      * @param submitter receives the batches, and answers all of them on one thread
-     * @param workloads creates the workload of a driver, by its number from 0
+     * @param workload  must be thread-safe if there are several drivers
      * @param answers   receives the answers
      */
     public Load(
-        final LoadShape shape, final Submitter submitter, final IntFunction<Workload> workloads, final AnswerListener answers) {
+        final LoadShape shape, final Submitter submitter, final Workload workload, final AnswerListener answers) {
         for (int i = 0; i < shape.drivers(); i++) {
-            final Workload workload = workloads.apply(i);
             final Driver driver = shape.isClosed()
                 ? new ClosedLoop(shape, i, submitter, workload, answers)
                 : new OpenLoop(shape, i, submitter, workload, answers, System::nanoTime);
@@ -39,7 +38,7 @@ public final class Load {
     /** Sends all commands of a workload in large batches, and waits for their answers. */
     public static void sendAll(final LoadShape shape, final Submitter submitter, final Workload workload, final AnswerListener answers)
         throws InterruptedException {
-        final Load load = new Load(shape.bulk(), submitter, driver -> workload, answers);
+        final Load load = new Load(shape.bulk(), submitter, workload, answers);
         load.start();
         load.join();
     }
@@ -68,6 +67,16 @@ public final class Load {
         for (final Thread thread : threads) {
             thread.join();
         }
+    }
+
+    /** Waits for the end for some milliseconds; false = a driver still works. */
+    public boolean join(final long millis) throws InterruptedException {
+        for (final Thread thread : threads) {
+            if (!thread.join(Duration.ofMillis(millis))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Whether some driver still sends or waits for answers; false before the start and after the end. */

@@ -16,7 +16,7 @@ import org.agrona.concurrent.IdleStrategy;
  *                 sends when one of its batches is answered
  * @param idle     creates the idle strategy of a driver
  * @param patience seconds that a driver waits at the end for the next answer, before it gives up the rest
- * @param traffic  size and arrival of payments
+ * @param traffic  arrival of the calls
  */
 public record LoadShape(int drivers, int sessions, int inFlight, int batch, double rate, Supplier<IdleStrategy> idle,
     double patience, Traffic traffic) {
@@ -40,7 +40,7 @@ public record LoadShape(int drivers, int sessions, int inFlight, int batch, doub
     /** The same load at another rate; 0 = as fast as possible, with no more commands in flight than keep the engine busy. */
     public LoadShape at(final double otherRate, final double seconds) {
         return new LoadShape(drivers, sessions, otherRate > 0 ? inFlight : Math.min(inFlight, BULK_IN_FLIGHT * BULK_BATCH / batch), batch,
-            otherRate, idle, patience, new Traffic(traffic.legs(), traffic.arrival(), seconds, traffic.seed()));
+            otherRate, idle, patience, new Traffic(traffic.arrival(), seconds, traffic.seed()));
     }
 
     /** The same clients at an even rate. */

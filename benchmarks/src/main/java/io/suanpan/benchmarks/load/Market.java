@@ -1,17 +1,15 @@
 package io.suanpan.benchmarks.load;
 
 /**
- * Accounts of the great sale, by ranges of ids: the platform that earns fees, the budget that pays subsidies, merchants
+ * Accounts of orders, by ranges of ids: the platform that earns fees, merchants
  * (a tenth of all accounts), customers, and customers without money (a hundredth). One merchant in a hundred is
  * popular; together these merchants receive half of all payments. Owned by one driver thread; allocates nothing.
  */
 public final class Market {
     /** Account that earns a fee from every payment. */
     static final int PLATFORM = 1;
-    /** Account that pays subsidies to the merchants. */
-    static final int SUBSIDY = 2;
 
-    private static final int FIRST_MERCHANT = 3;
+    private static final int FIRST_MERCHANT = 2;
     private static final int ACCOUNTS_A_MERCHANT = 10;
     private static final int MERCHANTS_A_POPULAR_ONE = 100;
     private static final int ACCOUNTS_A_PENNILESS_ONE = 100;
@@ -26,7 +24,7 @@ public final class Market {
     private final SplitMix random;
 
     public Market(final int accounts, final SplitMix random) {
-        this.merchants = Math.max(1, accounts / ACCOUNTS_A_MERCHANT);
+        this.merchants = Math.max(Order.SELLERS, accounts / ACCOUNTS_A_MERCHANT);
         this.popular = Math.max(1, merchants / MERCHANTS_A_POPULAR_ONE);
         this.penniless = penniless(accounts);
         this.firstCustomer = FIRST_MERCHANT + merchants;
@@ -47,13 +45,13 @@ public final class Market {
         return FIRST_MERCHANT + random.below(random.happens(HALF) ? popular : merchants);
     }
 
-    public int customer() {
-        return firstCustomer + random.below(customers);
+    /** The first of the successive merchants of a cart. */
+    int firstSeller() {
+        return Math.min(merchant(), firstCustomer - Order.SELLERS);
     }
 
-    int customerOtherThan(final int one) {
-        final int other = firstCustomer + random.below(customers - 1);
-        return other < one ? other : other + 1;
+    public int customer() {
+        return firstCustomer + random.below(customers);
     }
 
     int pennilessCustomer() {

@@ -56,7 +56,7 @@ final class OpenLoop extends Driver {
     }
 
     private boolean isDue(final long elapsedNs) {
-        return due(elapsedNs, workload.atOnce()) == workload.atOnce();
+        return next.dueNs() <= elapsedNs;
     }
 
     private int due(final long elapsedNs, final int most) {

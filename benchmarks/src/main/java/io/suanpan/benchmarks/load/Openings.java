@@ -10,24 +10,19 @@ public final class Openings implements Workload {
     private final int penniless;
     private int opened;
 
-    /**
-     * Nothing is open yet.
-     *
-     * @param population accounts to open
-     */
+    /** Prepares accounts that can all pay. */
     public Openings(final Population population) {
         this(population, 0);
     }
 
-    /**
-     * Nothing is open yet.
-     *
-     * @param population accounts to open
-     * @param penniless  number of accounts without a credit limit, which cannot pay; they are the last ones
-     */
-    public Openings(final Population population, final int penniless) {
+    private Openings(final Population population, final int penniless) {
         this.population = population;
         this.penniless = penniless;
+    }
+
+    /** Prepares the accounts of a {@link Market}, whose last ones cannot pay. */
+    public static Openings ofMarket(final Population population) {
+        return new Openings(population, Market.penniless(population.accounts()));
     }
 
     @Override
@@ -39,7 +34,7 @@ public final class Openings implements Workload {
                 .ledger(Population.LEDGER)
                 .code(Population.ACCOUNT_CODE)
                 .flags(AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS)
-                .creditLimit(opened > population.accounts() - penniless ? 0 : population.creditLimit());
+                .creditLimit(opened > population.accounts() - penniless ? 0 : Population.CREDIT_LIMIT);
         }
         return room;
     }

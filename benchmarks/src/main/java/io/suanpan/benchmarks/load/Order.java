@@ -1,26 +1,32 @@
 package io.suanpan.benchmarks.load;
 
-import io.suanpan.engine.command.OrderCall;
-import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.Command;
-import java.util.stream.IntStream;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderCall;
+import io.suanpan.engine.command.Party;
+import io.suanpan.engine.sbe.TransferCommandEncoder;
+import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Order of the scenario {@code orders}, or the refund of a whole order. The customer pays the amount to the merchant, and
- * the merchant pays each fee to {@link #FEE_ACCOUNT}.
+ * Call on an order. The customer pays the amount to the merchant, and the merchant pays each fee to {@link #FEE_ACCOUNT}.
  *
- * @param id       its UUIDv7 id, or the source of its {@link #number}
- * @param original id of the order that it refunds; null = it is an order
+ * @param id       its id, or the source of its {@link #number}
+ * @param original id of the order, if the call is a step with a number of its own; otherwise null
  * @param customer account that pays the order
- * @param merchant account that receives the order
+ * @param merchant account that receives the order; of a cart, the first of {@link #SELLERS} successive accounts with equal shares
  * @param amount   in minor units
  */
-public record Order(UUID id, UUID original, long customer, long merchant, long amount) {
+public record Order(CallKind kind, UUID id, UUID original, long customer, long merchant, long amount) {
+    /** Sellers of a cart. */
+    public static final int SELLERS = 3;
+    /** Time for which an authorization reserves its amount: longer than any run. */
+    public static final int HOLD_SECONDS = 7 * 86_400;
     /** Account that receives all fees. */
     public static final int FEE_ACCOUNT = Market.PLATFORM;
     /** Name of the fee rule of all orders. */
@@ -32,6 +38,7 @@ public record Order(UUID id, UUID original, long customer, long merchant, long a
     /** Part of each fee that does not depend on the amount, in minor units. */
     public static final int FIXED_FEE = 1;
 
+    private static final CallKind[] KINDS = CallKind.values();
     private static final int FIRST_RATE_PPM = 6_000;
     private static final int MILLION = 1_000_000;
     private static final int TIME_CHARS = 12;
@@ -44,14 +51,29 @@ public record Order(UUID id, UUID original, long customer, long merchant, long a
     private static final long SERIALS = 2_821_109_907_456L;
     private static final long PRIME = 1_000_003;
 
-    /** Reads a command that {@link OrderFlow} wrote. */
+    /** Reads a frame that {@link #addTo} wrote. */
     public static Order of(final CommandBatch batch, final int index) {
         final UnsafeBuffer frames = batch.buffer();
         final int offset = index << CommandFrame.SHIFT;
-        final boolean isRefund = CommandFrame.operation(frames, offset) == Operation.REFUND.number();
-        return new Order(new UUID(CommandFrame.idHi(frames, offset), CommandFrame.idLo(frames, offset)),
-            isRefund ? new UUID(CommandFrame.referenceHi(frames, offset), CommandFrame.referenceLo(frames, offset)) : null,
+        final CallKind kind = kind(batch, index);
+        final boolean isStep = kind.isRefund() || kind == CallKind.CAPTURE;
+        return new Order(kind, new UUID(CommandFrame.idHi(frames, offset), CommandFrame.idLo(frames, offset)),
+            isStep ? new UUID(CommandFrame.referenceHi(frames, offset), CommandFrame.referenceLo(frames, offset)) : null,
             CommandFrame.debitAccountId(frames, offset), CommandFrame.creditAccountId(frames, offset), CommandFrame.amount(frames, offset));
+    }
+
+    /** Reads only the kind of such a frame. */
+    public static CallKind kind(final CommandBatch batch, final int index) {
+        return KINDS[CommandFrame.code(batch.buffer(), index << CommandFrame.SHIFT)];
+    }
+
+    /** Adds a frame that carries this call to a target, which makes its own request of it. */
+    public void addTo(final CommandBatch batch) {
+        final TransferCommandEncoder frame = batch.transfer(Operation.PAY).code(kind.ordinal()).idLo(id.getLeastSignificantBits())
+            .idHi(id.getMostSignificantBits()).debitAccountId(customer).creditAccountId(merchant).amount(amount);
+        if (original != null) {
+            frame.referenceLo(original.getLeastSignificantBits()).referenceHi(original.getMostSignificantBits());
+        }
     }
 
     /** Command of the engine that sets the fees of all orders with a number of legs. */
@@ -68,10 +90,20 @@ public record Order(UUID id, UUID original, long customer, long merchant, long a
             .toArray(io.suanpan.client.Fee[]::new));
     }
 
-    /** Command of the engine that pays or refunds it. */
+    /** Command of the engine that makes this call. */
     public Command call() {
-        return (original != null ? OrderCall.refund(number(original), number(id))
-            : OrderCall.pay(number(id), customer, merchant, amount).rule(RULE)).scope(scope()).build();
+        final String number = number(id);
+        final OrderCall call = switch (kind) {
+            case PAY, DECLINE, REPEAT, REPEAT_OLD -> OrderCall.pay(number, customer, merchant, amount).rule(RULE);
+            case AUTHORIZE -> OrderCall.pay(number, customer, merchant, amount).rule(RULE).authorize(HOLD_SECONDS);
+            case CART -> OrderCall.pay(number, List.of(new Party(customer, amount)),
+                IntStream.range(0, SELLERS).mapToObj(seller -> new Party(merchant + seller, amount / SELLERS)).toList()).rule(RULE);
+            case CAPTURE -> OrderCall.capture(number(original), number);
+            case CANCEL -> OrderCall.cancel(number);
+            case REFUND, REFUND_OLD -> OrderCall.refund(number(original), number);
+            case READ_OLD -> OrderCall.read(number);
+        };
+        return call.scope(scope()).build();
     }
 
     /** Scope of the order's number: each merchant has its own. */

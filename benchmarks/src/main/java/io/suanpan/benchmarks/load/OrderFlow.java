@@ -1,209 +1,270 @@
 package io.suanpan.benchmarks.load;
 
 import io.suanpan.engine.command.CommandBatch;
-import io.suanpan.engine.command.Operation;
-import io.suanpan.engine.command.ResultCode;
-import io.suanpan.engine.sbe.TransferCommandEncoder;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.agrona.collections.LongArrayList;
+import org.agrona.collections.LongArrayQueue;
 
 /**
- * Scenario {@code orders}. Of 100 commands, 94 are new orders, 2 refund an order with its fees, 2 are orders of customers
- * without money, and 2 repeat an order. Each is one frame, which a target reads as an {@link Order}. Refunds and repeats
- * name only orders that were answered, so requests may overtake each other.
+ * Calls on orders in the shares of a {@link Mix}. Each call is one frame, which a target reads as an {@link Order}. Thread-safe.
  *
- * <p>The flow keeps its own books of what it has sent. Owned by one driver thread; read them while no driver runs.
+ * <p>An order follows from its serial number, so the flow needs one bit for each payment, and can name any of the last billion. It names
+ * only orders that were answered, and each at most once. So requests may overtake each other, each call has one right answer, and no
+ * earlier call has brought an old order back into memory. A call that finds no such order gives its place to the order that it lacks.
  */
 public final class OrderFlow implements Workload {
-    /** Orders that all drivers together remember, to repeat or refund them. */
-    public static final int REMEMBERED = 1 << 18;
-
-    private static final int EACH = 2;
-    private static final int COMMANDS = 100;
     private static final int LEAST_AMOUNT = 100;
     private static final int AMOUNTS = 100_000;
-    /** Words of an order in memory: both halves of the id, both accounts, the amount. */
-    private static final int WORDS = 4;
-    private static final long MERCHANT = 0xFFFF_FFFFL;
     private static final int SAMPLES = 256;
+    /** Serial numbers that the flow can name. */
+    private static final int REACH = 1 << 30;
+    private static final int DRAWS = 64;
+    /** Range of the serial numbers that count as recent. Those of a large node have left the processor's caches. */
+    private static final int LEAST_RECENT = 1_024;
+    private static final int MOST_RECENT = 100_000;
+    private static final int MEMORY_A_RECENT_LEG = 10;
+    /** Authorizations that stay open before the oldest one ends. */
+    private static final int MOST_WAITING = 8_000;
+    private static final int MEMORY_A_WAITING = 500;
+    private static final int MARKS_IN_MEMORY = 64;
 
+    private final long seed;
+    private final int legs;
+    private final int retained;
+    private final boolean hasOneHold;
+    private final int recent;
+    private final int waiting;
     private final Ids ids;
     private final SplitMix random;
+    private final SplitMix terms = new SplitMix(0);
     private final Market market;
-    private final int legs;
-    private final long[] answered;
-    private final int mostSamples;
+    private final Books books;
+    /** Payments that were answered, and that no later call has named. */
+    private final BitSet untouched = new BitSet();
+    private final LongArrayQueue authorized = new LongArrayQueue();
+    /** Each time that ids contain, and the first serial number that has it. */
+    private final LongArrayList times = new LongArrayList();
+    private final LongArrayList firstSerials = new LongArrayList();
+    private final Deque<Mark> marks = new ArrayDeque<>();
+    private final long[] sent = new long[CallKind.values().length];
     private final List<Order> samples = new ArrayList<>();
-    private final AtomicLong orders = new AtomicLong();
-    private boolean isMixed = true;
-    private long mostOrders;
-    private int remembered;
-    private long refunds;
-    private long declines;
-    private long amount;
-    private long fingerprint;
+    private CallKind[] deck;
+    private int card;
+    private long callsLeft;
+    private long lastSerial;
+    private long lastAnswered;
+    private long lastOld;
 
-    /** Creates the load of one of several drivers, by its number from 0. */
-    public OrderFlow(final Population population, final IdKind kind, final long seed, final int driver, final int drivers, final int legs) {
-        this.ids = new Ids(kind, seed, driver);
-        this.random = new SplitMix(seed + driver);
-        this.market = new Market(population.accounts(), random);
+    /** Postings that the calls up to a serial number have made. */
+    private record Mark(long serial, long postings) {}
+
+    /**
+     * Creates a flow that sends nothing before {@link #use}.
+     *
+     * @param retained   records in the ledger's memory
+     * @param hasOneHold whether the ledger has room for only one hold. It must then apply the calls in their order
+     */
+    public OrderFlow(final Population population, final IdKind kind, final long seed, final int legs, final int retained,
+        final boolean hasOneHold) {
+        this.seed = seed;
         this.legs = legs;
-        this.answered = new long[REMEMBERED / drivers * WORDS];
-        this.mostSamples = Math.max(1, SAMPLES / drivers);
+        this.retained = retained;
+        this.hasOneHold = hasOneHold;
+        this.recent = Math.clamp(retained / legs / MEMORY_A_RECENT_LEG, LEAST_RECENT, MOST_RECENT);
+        this.waiting = hasOneHold ? 0 : Math.min(MOST_WAITING, retained / MEMORY_A_WAITING);
+        this.ids = new Ids(kind, seed);
+        this.random = new SplitMix(~seed);
+        this.market = new Market(population.accounts(), terms);
+        this.books = new Books(legs);
     }
 
-    /** Makes the flow send only new orders, and end after a number of them. */
-    public OrderFlow onlyNew(final long count) {
-        isMixed = false;
-        mostOrders = count;
+    /** Sends a mix from now on, without an end. */
+    public OrderFlow use(final Mix mix) {
+        return use(mix, Long.MAX_VALUE);
+    }
+
+    /** Sends a mix from now on, and ends after a number of calls. */
+    public synchronized OrderFlow use(final Mix mix, final long calls) {
+        deck = mix.deck();
+        card = 0;
+        callsLeft = calls;
         return this;
     }
 
-    /** Share of an account in a fingerprint of the books. The sum over all accounts changes if money is on a wrong account or side. */
-    public static long fingerprint(final long account, final long debits, final long credits) {
-        return debits * (SplitMix.mix(account) | 1) + credits * (SplitMix.mix(~account) | 1);
-    }
-
-    @Override
-    public int memoWords(final int count) {
-        return WORDS * count;
-    }
-
-    @Override
-    public int expectations(final int count) {
-        return count;
-    }
-
-    @Override
-    public int fill(final CommandBatch batch, final Flight flight, final int count) {
-        while (flight.held() > 0) {
-            remember(flight);
+    /** Sends the new orders that a number of calls of one kind will need, and then ends. */
+    public synchronized OrderFlow prepare(final CallKind kind, final int calls) {
+        if (kind.endsHold()) {
+            return use(Mix.of(CallKind.AUTHORIZE), Math.max(0, waiting + calls - authorized.size()));
         }
-        ids.startBatch();
-        final int filled = isMixed ? count : (int) Math.min(count, mostOrders - orders.getPlain());
+        return use(Mix.of(CallKind.PAY), kind.followsPayment() ? 2L * calls : 0);
+    }
+
+    @Override
+    public synchronized int fill(final CommandBatch batch, final Flight flight, final int count) {
+        final int filled = (int) Math.min(count, callsLeft);
+        callsLeft -= filled;
+        readClock();
+        age();
+        flight.clear();
         for (int i = 0; i < filled; i++) {
-            flight.expect(i, isMixed ? any(batch, flight) : order(batch, flight));
+            send(deal(), batch, flight);
         }
-        flight.orders(flight.held() / 2);
         return filled;
     }
 
-    private ResultCode any(final CommandBatch batch, final Flight flight) {
-        final int kind = random.below(COMMANDS) / EACH;
-        return kind == 0 ? decline(batch) : kind > 2 || remembered == 0 ? order(batch, flight) : kind == 1 ? repeat(batch) : refund(batch);
-    }
-
-    /** Takes an order from a flight that has come back. When the memory is full, it replaces a random one. */
-    private void remember(final Flight flight) {
-        final int at = WORDS * (remembered < answered.length / WORDS ? remembered++ : random.below(remembered));
-        for (int word = WORDS - 2; word >= 0; word -= 2) {
-            flight.takeHeld();
-            answered[at + word] = flight.heldLo();
-            answered[at + word + 1] = flight.heldHi();
+    @Override
+    public synchronized void onReturn(final Flight flight) {
+        for (int call = 0; call < flight.calls(); call++) {
+            lastAnswered = Math.max(lastAnswered, flight.serial(call));
+            if (flight.kind(call) == CallKind.PAY) {
+                untouched.set(bit(flight.serial(call)));
+            } else if (flight.kind(call) == CallKind.AUTHORIZE && !hasOneHold) {
+                authorized.addLong(flight.serial(call));
+            }
         }
     }
 
-    private ResultCode order(final CommandBatch batch, final Flight flight) {
-        final long accounts = accounts(market.customer(), market.merchant());
-        final long gross = (long) LEAST_AMOUNT + random.below(AMOUNTS);
-        ids.next();
-        add(batch, Operation.PAY, ids.lo(), ids.hi(), accounts, gross);
-        flight.hold(ids.lo(), ids.hi());
-        flight.hold(accounts, gross);
-        book(accounts, gross, false);
-        orders.lazySet(orders.getPlain() + 1);
-        sample(batch);
-        return ResultCode.OK;
+    /** Calls of some kinds that were sent. */
+    public synchronized long sent(final Predicate<CallKind> kinds) {
+        return Stream.of(CallKind.values()).filter(kinds).mapToLong(kind -> sent[kind.ordinal()]).sum();
     }
 
-    private ResultCode decline(final CommandBatch batch) {
-        ids.next();
-        add(batch, Operation.PAY, ids.lo(), ids.hi(), accounts(market.pennilessCustomer(), market.merchant()), LEAST_AMOUNT);
-        declines++;
-        return ResultCode.EXCEEDS_CREDITS;
-    }
-
-    private ResultCode repeat(final CommandBatch batch) {
-        final int at = WORDS * random.below(remembered);
-        add(batch, Operation.PAY, answered[at], answered[at + 1], answered[at + 2], answered[at + 3]);
-        return ResultCode.EXISTS;
-    }
-
-    private ResultCode refund(final CommandBatch batch) {
-        final int at = WORDS * random.below(remembered);
-        ids.next();
-        add(batch, Operation.REFUND, ids.lo(), ids.hi(), answered[at + 2], answered[at + 3]).referenceLo(answered[at])
-            .referenceHi(answered[at + 1]);
-        book(answered[at + 2], answered[at + 3], true);
-        refunds++;
-        remembered--;
-        System.arraycopy(answered, WORDS * remembered, answered, at, WORDS);
-        return ResultCode.OK;
-    }
-
-    private static long accounts(final int customer, final int merchant) {
-        return (long) customer << Integer.SIZE | merchant;
-    }
-
-    private static TransferCommandEncoder add(
-        final CommandBatch batch, final Operation operation, final long idLo, final long idHi, final long accounts, final long gross) {
-        return batch.transfer(operation).idLo(idLo).idHi(idHi).debitAccountId(accounts >>> Integer.SIZE)
-            .creditAccountId(accounts & MERCHANT).amount(gross);
-    }
-
-    private void book(final long accounts, final long gross, final boolean isRefund) {
-        long fees = 0;
-        for (int fee = 1; fee < legs; fee++) {
-            fees += Order.fee(fee, gross);
-        }
-        post(accounts >>> Integer.SIZE, accounts & MERCHANT, gross, isRefund);
-        post(accounts & MERCHANT, Order.FEE_ACCOUNT, fees, isRefund);
-    }
-
-    private void post(final long from, final long to, final long sum, final boolean isBack) {
-        amount += sum;
-        fingerprint += fingerprint(isBack ? to : from, sum, 0) + fingerprint(isBack ? from : to, 0, sum);
-    }
-
-    /** Gives each order of the run the same chance to be a sample. */
-    private void sample(final CommandBatch batch) {
-        final long place = (random.next() >>> 1) % orders.getPlain();
-        if (samples.size() < mostSamples) {
-            samples.add(Order.of(batch, batch.count() - 1));
-        } else if (place < mostSamples) {
-            samples.set((int) place, Order.of(batch, batch.count() - 1));
-        }
-    }
-
-    /** New orders that were sent, without those that must be declined. Any thread. */
+    /** New orders that were sent, without those that must be declined. */
     public long orders() {
-        return orders.get();
+        return sent(CallKind::isNewOrder);
     }
 
-    /** Refunds that were sent. */
-    public long refunds() {
-        return refunds;
+    /** Books of all calls. Read them while no driver runs. */
+    public Books books() {
+        return books;
     }
 
-    /** Orders that must be declined. */
-    public long declines() {
-        return declines;
-    }
-
-    /** Sum of all legs of the orders and refunds, in minor units. */
-    public long amount() {
-        return amount;
-    }
-
-    /** Sum of {@link #fingerprint(long, long, long)} over all postings. */
-    public long fingerprint() {
-        return fingerprint;
-    }
-
-    /** Random orders from the whole run. */
+    /** Random payments from the whole run. Read them while no driver runs. */
     public List<Order> samples() {
         return samples;
+    }
+
+    private void readClock() {
+        final long time = ids.time();
+        if (times.isEmpty() || times.getLong(times.size() - 1) != time) {
+            times.addLong(time);
+            firstSerials.addLong(lastSerial + 1);
+        }
+    }
+
+    /** An order is old when later calls have made as many postings as the memory has records. */
+    private void age() {
+        if (marks.isEmpty() || books.postings() - marks.getLast().postings > retained / MARKS_IN_MEMORY) {
+            marks.add(new Mark(lastSerial, books.postings()));
+        }
+        while (!marks.isEmpty() && books.postings() - marks.getFirst().postings >= retained) {
+            lastOld = marks.remove().serial;
+        }
+    }
+
+    /** Draws one of the cards that this pass through the deck has not dealt yet. */
+    private CallKind deal() {
+        final int drawn = card + random.below(deck.length - card);
+        final CallKind kind = deck[drawn];
+        deck[drawn] = deck[card];
+        deck[card] = kind;
+        card = card + 1 == deck.length ? 0 : card + 1;
+        return kind;
+    }
+
+    private void send(final CallKind wanted, final CommandBatch batch, final Flight flight) {
+        final CallKind kind = wanted == CallKind.AUTHORIZE && hasOneHold && !authorized.isEmpty() ? CallKind.CAPTURE : wanted;
+        final long serial = subject(kind);
+        if (serial == 0) {
+            send(kind.endsHold() ? CallKind.AUTHORIZE : CallKind.PAY, batch, flight);
+            return;
+        }
+        final Order call = call(kind, serial);
+        call.addTo(batch);
+        flight.add(kind, serial, books.add(call), legs);
+        sent[kind.ordinal()]++;
+        if (kind == CallKind.PAY) {
+            sample(call);
+        } else if (kind == CallKind.AUTHORIZE && hasOneHold) {
+            authorized.addLong(serial);
+        }
+    }
+
+    /** Chooses the serial number of the order that a call concerns; 0 = there is no such order yet. */
+    private long subject(final CallKind kind) {
+        return switch (kind) {
+            case PAY, AUTHORIZE, CART, DECLINE -> nextSerial();
+            case CAPTURE, CANCEL -> authorized.size() > waiting ? authorized.pollLong() : 0;
+            case REPEAT, REFUND -> takePayment(lastAnswered - recent, lastAnswered);
+            case REPEAT_OLD, REFUND_OLD, READ_OLD -> takePayment(0, lastOld);
+        };
+    }
+
+    private long nextSerial() {
+        lastSerial++;
+        if (lastSerial >= REACH) {
+            untouched.clear(bit(lastSerial));
+        }
+        return lastSerial;
+    }
+
+    /** Takes a random payment after one serial number, and up to another; 0 = none was found. */
+    private long takePayment(final long after, final long last) {
+        final long range = last - Math.max(after, Math.max(0, lastSerial - REACH));
+        for (int draw = 0; draw < DRAWS && range > 0; draw++) {
+            final long serial = last - random.below((int) range);
+            if (untouched.get(bit(serial))) {
+                untouched.clear(bit(serial));
+                return serial;
+            }
+        }
+        return 0;
+    }
+
+    private Order call(final CallKind kind, final long serial) {
+        terms.restart(SplitMix.mix(seed) + serial);
+        final int customer = kind == CallKind.DECLINE ? market.pennilessCustomer() : market.customer();
+        final int merchant = kind == CallKind.CART ? market.firstSeller() : market.merchant();
+        final int amount = LEAST_AMOUNT + terms.below(AMOUNTS);
+        if (kind.isRefund() || kind == CallKind.CAPTURE) {
+            return new Order(kind, id(nextSerial()), id(serial), customer, merchant, amount);
+        }
+        return new Order(kind, id(serial), null, customer, merchant, kind == CallKind.CART ? amount - amount % Order.SELLERS : amount);
+    }
+
+    /** Gives a serial number the same id at each call, by the last time that began at it or before it. */
+    private UUID id(final long serial) {
+        int high = times.size() - 1;
+        int low = firstSerials.getLong(high) <= serial ? high : 0;
+        while (low < high) {
+            final int middle = (low + high + 1) >>> 1;
+            if (firstSerials.getLong(middle) <= serial) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return new UUID(ids.hi(serial, times.getLong(low)), ids.lo(serial));
+    }
+
+    /** Gives each payment of the run the same chance to be a sample. */
+    private void sample(final Order payment) {
+        final long place = (random.next() >>> 1) % sent[CallKind.PAY.ordinal()];
+        if (samples.size() < SAMPLES) {
+            samples.add(payment);
+        } else if (place < SAMPLES) {
+            samples.set((int) place, payment);
+        }
+    }
+
+    private static int bit(final long serial) {
+        return (int) (serial % REACH);
     }
 }

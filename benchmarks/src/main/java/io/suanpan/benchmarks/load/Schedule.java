@@ -11,7 +11,6 @@ final class Schedule {
 
     private final Pace pace;
     private long payment;
-    private int leg;
     /** Time of the payment if the rate were the same in all parts of a period. */
     private double evenNs;
     private long dueNs;
@@ -29,7 +28,6 @@ final class Schedule {
 
     void moveTo(final Schedule other) {
         payment = other.payment;
-        leg = other.leg;
         evenNs = other.evenNs;
         dueNs = other.dueNs;
     }
@@ -40,11 +38,8 @@ final class Schedule {
     }
 
     void advance() {
-        if (++leg == pace.legs) {
-            leg = 0;
-            evenNs += pace.gapNs(payment++);
-            dueNs = pace.bend(evenNs);
-        }
+        evenNs += pace.gapNs(payment++);
+        dueNs = pace.bend(evenNs);
     }
 
     /** Advances over the commands that are due until a time, and returns their number. */
@@ -59,7 +54,6 @@ final class Schedule {
 
     /** Immutable part of a schedule. */
     private static final class Pace {
-        private final int legs;
         private final double intervalNs;
         private final boolean isRandom;
         private final long seed;
@@ -69,8 +63,7 @@ final class Schedule {
 
         Pace(final LoadShape shape, final int driver) {
             final Traffic traffic = shape.traffic();
-            legs = traffic.legs();
-            intervalNs = SECOND_NS * legs * shape.drivers() / shape.rate();
+            intervalNs = SECOND_NS * shape.drivers() / shape.rate();
             isRandom = traffic.arrival() == Arrival.POISSON;
             seed = SplitMix.mix(SplitMix.mix(traffic.seed()) + driver + 1);
             periodNs = SECOND_NS * (traffic.arrival() == Arrival.DAY ? traffic.daySeconds() : 1);

@@ -12,6 +12,11 @@ public final class SplitMix {
         this.state = mix(seed);
     }
 
+    /** Begins the sequence of another seed. */
+    void restart(final long seed) {
+        state = mix(seed);
+    }
+
     long next() {
         state += GAMMA;
         return mix(state);

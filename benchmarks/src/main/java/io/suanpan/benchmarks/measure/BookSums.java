@@ -1,8 +1,8 @@
 package io.suanpan.benchmarks.measure;
 
 import io.suanpan.benchmarks.load.AnswerListener;
+import io.suanpan.benchmarks.load.Books;
 import io.suanpan.benchmarks.load.Flight;
-import io.suanpan.benchmarks.load.OrderFlow;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.sbe.AccountResultDecoder;
@@ -32,7 +32,9 @@ public final class BookSums implements AnswerListener {
                 ledgers.computeIfAbsent(account.ledger(), number -> new BalanceSums())
                     .add(account.debitsPending(), account.debitsPosted(), account.creditsPending(), account.creditsPosted());
                 versions += account.version();
-                fingerprint += OrderFlow.fingerprint(account.accountId(), account.debitsPosted(), account.creditsPosted());
+                fingerprint += Books.fingerprint(account.accountId(), account.debitsPosted(), account.creditsPosted(),
+                    account.debitsPending(),
+                    account.creditsPending());
                 accounts++;
             }
         }
@@ -68,7 +70,7 @@ public final class BookSums implements AnswerListener {
         return versions;
     }
 
-    /** Sum of {@link OrderFlow#fingerprint(long, long, long)} over all accounts. */
+    /** Sum of the fingerprints of all accounts, as {@link Books} has it. */
     public long fingerprint() {
         return fingerprint;
     }

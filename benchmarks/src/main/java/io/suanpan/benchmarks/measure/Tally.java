@@ -2,10 +2,8 @@ package io.suanpan.benchmarks.measure;
 
 import io.suanpan.benchmarks.load.AnswerListener;
 import io.suanpan.benchmarks.load.Flight;
-import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
-import io.suanpan.engine.command.ResultFrame;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -20,9 +18,6 @@ import org.agrona.concurrent.NanoClock;
 public final class Tally implements AnswerListener {
     private static final int CODES = 256;
     private static final int OK = ResultCode.OK.number();
-    private static final boolean[] TOUCHES = operations(
-        Operation.TRANSFER, Operation.HOLD, Operation.CAPTURE, Operation.RELEASE, Operation.REFUND);
-    private static final boolean[] PAYS = operations(Operation.TRANSFER, Operation.CAPTURE, Operation.REFUND);
 
     private final LatencyLog latencies;
     private final NanoClock clock;
@@ -33,8 +28,8 @@ public final class Tally implements AnswerListener {
     private final AtomicLong orders = new AtomicLong();
     /** Equals {@link #answered}, except while an answer is counted. */
     private volatile long arrived;
-    private long amount;
     private long unexpected;
+    private String firstFault;
     private Throwable unknownCause;
 
     /** Creates counters at 0, with a log of latencies that has a description. */
@@ -55,6 +50,7 @@ public final class Tally implements AnswerListener {
         arrived = answered.getPlain() + count;
         final int ok = count(flight, results, count);
         time(flight, now, count);
+        postings.lazySet(postings.getPlain() + flight.postings());
         orders.lazySet(orders.getPlain() + flight.orders());
         accepted.lazySet(accepted.getPlain() + ok);
         answered.lazySet(answered.getPlain() + count);
@@ -66,31 +62,15 @@ public final class Tally implements AnswerListener {
     }
 
     private int count(final Flight flight, final ResultBatch results, final int count) {
-        int ok = 0;
-        int touched = 0;
+        final long okBefore = codes[OK];
         for (int i = 0; i < count; i++) {
-            final int code = results.resultCode(i);
-            if (code != flight.expected(i)) {
-                unexpected++;
-            }
-            if (code == OK) {
-                ok++;
-                touched += post(results, i);
-            } else {
-                codes[code & (CODES - 1)]++;
+            codes[results.resultCode(i) & (CODES - 1)]++;
+            final String fault = flight.fault(i, results, i);
+            if (fault != null && unexpected++ == 0) {
+                firstFault = fault;
             }
         }
-        codes[OK] += ok;
-        postings.lazySet(postings.getPlain() + touched);
-        return ok;
-    }
-
-    private int post(final ResultBatch results, final int index) {
-        final int operation = ResultFrame.operation(results.frames().buffer(), results.frames().offset(index));
-        if (PAYS[operation]) {
-            amount += results.posting(index).amount();
-        }
-        return TOUCHES[operation] ? 1 : 0;
+        return (int) (codes[OK] - okBefore);
     }
 
     private void time(final Flight flight, final long now, final int count) {
@@ -119,7 +99,7 @@ public final class Tally implements AnswerListener {
         return answered.get();
     }
 
-    /** Answered commands, those of them that were ok, those that touched two accounts, and the new orders. */
+    /** Answered commands, those of them that were ok, their postings, and the new orders. */
     public record Counts(long answered, long accepted, long postings, long orders) {}
 
     /** Counts of one moment between two answers. */
@@ -138,19 +118,14 @@ public final class Tally implements AnswerListener {
         return accepted.get();
     }
 
-    /** Commands that touched two accounts so far. */
-    public long postings() {
-        return postings.get();
-    }
-
     /** Commands that were answered otherwise than their flight expected. */
     public long unexpected() {
         return unexpected;
     }
 
-    /** Sum of all amounts that were posted, in minor units. */
-    public long amount() {
-        return amount;
+    /** Description of the first of these answers; null = there is none. */
+    public String firstFault() {
+        return firstFault;
     }
 
     /** Reason why a batch has an unknown outcome; null = none has. */
@@ -167,13 +142,5 @@ public final class Tally implements AnswerListener {
             }
         }
         return counts;
-    }
-
-    private static boolean[] operations(final Operation... which) {
-        final boolean[] numbers = new boolean[CODES];
-        for (final Operation operation : which) {
-            numbers[operation.number()] = true;
-        }
-        return numbers;
     }
 }

@@ -2,7 +2,6 @@ package io.suanpan.benchmarks.micro;
 
 import io.suanpan.benchmarks.load.Batches;
 import io.suanpan.benchmarks.load.Flight;
-import io.suanpan.benchmarks.load.IdKind;
 import io.suanpan.benchmarks.load.Population;
 import io.suanpan.benchmarks.load.Transfers;
 import io.suanpan.engine.check.FrameCheck;
@@ -36,7 +35,7 @@ public class FrameChecking {
     /** Fills a batch. */
     @Setup
     public void fill() {
-        transfers = new Transfers(new Population(1_000_000, 0, 1), IdKind.UUIDV7, 1, 0);
+        transfers = new Transfers(new Population(1_000_000), 1);
         make();
     }
 

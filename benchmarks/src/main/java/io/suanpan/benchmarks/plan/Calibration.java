@@ -41,11 +41,11 @@ public record Calibration(Results source, Report engine, Report port, Report clu
      * @return arguments of {@code bench} by the name of the run
      */
     public static Map<String, List<String>> runs(final Wish wish, final double seconds) {
-        final String all = "--scenario orders --legs " + Math.min(wish.legs(), Order.MOST_LEGS) + " --seconds " + seconds
+        final String all = "--mix " + wish.mix() + " --legs " + Math.min(wish.legs(), Order.MOST_LEGS) + " --seconds " + seconds
             + " --warmup " + 2 * seconds + " --accounts " + Math.max(LEAST_ACCOUNTS, Math.min(wish.accounts(), MOST_ACCOUNTS))
             + " --retained " + Math.round(Math.min(MOST_RETAINED, seconds * RETAINED_A_SECOND));
-        final String search = "search --times 1 --arrival poisson --p99 " + Math.round(wish.p99Us()) + "us --batch 1 --payments "
-            + Math.max(LEAST_PAYMENTS, wish.payments()) + " " + all + " --warmup " + 5 * seconds
+        final String search = "search --times 1 --arrival poisson --p99 " + Math.round(wish.p99Us()) + "us --batch 1 --rate "
+            + Math.max(LEAST_PAYMENTS, wish.payments() * wish.callsAnOrder()) + " " + all + " --warmup " + 5 * seconds
             + (wish.p99Us() >= ROOMY_P99_US ? " --entry-interval 1ms" : "");
         final Map<String, List<String>> runs = new TreeMap<>(Map.of("engine", words(all), "port", words(search)));
         if (wish.isCluster()) { // members that share busy cores must not take a pause for the death of their leader
@@ -108,7 +108,12 @@ public record Calibration(Results source, Report engine, Report port, Report clu
 
     /** Highest throughput of a run, in transfers a second. */
     public static double ceiling(final Report run) {
-        return run.number(run.isSearch() ? "ceiling_per_s" : "tps") * transfersACommand(run);
+        return (run.isSearch() ? run.number("ceiling_per_s") : calls(run)) * transfersACommand(run);
+    }
+
+    /** Calls a second. Of a report that names no mix, only the accepted ones count, because all its calls count as payments. */
+    static double calls(final Report run) {
+        return run.number(run.text(Report.MIX).isEmpty() ? "tps" : "commands_per_s");
     }
 
     /** Run of payments between two ledgers; null = none. */

@@ -8,6 +8,7 @@ import static io.suanpan.benchmarks.plan.Section.number;
 import static io.suanpan.benchmarks.plan.Section.rate;
 import static io.suanpan.benchmarks.plan.Section.time;
 
+import io.suanpan.benchmarks.load.CallKind;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.report.Step;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -33,6 +34,7 @@ final class Capacity {
     private final Crossings crossings;
     private final Ageing ageing;
     private final boolean hasLeaderStages;
+    private final Prices prices;
     private final Stages stages;
 
     Capacity(final Wish wish, final Calibration calibration) {
@@ -41,7 +43,8 @@ final class Capacity {
         this.calibration = calibration;
         this.crossings = Crossings.of(calibration.crossing());
         this.hasLeaderStages = wish.isCluster() && Stages.of(calibration.cluster()).areKnown();
-        this.stages = hasLeaderStages ? Stages.of(calibration.cluster()).withFollowers(followersFactor()) : Stages.of(calibration.engine());
+        this.prices = new Prices(hasLeaderStages ? calibration.cluster() : calibration.engine());
+        this.stages = Stages.of(prices.run()).with(wish, prices).withFollowers(followersFactor());
     }
 
     private double followersFactor() {
@@ -63,7 +66,18 @@ final class Capacity {
     }
 
     private double engineRate() {
-        return stages.areKnown() ? stages.rate(calibration.waitNs(forceUs())) : calibration.predict(forceUs(), calibration.cores());
+        return stages.areKnown() ? stages.rate(calibration.waitNs(forceUs()) * wish.callsAnOrder())
+            : calibration.predict(forceUs(), calibration.cores()) / prices.factor(wish);
+    }
+
+    /** Work of a new order and its share of all other calls, in mean calls of a standalone run. */
+    double work(final Report run) {
+        return new Prices(run, calibration.engine()).factor(wish);
+    }
+
+    /** Kinds of calls that count as payments, because the source has not measured their cost. */
+    List<CallKind> unpriced() {
+        return prices.unpriced(wish.mix());
     }
 
     private double accountsFactor() {
@@ -83,6 +97,10 @@ final class Capacity {
         if (leaders() == 1) {
             return (wish.isCluster() ? "Availability decides the number of machines, not the rate. " : "One node is enough. ") + limit;
         }
+        if ((leaders() - 1) * LedgerContext.MAX_RECORDS < holds() && holds() > wish.accounts()) {
+            return "The open authorizations decide the number of machines: a leader holds " + number(LedgerContext.MAX_RECORDS) + ". "
+                + limit;
+        }
         return (leaders() - 1) * LedgerContext.MAX_RECORDS < wish.accounts()
             ? "The accounts decide the number of machines: a leader holds " + number(LedgerContext.MAX_RECORDS) + ". " + limit
             : "The rate decides the number of machines. " + limit
@@ -98,10 +116,15 @@ final class Capacity {
         return engineRate() * accountsFactor() * ageing.share() * replicationFactor() * usable();
     }
 
+    /** Room for open holds in all leaders. */
+    double holds() {
+        return Machine.RESERVE * wish.openHolds();
+    }
+
     long leaders() {
-        final double byAccounts = Math.ceil((double) wish.accounts() / LedgerContext.MAX_RECORDS);
-        return byAccounts == 1 && wish.transfers() <= leaderRate() ? 1
-            : (long) Math.max(byAccounts, Math.ceil(split() * wish.transfers() / leaderRate()));
+        final double byTables = Math.ceil(Math.max((double) wish.accounts(), holds()) / LedgerContext.MAX_RECORDS);
+        return byTables == 1 && wish.transfers() <= leaderRate() ? 1
+            : (long) Math.max(byTables, Math.ceil(split() * wish.transfers() / leaderRate()));
     }
 
     /** Machines with a node. */
@@ -129,9 +152,9 @@ final class Capacity {
         return (long) Math.ceil(crossingRate() / (USABLE * crossings.rate()));
     }
 
-    /** Records that one payment leaves in each leader, on average. */
+    /** Records that one new order and its share of all other calls leave in each leader, on average. */
     double recordsAPayment() {
-        return (wish.legs() + CROSSING_RECORDS * crossingRate() / wish.payments()) / leaders();
+        return (wish.recordsAnOrder() + CROSSING_RECORDS * crossingRate() / wish.payments()) / leaders();
     }
 
     /** Work of each leader at the peak, in transfers a second. */
@@ -142,8 +165,9 @@ final class Capacity {
     /** Periods of the run through a port, with their rates in transfers a second. */
     List<Step> steps() {
         final Report port = calibration.port();
-        return port == null ? List.of() : Step.all(port).stream().map(step -> new Step(step.rate() * Calibration.transfersACommand(port),
-            step.isMissed(), step.p50Us(), step.p99Us(), step.seconds(), step.isFull())).toList();
+        return port == null ? List.of()
+            : Step.all(port).stream().map(step -> new Step(step.rate() * Calibration.transfersACommand(port) / work(port),
+                step.isMissed(), step.p50Us(), step.p99Us(), step.seconds(), step.isFull())).toList();
     }
 
     /** Lowest full period that missed the limit. */
@@ -164,7 +188,8 @@ final class Capacity {
 
     /** Transfers a second that a port carries. */
     private double portRate() {
-        return steps().isEmpty() ? USABLE * Calibration.ceiling(calibration.port()) : proof().map(Step::rate).orElse(0.0);
+        return steps().isEmpty() ? USABLE * Calibration.ceiling(calibration.port()) / work(calibration.port())
+            : proof().map(Step::rate).orElse(0.0);
     }
 
     /** Returns true if the runs have missed the limit. Without a run at a fixed rate, that of a node at full speed counts. */
@@ -194,10 +219,11 @@ final class Capacity {
             .add("forced write", time(calibration.forceUs()), isDiskKnown ? MEASURED : ASSUMED,
                 isDiskKnown ? "Median for 4 KiB on the measured disk" : "The report does not contain this time");
         if (stages.areKnown()) {
-            section.add("CPU for a payment", time(stages.totalNs() * wish.legs() / 1e3),
-                wish.legs() == Calibration.legs(engine) && followersFactor() <= 1 ? MEASURED : EXTRAPOLATED,
+            section.add("CPU for a new order", time(stages.totalNs() * wish.legs() / 1e3),
+                wish.legs() == Calibration.legs(engine) && followersFactor() <= 1 && prices.factor(wish) == 1 ? MEASURED : EXTRAPOLATED,
                 (hasLeaderStages ? "Threads of the leader in run " + calibration.cluster().name() : "Threads in run " + engine.name())
-                    + (followersFactor() > 1 ? ", with " + number(followersFactor()) + " × its replication" : "") + ": "
+                    + (followersFactor() > 1 ? ", with " + number(followersFactor()) + " × its replication" : "")
+                    + ", with all other calls: "
                     + stages.text(wish.legs()))
                 .add("a core for each stage", rate(engineRate()), CALCULATED, "The slowest stage (" + stages.slowest()
                     + "), and one forced write for " + number(calibration.entryCommands()) + " transfers");
@@ -223,9 +249,25 @@ final class Capacity {
             explainCrossings(section);
         }
         return section.add("leaders", Long.toString(leaders()), EXTRAPOLATED, (leaders() == 1 ? "Load" : number(split()) + " × load")
-            + " / one leader, and at most " + number(LedgerContext.MAX_RECORDS) + " accounts for each")
+            + " / one leader, and at most " + number(LedgerContext.MAX_RECORDS) + " accounts or open holds for each")
             .add("head-room", number(headRoom()) + " ×", EXTRAPOLATED,
                 (calibration.port() == null ? "One leader" : "The lower of one leader and network port") + " / " + rate(load()));
+    }
+
+    /** Lists the share and the cost of each kind of call. */
+    Section explainCalls() {
+        final Section section = new Section("Calls").add("all calls", number(wish.payments() * wish.callsAnOrder()) + "/s", CALCULATED,
+            number(wish.payments()) + " new orders/s / their share of " + number(100 / wish.callsAnOrder()) + " % (--mix)");
+        for (final CallKind kind : wish.mix().weights().keySet()) {
+            final String share = number(100 * wish.mix().share(kind::equals)) + " % of the calls. ";
+            if (prices.has(kind)) {
+                section.add(kind.text(), time(prices.ns(kind) / 1e3), MEASURED,
+                    share + "CPU time for one, sent alone in run " + prices.run().name());
+            } else {
+                section.add(kind.text(), "as a payment", ASSUMED, share + "Run " + prices.run().name() + " has no cost of this kind alone");
+            }
+        }
+        return section;
     }
 
     private void explainCrossings(final Section section) {

@@ -8,6 +8,7 @@ import static io.suanpan.benchmarks.plan.Section.number;
 import static io.suanpan.benchmarks.plan.Section.rate;
 import static io.suanpan.benchmarks.plan.Section.time;
 
+import io.suanpan.benchmarks.report.Report;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -15,9 +16,10 @@ import org.agrona.BitUtil;
 
 /** Size of each machine of a plan. The sizes of records are those of docs/operate/plan.md. Immutable. */
 final class Machine {
+    static final double RESERVE = 1.25;
+
     private static final double HOUR_SECONDS = 3_600;
     private static final double GIB = 1 << 30;
-    private static final double RESERVE = 1.25;
     private static final double HEAP_SHARE = 0.6;
     /** Filters and cache of the history, changes during a snapshot, and requests of the ports, with default settings. */
     private static final double BUFFER_BYTES = 0.75 * GIB;
@@ -39,6 +41,7 @@ final class Machine {
     private final Capacity capacity;
     private final Ageing ageing;
     private final int accounts;
+    private final int holds;
     private final double tableBytes;
     private final double dailyTransfers;
 
@@ -48,9 +51,19 @@ final class Machine {
         this.capacity = capacity;
         this.ageing = new Ageing(wish);
         this.accounts = (int) Math.ceil((double) wish.accounts() / capacity.leaders());
-        this.tableBytes = (double) new LedgerContext().accounts(accounts).transfers(RETAINED).holds(HOLDS).remembersAll(true).conclude()
-            .sizes().bytes();
+        this.holds = (int) Math.max(HOLDS, Math.ceil(capacity.holds() / capacity.leaders()));
+        this.tableBytes = tableBytes(accounts, holds);
         this.dailyTransfers = wish.dailyPayments() * capacity.recordsAPayment();
+    }
+
+    private static double tableBytes(final int accounts, final int holds) {
+        return (double) new LedgerContext().accounts(accounts).transfers(RETAINED).holds(holds).remembersAll(true).conclude().sizes()
+            .bytes();
+    }
+
+    /** Value of {@code ledger.holds}. */
+    int holds() {
+        return holds;
     }
 
     long cores() {
@@ -58,7 +71,8 @@ final class Machine {
     }
 
     private double ceiling() {
-        return Calibration.ceiling(calibration.port() == null ? calibration.engine() : calibration.port());
+        final Report run = calibration.port() == null ? calibration.engine() : calibration.port();
+        return Calibration.ceiling(run) / capacity.work(run);
     }
 
     private int otherCores() {
@@ -76,7 +90,7 @@ final class Machine {
 
     /** Payments of one leader. A crossing counts by its records. */
     private double dailyKeys() {
-        return dailyTransfers / wish.legs();
+        return dailyTransfers / wish.recordsAnOrder();
     }
 
     private double cacheBytes(final double days) {
@@ -97,6 +111,10 @@ final class Machine {
     }
 
     private double historyBytesATransfer() {
+        final double posting = calibration.engine().number("history_bytes_per_posting");
+        if (posting > 0) {
+            return posting;
+        }
         final double order = calibration.engine().number("history_bytes_per_order");
         return order > 0 ? order / Calibration.legs(calibration.engine()) : HISTORY_BYTES;
     }
@@ -142,6 +160,13 @@ final class Machine {
         return wish.dailyPayments() / capacity.leaders() * Published.NIGHT_NS / 1e9 / cores();
     }
 
+    /** Sizes one feed for one leader. */
+    Feed feed() {
+        final Report run = calibration.engine().number("feed_orders_per_s") > 0 ? calibration.engine() : Published.FEED;
+        return new Feed(run, wish.payments() * capacity.recordsAPayment(),
+            Math.max(0, tableBytes - tableBytes((int) run.number("accounts"), HOLDS)));
+    }
+
     Section explainMachine() {
         final double forces = Math.min(capacity.load() / wish.legs(), 1e6 / capacity.forceUs());
         final long written = JOURNAL_BYTES + Math.round(historyBytesATransfer()) + (wish.isCluster() ? CommandFrame.BYTES : JOURNAL_BYTES);
@@ -152,9 +177,13 @@ final class Machine {
             .add("filters of old ids", bytes(cacheBytes(wish.historyDays())), CALCULATED, number(dailyKeys()) + " payments × "
                 + Math.round(ageing.cachedDays(wish.historyDays())) + " days × " + Ageing.CACHE_BYTES + " bytes of page cache, for "
                 + ageing.numbers())
+            .add("open holds", number(holds), wish.openHolds() > 0 ? ASSUMED : CALCULATED, "For ledger.holds: " + number(wish.openHolds())
+                + " authorizations that stay open for " + time(wish.holdSeconds() * 1e6) + " (--hold) × " + RESERVE
+                + " / leaders, and at least "
+                + number(HOLDS))
             .add("memory", memoryGib() + " GB", CALCULATED, "((" + bytes(tableBytes) + " of tables + " + bytes(BUFFER_BYTES)
                 + " of buffers) / " + HEAP_SHARE + " for the heap's share + filters) × " + RESERVE + "; rounded up. The tables hold "
-                + number(accounts) + " accounts, " + number(RETAINED) + " transfers and " + number(HOLDS) + " open holds")
+                + number(accounts) + " accounts, " + number(RETAINED) + " transfers and " + number(holds) + " open holds")
             .add("forced writes", number(forces) + "/s", CALCULATED,
                 "At most one for each payment, and one in " + time(capacity.forceUs()) + "; payments that wait share one")
             .add("disk writes", bytes(forces * BLOCK_BYTES + capacity.load() * written) + "/s", CALCULATED,

@@ -7,6 +7,7 @@ import static io.suanpan.benchmarks.plan.Section.count;
 import static io.suanpan.benchmarks.plan.Section.number;
 import static io.suanpan.benchmarks.plan.Section.time;
 
+import io.suanpan.benchmarks.load.CallKind;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.report.Step;
 import io.suanpan.benchmarks.report.Unit;
@@ -54,11 +55,15 @@ public final class Plan {
         final Machine machine = new Machine(wish, calibration, capacity);
         report.put("unmet", isDisturbed() || capacity.isUnshown()).put("answer", answer(machine)).put("remarks", remarks(machine))
             .put("leaders", capacity.leaders()).put("machines", capacity.machines()).put("crossing_machines", capacity.coordinators())
+            .put("open_holds", machine.holds()).put("feed_cores", machine.feed().cores())
+            .put("feed_memory_bytes", Math.round(machine.feed().memoryBytes())).put("source_longest_wait_us", longestUs())
             .put("cores", machine.cores()).put("night_seconds", Math.round(machine.nightSeconds()))
             .put("memory_bytes", machine.memoryGib() << 30).put("disk_bytes", Math.round(machine.diskBytes()))
             .put("archive_bytes", Math.round(machine.archiveBytes())).put("head_room", capacity.headRoom())
-            .put("sections", Stream.of(capacity.explain(), machine.explainMachine(), machine.explainDisk(), machine.explainOperation(),
-                ladder()).map(Section::members).toList());
+            .put("sections",
+                Stream.of(capacity.explainCalls(), capacity.explain(), machine.explainMachine(), machine.explainDisk(),
+                    machine.feed().explain(), machine.explainOperation(),
+                    ladder()).map(Section::members).toList());
         return isDisturbed() ? report : new Outlook(wish, calibration, capacity, machine).addTo(report);
     }
 
@@ -77,18 +82,29 @@ public final class Plan {
         if (capacity.isUnshown()) {
             return "Not shown on the measured machine. Test " + purchase;
         }
-        final boolean isShown = capacity.proof().isPresent() && capacity.slowerUs() == 0 && capacity.leaders() == 1;
-        return (isShown ? "Yes: " : "Probably: ") + purchase + "; head-room " + capacity.headRoomText();
+        final boolean isShown = capacity.proof().isPresent() && capacity.slowerUs() == 0 && capacity.leaders() == 1
+            && capacity.unpriced().isEmpty() && stalls().isEmpty();
+        return (isShown ? "Yes: " : "Probably: ") + purchase + "; head-room " + capacity.headRoomText()
+            + (stalls().isEmpty() ? "" : "; a measured call waited " + time(longestUs()));
     }
 
     private String question() {
-        return "You asked for " + Unit.NONE.text(wish.payments()) + " orders a second of " + count(askedLegs, "leg") + " between "
+        return "You asked for " + Unit.NONE.text(wish.payments()) + " new orders a second of " + count(askedLegs, "leg")
+            + (wish.callsAnOrder() > 1 ? ", among " + number(wish.payments() * wish.callsAnOrder()) + " calls (--mix)," : "") + " between "
             + count(wish.accounts(), "account") + ", synced to disk, 99 % answered within " + time(wish.p99Us()) + "."
             + (askedLegs < wish.legs() ? " The plan counts " + wish.legs() + " legs, because smaller orders were not measured." : "");
     }
 
     private List<String> remarks(final Machine machine) {
-        final List<String> remarks = new ArrayList<>(List.of(reason(machine), question(), measured(), notMeasured(machine)));
+        final List<String> remarks = new ArrayList<>(List.of(reason(machine)));
+        if (!stalls().isEmpty()) {
+            remarks.add("The source has waits above your limit, which more machines may not remove. " + String.join(" ", stalls()));
+        }
+        if (!capacity.unpriced().isEmpty()) {
+            remarks.add("The source has no cost of " + capacity.unpriced().stream().map(CallKind::text).collect(Collectors.joining(", "))
+                + ". The plan counts each as a payment, so it can be far too small. Add --measure to price them.");
+        }
+        remarks.addAll(List.of(question(), measured(), notMeasured(machine), machine.feed().remark()));
         if (capacity.leaders() > 1) {
             remarks.add("Split the merchants over " + capacity.leaders() + " shards. An acquirer needs no cross-shard payments: each shard "
                 + "has its own account for each channel. If wallets pay merchants on any shard, " + number(100 - 100.0 / capacity.leaders())
@@ -97,6 +113,24 @@ public final class Plan {
         remarks.add("The disk is for " + number(wish.dailyPayments()) + " orders a day" + (wish.daily() > 0 ? "" : " (assumed)")
             + ". The journal also needs an archive of " + bytes(machine.archiveBytes()) + ".");
         return remarks;
+    }
+
+    /** Runs whose waits concern this plan. The trials of a search overload their node on purpose, so it counts by its steps. */
+    private Stream<Report> waitingRuns() {
+        return Stream.of(calibration.engine(), wish.isCluster() ? calibration.cluster() : null, calibration.port())
+            .filter(run -> run != null && !run.isSearch());
+    }
+
+    private double longestUs() {
+        return waitingRuns().mapToDouble(run -> Math.max(run.number("max_us"), run.number("half_max_us"))).max().orElse(0);
+    }
+
+    /** A sentence for each period of those runs in which a call waited longer than the limit. */
+    private List<String> stalls() {
+        return waitingRuns().flatMap(run -> Stream.of("", "half_").filter(period -> run.number(period + "max_us") > wish.p99Us())
+            .map(period -> "In run " + run.name() + (period.isEmpty() ? "" : " at half of its rate") + ", the longest wait was "
+                + time(run.number(period + "max_us")) + ", and p99 " + time(run.number(period + "p99_us")) + "."))
+            .toList();
     }
 
     private String reason(final Machine machine) {

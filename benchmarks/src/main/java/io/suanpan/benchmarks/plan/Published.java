@@ -13,6 +13,8 @@ public final class Published {
     public static final Results ORDERS = read("orders");
     /** Run of {@code bench --crossing}. */
     static final Report CROSSING = read("crossing").runs().get(0);
+    /** Run of {@code bench --feed}. */
+    static final Report FEED = read("feed").runs().get(0);
     /** CPU time of node and tool for an order in the end-of-day run. */
     static final double NIGHT_NS = read("night").runs().get(0).number("night_cpu_ns_per_order");
 

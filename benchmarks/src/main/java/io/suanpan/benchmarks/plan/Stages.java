@@ -17,8 +17,15 @@ record Stages(Map<String, Double> ns) {
         final Map<String, Double> ns = new TreeMap<>(run == null ? Map.of() : run.numbers(Report.STAGES));
         ns.remove("compiler");
         ns.values().removeIf(time -> time <= 0);
-        ns.replaceAll((stage, time) -> time * run.number("orders_per_s") / Math.max(1, run.number("tps")) / Calibration.legs(run));
+        ns.replaceAll((stage, time) -> time * run.number("orders_per_s") / Math.max(1, Calibration.calls(run)) / Calibration.legs(run));
         return new Stages(ns);
+    }
+
+    /** The times for the new orders of a wish, each with its share of all other calls. */
+    Stages with(final Wish wish, final Prices prices) {
+        final Map<String, Double> priced = new TreeMap<>(ns);
+        priced.replaceAll((stage, time) -> time * prices.factor(wish, stage));
+        return new Stages(priced);
     }
 
     /** The times of a leader that has this many times the followers. Fewer followers give no gain, because none was measured. */

@@ -1,9 +1,12 @@
 package io.suanpan.benchmarks.plan;
 
+import io.suanpan.benchmarks.load.CallKind;
+import io.suanpan.benchmarks.load.Mix;
+
 /**
  * Requirements that a plan must meet.
  *
- * @param payments     payments a second at the peak
+ * @param payments     new orders a second at the peak
  * @param legs         transfers in a payment
  * @param p99Us        time within which 99 % of the payments must be answered
  * @param accounts     number of accounts
@@ -15,10 +18,12 @@ package io.suanpan.benchmarks.plan;
  * @param crossing     share of the payments that cross between clusters, if there are several
  * @param hasRandomNumbers false = the order numbers rise with time
  * @param forgets      nodes delete older history; false = they keep all, as by default
+ * @param mix          shares of all calls
+ * @param holdSeconds  mean time for which an authorization stays open
  */
 public record Wish(
     double payments, int legs, double p99Us, long accounts, double daily, double keepDays, double historyDays, int members,
-    double forceUs, double crossing, boolean hasRandomNumbers, boolean forgets) {
+    double forceUs, double crossing, boolean hasRandomNumbers, boolean forgets, Mix mix, double holdSeconds) {
     static final double DAY_SECONDS = 86_400;
 
     /** Assumed ratio of the mean rate to the peak. */
@@ -43,6 +48,22 @@ public record Wish(
         return payments * legs;
     }
 
+    /** Calls of all kinds for each new order. */
+    double callsAnOrder() {
+        return 1 / mix.share(CallKind::isNewOrder);
+    }
+
+    /** Postings, holds and releases of all calls for each new order. */
+    double recordsAnOrder() {
+        return callsAnOrder() * mix.mean(kind -> kind.postings(legs));
+    }
+
+    /** Authorizations that are open at once: those of their mean time at the peak, but no more than their days have. */
+    double openHolds() {
+        return callsAnOrder() * mix.share(CallKind.AUTHORIZE::equals)
+            * Math.min(payments * holdSeconds, dailyPayments() * Math.max(1, holdSeconds / DAY_SECONDS));
+    }
+
     boolean isCluster() {
         return members > 1;
     }
@@ -50,6 +71,6 @@ public record Wish(
     /** The same wish with another load. */
     Wish with(final double otherPayments, final int otherLegs, final double otherCrossing) {
         return new Wish(otherPayments, otherLegs, p99Us, accounts, daily, keepDays, historyDays, members, forceUs, otherCrossing,
-            hasRandomNumbers, forgets);
+            hasRandomNumbers, forgets, mix, holdSeconds);
     }
 }

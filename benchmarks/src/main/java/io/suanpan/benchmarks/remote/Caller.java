@@ -10,7 +10,7 @@ interface Caller extends Closeable {
     /**
      * Sends a batch, and waits for its results.
      *
-     * @param batch transfers
+     * @param batch frames of the load
      * @return results, valid until the next call
      * @throws IOException if there is no answer, or an answer without results
      */

@@ -8,6 +8,7 @@ import io.suanpan.engine.ring.Submitter;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.CompletionException;
 import org.agrona.CloseHelper;
 
 /**
@@ -38,7 +39,7 @@ final class Callers implements Submitter, AutoCloseable {
                 idle.push(caller);
                 handler.onResults(results);
             }
-        } catch (final IOException | IllegalStateException e) {
+        } catch (final IOException | IllegalStateException | CompletionException e) {
             CloseHelper.quietClose(caller);
             synchronized (this) {
                 handler.onUnknown(e);

@@ -1,12 +1,9 @@
 package io.suanpan.benchmarks.remote;
 
 import io.suanpan.benchmarks.run.Answers;
-import io.suanpan.client.Outcome;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.command.CommandBatch;
-import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.ResultBatch;
-import java.util.List;
 
 /** Thread that uses the shared Java client, and waits for each answer. */
 final class ClientCaller implements Caller {
@@ -21,9 +18,7 @@ final class ClientCaller implements Caller {
 
     @Override
     public ResultBatch call(final CommandBatch batch) {
-        final List<Outcome> outcomes = batch.count() == 1 ? List.of(client.execute(requests.command(batch, 0)))
-            : client.execute(requests.batch(batch));
-        ClientRequests.write(outcomes, answers.begin(CommandFrame.operation(batch.buffer(), 0), batch.count()));
+        requests.execute(client, batch).results().accept(answers.begin(batch.count()));
         return answers.results();
     }
 }

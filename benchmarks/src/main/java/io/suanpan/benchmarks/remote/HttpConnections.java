@@ -1,16 +1,13 @@
 package io.suanpan.benchmarks.remote;
 
+import io.suanpan.benchmarks.load.CallKind;
 import io.suanpan.benchmarks.load.Order;
 import io.suanpan.benchmarks.run.Answers;
 import io.suanpan.engine.command.CommandBatch;
-import io.suanpan.engine.command.CommandFrame;
-import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.Submitter;
-import io.suanpan.text.CommandWriter;
-import io.suanpan.text.JsonBytes;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,10 +18,10 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 
@@ -48,16 +45,13 @@ final class HttpConnections implements Submitter, AutoCloseable {
     /** Connection with its buffer. The submitting thread owns it until it sets the handler, and then the reader. */
     private static final class Connection {
         ByteBuffer bytes = ByteBuffer.allocate(BYTES);
-        long[] amounts;
-        int operation;
         SocketChannel channel;
         volatile ResultHandler handler;
     }
 
     HttpConnections(final InetSocketAddress address) {
         this.address = address;
-        this.headers = " HTTP/1.1\r\nHost: " + address.getHostString() + ':' + address.getPort() + "\r\nContent-Type: application/json"
-            + LENGTH;
+        this.headers = " HTTP/1.1\r\nHost: " + address.getHostString() + ':' + address.getPort();
         try {
             this.selector = Selector.open();
         } catch (final IOException e) {
@@ -67,21 +61,16 @@ final class HttpConnections implements Submitter, AutoCloseable {
         reader.start();
     }
 
-    /** Sends a batch of one order, or of transfers. */
+    /** Sends a batch of one call. */
     @Override
     public Submission submit(final CommandBatch batch, final ResultHandler handler) {
-        final int operation = CommandFrame.operation(batch.buffer(), 0);
-        final String text = operation == Operation.TRANSFER.number() ? transfers(batch) : order(Order.of(batch, 0));
-        final ByteBuffer request = ByteBuffer.wrap(text.getBytes(StandardCharsets.ISO_8859_1));
+        final ByteBuffer request = ByteBuffer.wrap(request(Order.of(batch, 0)).getBytes(StandardCharsets.ISO_8859_1));
         Connection connection = free.poll();
         while (connection != null && !connection.channel.isOpen()) { // the node closes connections that are idle for long
             connection = free.poll();
         }
         try {
             connection = connection == null ? connect() : connection;
-            connection.operation = operation;
-            connection.amounts = new long[batch.count()];
-            Arrays.setAll(connection.amounts, index -> CommandFrame.amount(batch.buffer(), index << CommandFrame.SHIFT));
             connection.handler = handler;
             while (request.hasRemaining()) {
                 connection.channel.write(request);
@@ -101,24 +90,29 @@ final class HttpConnections implements Submitter, AutoCloseable {
         selector.wakeup();
     }
 
-    private String transfers(final CommandBatch batch) {
-        final JsonBytes json = new JsonBytes(BYTES);
-        if (batch.count() == 1) {
-            CommandWriter.write(batch.buffer(), 0, json);
-        } else {
-            json.startArray();
-            IntStream.range(0, batch.count()).forEach(index -> CommandWriter.write(batch.buffer(), index << CommandFrame.SHIFT, json));
-            json.endArray();
-        }
-        return "POST /v1/commands" + headers + json.length() + "\r\n\r\n" + json;
+    private String request(final Order order) {
+        final String number = Order.number(order.id());
+        final String names = "{\"number\":\"" + number + "\",\"scope\":\"" + order.scope() + '"';
+        return switch (order.kind()) {
+            case PAY, CART, DECLINE, REPEAT, REPEAT_OLD -> post("", names + sale(order) + '}');
+            case AUTHORIZE -> post("", names + sale(order) + ",\"capture\":false,\"timeout_s\":" + Order.HOLD_SECONDS + '}');
+            case CAPTURE -> post('/' + Order.number(order.original()) + "/captures", names + '}');
+            case CANCEL -> post('/' + number + "/cancel?scope=" + order.scope(), "");
+            case REFUND, REFUND_OLD -> post('/' + Order.number(order.original()) + "/refunds", names + '}');
+            case READ_OLD -> "GET /v1/orders/" + number + "?scope=" + order.scope() + headers + "\r\n\r\n";
+        };
     }
 
-    private String order(final Order order) {
-        final String number = "{\"number\":\"" + Order.number(order.id()) + "\",\"scope\":\"" + order.scope();
-        final String body = order.original() != null ? number + "\"}" : number + "\",\"payer\":" + order.customer() + ",\"payee\":"
-            + order.merchant() + ",\"amount\":" + order.amount() + ",\"rule\":\"" + Order.RULE + "\"}";
-        final String path = order.original() == null ? "/v1/orders" : "/v1/orders/" + Order.number(order.original()) + "/refunds";
-        return "POST " + path + headers + body.length() + "\r\n\r\n" + body;
+    private static String sale(final Order order) {
+        final String payees = order.kind() != CallKind.CART ? "\"payee\":" + order.merchant()
+            : IntStream.range(0, Order.SELLERS)
+                .mapToObj(seller -> "{\"account\":" + (order.merchant() + seller) + ",\"amount\":" + order.amount() / Order.SELLERS + '}')
+                .collect(Collectors.joining(",", "\"payees\":[", "]"));
+        return ",\"payer\":" + order.customer() + ',' + payees + ",\"amount\":" + order.amount() + ",\"rule\":\"" + Order.RULE + '"';
+    }
+
+    private String post(final String path, final String body) {
+        return "POST /v1/orders" + path + headers + "\r\nContent-Type: application/json" + LENGTH + body.length() + "\r\n\r\n" + body;
     }
 
     private Connection connect() throws IOException {
@@ -154,12 +148,9 @@ final class HttpConnections implements Submitter, AutoCloseable {
             if (!text.startsWith("HTTP/1.1 200 ")) {
                 throw new IOException("the node answered: " + text);
             }
-            answers.begin(connection.operation, connection.amounts.length);
-            int at = 0;
-            for (final long amount : connection.amounts) {
-                at = text.indexOf(RESULT, at) + RESULT.length();
-                answers.add(ResultCode.valueOf(text.substring(at, text.indexOf('"', at)).toUpperCase(Locale.ROOT)), amount);
-            }
+            final int at = text.indexOf(RESULT) + RESULT.length();
+            answers.begin(1).add(ResultCode.valueOf(text.substring(at, text.indexOf('"', at)).toUpperCase(Locale.ROOT)),
+                figure(text, "\"reserved\":"), figure(text, "\"captured\":"), figure(text, "\"fee\":"), figure(text, "\"refunded\":"));
             connection.bytes.clear();
             connection.handler = null;
             free.add(connection);
@@ -170,6 +161,16 @@ final class HttpConnections implements Submitter, AutoCloseable {
                 handler.onUnknown(e);
             }
         }
+    }
+
+    /** First value of a field; 0 = the answer lacks it. */
+    private static long figure(final String text, final String field) {
+        final int start = text.indexOf(field);
+        long value = 0;
+        for (int at = start + field.length(); start >= 0 && Character.isDigit(text.charAt(at)); at++) {
+            value = 10 * value + text.charAt(at) - '0';
+        }
+        return value;
     }
 
     /** Length of head and body together; the largest integer = the head is not complete. */

@@ -1,6 +1,6 @@
 package io.suanpan.benchmarks.remote;
 
-import io.suanpan.benchmarks.measure.StageMeter;
+import io.suanpan.benchmarks.measure.StageUse;
 import io.suanpan.benchmarks.measure.ThreadTimes;
 import java.io.IOException;
 import java.util.Map;
@@ -39,14 +39,14 @@ record NodeCounters(long atNs, Map<String, Long> cpuNs, Map<String, Double> forc
     }
 
     /** Use of the stages since an earlier reading. The longest forced write is the highest bound of a bucket that it exceeded. */
-    StageMeter.Use since(final NodeCounters before) {
+    StageUse since(final NodeCounters before) {
         final double periodNs = (double) (atNs - before.atNs);
         final Map<String, Double> shares = new TreeMap<>(Map.of("disk", growth(before, "sum") * 1e9 / periodNs));
         cpuNs.forEach((stage, ns) -> shares.put(stage, Math.max(0, ns - before.cpuNs.getOrDefault(stage, 0L)) / periodNs));
         final double count = growth(before, "count");
         final double longest = forces.keySet().stream().filter(name -> growth(before, name) < count).map(BUCKET::matcher)
             .filter(Matcher::matches).mapToDouble(bucket -> Double.parseDouble(bucket.group(1))).max().orElse(0);
-        return new StageMeter.Use(shares, Map.of("disk", longest * 1e6), Math.round(count));
+        return new StageUse(shares, Map.of("disk", longest * 1e6), Math.round(count));
     }
 
     private double growth(final NodeCounters before, final String sample) {

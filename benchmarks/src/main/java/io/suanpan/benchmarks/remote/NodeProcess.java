@@ -1,8 +1,5 @@
 package io.suanpan.benchmarks.remote;
 
-import io.suanpan.benchmarks.run.JavaCommand;
-import io.suanpan.benchmarks.run.RunSettings;
-import io.suanpan.benchmarks.run.Via;
 import io.suanpan.client.ClientBuilder;
 import io.suanpan.client.SuanpanClient;
 import java.io.BufferedReader;
@@ -16,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -51,15 +47,6 @@ final class NodeProcess implements AutoCloseable {
         final Thread log = new Thread(this::passOnLog, "bench-node-log");
         log.setDaemon(true);
         log.start();
-    }
-
-    /** Starts a standalone node with the engine that a run in this process would have, and waits until it is ready. */
-    static NodeProcess start(final RunSettings settings) throws IOException {
-        final RunCertificate tls = settings.via() == Via.TLS ? RunCertificate.create(settings.directory()) : null;
-        final NodeProcess node = new NodeProcess(JavaCommand.of(),
-            Files.writeString(settings.directory().resolve("node.conf"), config(settings) + (tls == null ? "" : tls.setting())), tls);
-        node.awaitReady();
-        return node;
     }
 
     /** Waits until the ports are open, and a member has a leader. */
@@ -97,19 +84,6 @@ final class NodeProcess implements AutoCloseable {
         } catch (final UncheckedIOException e) {
             // The node has ended.
         }
-    }
-
-    private static String config(final RunSettings settings) {
-        return String.format(Locale.ROOT, """
-            node { data = "%s", durability = %s, threading-mode = %s, idle-strategy = %s, ring-commands = %d, entry-commands = %d }
-            ledger { accounts = %d, transfers = %d, holds = %d }
-            node.entry-interval = %d ns
-            snapshot { every-commands = 0, every = 0 s, at-shutdown = false }
-            http.port = 0
-            tcp.port = 0
-            """, settings.directory(), settings.durability().text(), settings.threading().name().toLowerCase(Locale.ROOT), settings.idle(),
-            settings.ringCommands(), settings.entryCommands(), settings.population().accounts(), settings.retained(), settings.holds(),
-            settings.intervalNs());
     }
 
     private InetSocketAddress awaitAddress(final BufferedReader lines) throws IOException {

@@ -2,19 +2,27 @@ package io.suanpan.benchmarks.remote;
 
 import io.suanpan.benchmarks.cluster.MemberSettings;
 import io.suanpan.benchmarks.load.IdKind;
-import io.suanpan.benchmarks.load.NumberKind;
+import io.suanpan.benchmarks.load.LoadShape;
 import io.suanpan.benchmarks.load.Order;
-import io.suanpan.benchmarks.measure.StageMeter;
+import io.suanpan.benchmarks.measure.StageUse;
+import io.suanpan.benchmarks.measure.ThreadTimes;
 import io.suanpan.benchmarks.report.Report;
+import io.suanpan.benchmarks.run.Answers;
 import io.suanpan.benchmarks.run.JavaCommand;
 import io.suanpan.benchmarks.run.OrderSettings;
 import io.suanpan.benchmarks.run.OrderTarget;
 import io.suanpan.benchmarks.run.RunSettings;
+import io.suanpan.benchmarks.run.Via;
 import io.suanpan.client.Account;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
+import io.suanpan.client.SuanpanClient;
 import io.suanpan.client.Transfer;
+import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.ring.ResultHandler;
+import io.suanpan.engine.ring.Submission;
+import io.suanpan.engine.ring.Submitter;
 import io.suanpan.node.cluster.ClusterNodes;
 import io.suanpan.node.cluster.MemberReport;
 import io.suanpan.node.config.TimeoutsName;
@@ -24,6 +32,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -35,12 +44,16 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.agrona.CloseHelper;
+import org.openjdk.jmh.annotations.State;
 
 /**
- * Standalone node or cluster for the scenario {@code orders}, with the settings and JVM options of a user's node. The Java
- * client talks to the leader.
+ * Standalone node or cluster, with the settings and JVM options of a user's node. The run opens its accounts, fills its memory and reads
+ * its books through the Java client, which talks to the leader. The measured clients use the port and the way that the run is about.
  */
-public final class OrderNodes extends NodeTarget implements OrderTarget {
+public final class OrderNodes implements OrderTarget {
+    /** Longer than any pause of an overloaded machine, so that every command has a known outcome. */
+    private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final Pattern HISTORY_METRIC = Pattern.compile("(?m)^suanpan_history_(\\w+) (\\S+)");
     private static final int DEFAULT_HOLDS = 1_000_000;
     /** The default of a node that other machines can reach. */
@@ -49,15 +62,24 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
     private static final long BETWEEN_LOOKS_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final RunSettings settings;
-    private final OrderRequests requests;
+    private final ClientRequests requests;
     /** The leader is the first. */
     private final List<NodeProcess> nodes;
+    /** Null = the measured clients use the TCP port. */
+    private final HttpConnections http;
+    private final Answers answers = new Answers();
+    /** Receiver of the sequences of answers; null = none. */
+    private volatile LongConsumer watcher;
+    /** This and the next field change only while no load runs. */
+    private SuanpanClient client;
+    private Callers callers;
 
-    private OrderNodes(final RunSettings settings, final List<NodeProcess> nodes, final OrderRequests requests) {
-        super(settings, nodes.get(0), requests);
+    private OrderNodes(final RunSettings settings, final List<NodeProcess> nodes) {
         this.settings = settings;
-        this.requests = requests;
+        this.requests = new ClientRequests(settings.orders(), settings.ids());
         this.nodes = nodes;
+        this.http = settings.via() == Via.HTTP ? new HttpConnections(leader().http()) : null;
+        connect();
     }
 
     /** Starts the nodes of a run, and waits until they take commands. */
@@ -71,10 +93,11 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
         try {
             final String secret = settings.members() == 0 ? ""
                 : secret(settings.directory().resolve("cluster.pem").toAbsolutePath(), program);
+            final RunCertificate tls = settings.via() == Via.TLS ? RunCertificate.create(settings.directory()) : null;
             for (int id = 0; id < Math.max(1, settings.members()); id++) {
                 final Path file = Files.writeString(settings.directory().resolve("node-" + id + ".conf"),
-                    secret + config(settings, id, patience));
-                nodes.add(new NodeProcess(program == null ? JavaCommand.shipped() : List.of(program.toString()), file, null));
+                    secret + config(settings, id, patience) + (tls == null ? "" : tls.setting()));
+                nodes.add(new NodeProcess(program == null ? JavaCommand.shipped() : List.of(program.toString()), file, tls));
             }
             for (final NodeProcess node : nodes) {
                 node.awaitReady();
@@ -83,7 +106,7 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
                 Collections.swap(nodes, 0, await(nodes, all -> all.stream().anyMatch(MemberReport::leads)).stream()
                     .filter(MemberReport::leads).findFirst().orElseThrow(() -> new IOException("the cluster has no leader")).member());
             }
-            return new OrderNodes(settings, nodes, new OrderRequests(settings.orders(), settings.ids()));
+            return new OrderNodes(settings, nodes);
         } catch (final IOException | RuntimeException e) {
             stop(nodes);
             throw e;
@@ -169,10 +192,50 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
         return members.stream().mapToLong(MemberReport::sequence).min().orElseThrow();
     }
 
+    /** Directs all clients to the leader. */
+    private void connect() {
+        CloseHelper.closeAll(callers, client);
+        client = leader().connect().within(DEADLINE);
+        callers = new Callers(() -> new ClientCaller(client, requests));
+    }
+
+    @Override
+    public Submitter clients(final LoadShape shape) {
+        return http != null ? http : shape.isWaiting() ? callers : this;
+    }
+
+    @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // answer() has every failure
+    public Submission submit(final CommandBatch batch, final ResultHandler handler) {
+        final int count = batch.count();
+        requests.send(client, batch).whenComplete((reply, failure) -> answer(handler, count, reply, failure));
+        return Submission.ACCEPTED;
+    }
+
+    /** Handlers expect one thread; the client may use several. */
+    private synchronized void answer(final ResultHandler handler, final int count, final ClientRequests.Reply reply,
+        final Throwable failure) {
+        if (failure != null) {
+            handler.onUnknown(failure);
+            return;
+        }
+        final LongConsumer sequences = watcher;
+        if (sequences != null && reply.sequence() > 0) {
+            sequences.accept(reply.sequence());
+        }
+        reply.results().accept(answers.begin(count));
+        handler.onResults(answers.results());
+    }
+
+    @Override
+    public State state() throws IOException {
+        return new State(leader().sequence(), 0, 0);
+    }
+
     @Override
     public void setFees() throws IOException {
         try {
-            final Outcome outcome = settings.orders().byRule() ? client.execute(requests.rule()) : null;
+            final Outcome outcome = settings.orders().byRule() ? client.execute(Order.clientRule(settings.orders().legs())) : null;
             if (outcome != null && outcome.status() != Outcome.Status.SUCCEEDED) {
                 throw new IOException("the node did not take the fee rule: " + outcome);
             }
@@ -185,9 +248,7 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
     @Override
     public boolean finds(final Order order) {
         if (settings.orders().isOrderCall()) {
-            final NumberKind kind = settings.orders().numbers();
-            final String number = kind.number(order.id());
-            final OrderRecord found = client.execute(kind.isScoped() ? OrderRecord.read(order.scope(), number) : OrderRecord.read(number));
+            final OrderRecord found = client.execute(requests.read(order));
             return found != null && found.payer() == order.customer() && found.payee() == order.merchant()
                 && found.captured() == order.amount();
         }
@@ -222,7 +283,7 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
         final long replayed = settings.members() == 0 ? node.sequence() : applied(await(nodes, all -> true));
         report.check("after kill -9, replayed with the same digests", replayed >= sequence, "sequence " + replayed + " ≥ " + sequence);
         if (last == 0) {
-            connect(node);
+            connect();
         }
     }
 
@@ -249,13 +310,17 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
 
     @Override
     public Supplier<Map<String, Double>> meterProcesses() {
-        final Supplier<Map<String, Double>> first = super.meterProcesses();
-        return settings.members() == 0 ? first : () -> Map.of("leader", first.get().get("node"));
+        final long beforeNs = ThreadTimes.cpuNs(leader().handle());
+        return () -> Map.of(settings.members() == 0 ? "node" : "leader", (double) (ThreadTimes.cpuNs(leader().handle()) - beforeNs));
     }
 
     @Override
-    public Supplier<StageMeter.Use> meterStages() {
-        return settings.members() == 0 ? super.meterStages() : () -> StageMeter.Use.UNKNOWN; // members have other threads
+    public Supplier<StageUse> meterStages() {
+        final NodeCounters before = settings.members() == 0 ? NodeCounters.read(leader()) : null; // members have other threads
+        return () -> {
+            final NodeCounters after = before == null ? null : NodeCounters.read(leader());
+            return after == null ? StageUse.UNKNOWN : after.since(before);
+        };
     }
 
     @Override
@@ -281,8 +346,8 @@ public final class OrderNodes extends NodeTarget implements OrderTarget {
     }
 
     @Override
-    void stop() {
-        stop(nodes);
+    public void close() {
+        CloseHelper.closeAll(http, callers, client, () -> stop(nodes));
     }
 
     private static void stop(final List<NodeProcess> nodes) {

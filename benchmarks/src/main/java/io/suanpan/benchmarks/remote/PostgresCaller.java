@@ -12,10 +12,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -28,8 +26,6 @@ final class PostgresCaller extends RivalCaller {
     private static final List<String> ORDER_TYPES = List.of("text", "text", "int8", "int8", "int8");
 
     private final Connection connection;
-    private PreparedStatement one;
-    private PreparedStatement many;
     private PreparedStatement oneOrder;
     private PreparedStatement manyOrders;
 
@@ -43,7 +39,6 @@ final class PostgresCaller extends RivalCaller {
 
     void createTables() throws IOException {
         try (Statement statement = connection.createStatement()) {
-            statement.execute(RivalTarget.text("postgresql.sql"));
             statement.execute(RivalTarget.text("postgresql-orders.sql"));
         } catch (final SQLException e) {
             throw new IOException(e);
@@ -60,7 +55,7 @@ final class PostgresCaller extends RivalCaller {
             insert.execute();
         }
         for (int i = 0; i < batch.count(); i++) {
-            answers.add(ResultCode.OK, 0);
+            answers.add(ResultCode.OK);
         }
     }
 
@@ -75,45 +70,6 @@ final class PostgresCaller extends RivalCaller {
                 }
             }
         }
-    }
-
-    @Override
-    void pay(final CommandBatch batch) throws SQLException {
-        final Set<Object> made = batch.count() == 1 ? payOne(batch.buffer()) : payAll(batch);
-        for (int i = 0; i < batch.count(); i++) {
-            final int offset = i << CommandFrame.SHIFT;
-            answers.add(made.contains(ClientRequests.id(batch.buffer(), offset)) ? ResultCode.OK : ResultCode.EXISTS,
-                CommandFrame.amount(batch.buffer(), offset));
-        }
-    }
-
-    private Set<Object> payOne(final UnsafeBuffer frames) throws SQLException {
-        one = one != null ? one : connection.prepareStatement("SELECT pay(?, ?, ?, ?)");
-        final UUID id = ClientRequests.id(frames, 0);
-        one.setObject(1, id);
-        one.setLong(2, CommandFrame.debitAccountId(frames, 0));
-        one.setLong(3, CommandFrame.creditAccountId(frames, 0));
-        one.setLong(4, CommandFrame.amount(frames, 0));
-        try (ResultSet result = one.executeQuery()) {
-            result.next();
-            return result.getBoolean(1) ? Set.of(id) : Set.of();
-        }
-    }
-
-    private Set<Object> payAll(final CommandBatch batch) throws SQLException {
-        final UnsafeBuffer frames = batch.buffer();
-        many = many != null ? many : connection.prepareStatement("SELECT pay_all(?, ?, ?, ?)");
-        many.setArray(1, connection.createArrayOf("uuid", all(batch, offset -> ClientRequests.id(frames, offset))));
-        many.setArray(2, connection.createArrayOf("int8", all(batch, offset -> CommandFrame.debitAccountId(frames, offset))));
-        many.setArray(3, connection.createArrayOf("int8", all(batch, offset -> CommandFrame.creditAccountId(frames, offset))));
-        many.setArray(4, connection.createArrayOf("int8", all(batch, offset -> CommandFrame.amount(frames, offset))));
-        final Set<Object> made = new HashSet<>();
-        try (ResultSet result = many.executeQuery()) {
-            while (result.next()) {
-                made.add(result.getObject(1));
-            }
-        }
-        return made;
     }
 
     @Override
@@ -145,7 +101,7 @@ final class PostgresCaller extends RivalCaller {
         }
         try (ResultSet result = oneOrder.executeQuery()) {
             result.next();
-            answers.add(ResultCode.valueOf(result.getString(1)), 0);
+            answers.add(ResultCode.valueOf(result.getString(1)));
         }
     }
 
@@ -160,7 +116,7 @@ final class PostgresCaller extends RivalCaller {
             final Set<Object> declined = Set.of((Object[]) result.getArray(2).getArray());
             for (final Object number : columns[0]) {
                 answers.add(declined.contains(number) ? ResultCode.EXCEEDS_CREDITS : fresh.contains(number) ? ResultCode.OK
-                    : ResultCode.EXISTS, 0);
+                    : ResultCode.EXISTS);
             }
         }
     }
@@ -191,7 +147,7 @@ final class PostgresCaller extends RivalCaller {
     @Override
     long transfers() throws IOException {
         try (Statement statement = connection.createStatement();
-            ResultSet count = statement.executeQuery("SELECT (SELECT count(*) FROM transfers) + (SELECT count(*) FROM orders)")) {
+            ResultSet count = statement.executeQuery("SELECT count(*) FROM orders")) {
             count.next();
             return count.getLong(1);
         } catch (final SQLException e) {

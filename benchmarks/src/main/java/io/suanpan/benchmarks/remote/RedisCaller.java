@@ -13,14 +13,12 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Connection to Redis. A batch of payments is one call of the script; other commands of a batch are sent together, before
  * the first answer is read.
  */
 final class RedisCaller extends RivalCaller {
-    private static final String SCRIPT = RivalTarget.text("redis.lua");
     private static final String ORDER_SCRIPT = RivalTarget.text("redis-orders.lua");
     private static final int ARGUMENTS = 4;
 
@@ -28,7 +26,6 @@ final class RedisCaller extends RivalCaller {
     private final Socket socket;
     private final InputStream in;
     private final StringBuilder request = new StringBuilder();
-    private final String script;
     private final String orderScript;
 
     RedisCaller(final int port, final int accounts) throws IOException {
@@ -36,10 +33,8 @@ final class RedisCaller extends RivalCaller {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setTcpNoDelay(true);
         in = new BufferedInputStream(socket.getInputStream());
-        command("SCRIPT", "LOAD", SCRIPT);
         command("SCRIPT", "LOAD", ORDER_SCRIPT);
         send();
-        script = (String) read();
         orderScript = (String) read();
     }
 
@@ -53,7 +48,7 @@ final class RedisCaller extends RivalCaller {
         send();
         for (int i = 0; i < batch.count(); i++) {
             read();
-            answers.add(ResultCode.OK, 0);
+            answers.add(ResultCode.OK);
         }
     }
 
@@ -71,20 +66,6 @@ final class RedisCaller extends RivalCaller {
     }
 
     @Override
-    void pay(final CommandBatch batch) throws IOException {
-        request.append('*').append(3 + ARGUMENTS * batch.count()).append("\r\n");
-        arguments("EVALSHA", script, "0");
-        final UnsafeBuffer frames = batch.buffer();
-        for (int i = 0; i < batch.count(); i++) {
-            final int offset = i << CommandFrame.SHIFT;
-            arguments(id(CommandFrame.idHi(frames, offset), CommandFrame.idLo(frames, offset)),
-                Long.toString(CommandFrame.debitAccountId(frames, offset)), Long.toString(CommandFrame.creditAccountId(frames, offset)),
-                Long.toString(CommandFrame.amount(frames, offset)));
-        }
-        exchange(batch);
-    }
-
-    @Override
     void order(final CommandBatch batch) throws IOException {
         request.append('*').append(3 + ARGUMENTS * batch.count()).append("\r\n");
         arguments("EVALSHA", orderScript, "0");
@@ -97,25 +78,11 @@ final class RedisCaller extends RivalCaller {
                 arguments(Order.number(order.id()), Order.number(order.original()), "", "");
             }
         }
-        exchange(batch);
-    }
-
-    private void exchange(final CommandBatch batch) throws IOException {
         send();
         final List<?> results = (List<?>) read();
         for (int i = 0; i < batch.count(); i++) {
-            answers.add(ResultCode.valueOf((String) results.get(i)), CommandFrame.amount(batch.buffer(), i << CommandFrame.SHIFT));
+            answers.add(ResultCode.valueOf((String) results.get(i)));
         }
-    }
-
-    /** The 16 bytes of an id, as characters. */
-    private static String id(final long hi, final long lo) {
-        final char[] bytes = new char[2 * Long.BYTES];
-        for (int i = 0; i < Long.BYTES; i++) {
-            bytes[i] = (char) (hi >>> (i * Byte.SIZE) & 0xFF);
-            bytes[Long.BYTES + i] = (char) (lo >>> (i * Byte.SIZE) & 0xFF);
-        }
-        return new String(bytes);
     }
 
     @Override

@@ -9,20 +9,19 @@ import io.suanpan.engine.command.ResultBatch;
 import java.io.IOException;
 import java.sql.SQLException;
 
-/** Skeleton of a connection to another database. All commands of a batch have one kind, and each adds its answer. */
+/** Skeleton of a connection to another database. A batch has openings, reads of accounts or calls on orders. Each adds its answer. */
 abstract class RivalCaller implements Caller {
     final Answers answers = new Answers();
 
     @Override
     public final ResultBatch call(final CommandBatch batch) throws IOException {
         final Operation operation = Operation.ofNumber(CommandFrame.operation(batch.buffer(), 0));
-        answers.begin(operation.number(), batch.count());
+        answers.begin(batch.count());
         try {
             switch (operation) {
                 case OPEN_ACCOUNT -> open(batch);
                 case LOOKUP_ACCOUNT -> look(batch);
-                case PAY, REFUND -> order(batch);
-                default -> pay(batch);
+                default -> order(batch);
             }
         } catch (final SQLException e) {
             throw new IOException(e);
@@ -37,10 +36,8 @@ abstract class RivalCaller implements Caller {
 
     abstract void order(CommandBatch batch) throws IOException, SQLException;
 
-    abstract void pay(CommandBatch batch) throws IOException, SQLException;
-
     abstract boolean finds(Order order) throws IOException;
 
-    /** Number of stored transfers and orders. */
+    /** Number of stored orders and refunds. */
     abstract long transfers() throws IOException;
 }

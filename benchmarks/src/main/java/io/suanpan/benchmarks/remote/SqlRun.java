@@ -8,6 +8,7 @@ import io.suanpan.backoffice.export.LineFormat;
 import io.suanpan.backoffice.export.PostingExport;
 import io.suanpan.backoffice.export.Selection;
 import io.suanpan.backoffice.export.WholeFile;
+import io.suanpan.benchmarks.load.CallKind;
 import io.suanpan.benchmarks.load.Order;
 import io.suanpan.benchmarks.measure.MemoryLog;
 import io.suanpan.benchmarks.report.Report;
@@ -100,7 +101,7 @@ public final class SqlRun extends PartRun {
     private Command order(final long serial) {
         final long amount = 100L + random.nextInt(MOST_AMOUNT);
         paid = paid.add(BigDecimal.valueOf(amount + Order.fee(1, amount) + Order.fee(2, amount)));
-        return new Order(new UUID(serial / BATCH, serial), null, FIRST_MERCHANT + MERCHANTS + random.nextLong(CUSTOMERS),
+        return new Order(CallKind.PAY, new UUID(serial / BATCH, serial), null, FIRST_MERCHANT + MERCHANTS + random.nextLong(CUSTOMERS),
             FIRST_MERCHANT + random.nextLong(MERCHANTS), amount).call();
     }
 

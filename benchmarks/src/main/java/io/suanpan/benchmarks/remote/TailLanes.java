@@ -1,8 +1,10 @@
 package io.suanpan.benchmarks.remote;
 
+import io.suanpan.benchmarks.load.Order;
 import io.suanpan.benchmarks.run.OrderTarget;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.TailRun;
+import io.suanpan.benchmarks.run.Target;
 import io.suanpan.benchmarks.tail.EmbeddedClientLane;
 import io.suanpan.benchmarks.tail.EmbeddedLane;
 import io.suanpan.benchmarks.tail.Lane;
@@ -10,18 +12,16 @@ import io.suanpan.benchmarks.tail.Sales;
 import io.suanpan.benchmarks.tail.SocketLane;
 import io.suanpan.benchmarks.tail.TargetLane;
 import io.suanpan.client.OrderCommand;
+import io.suanpan.client.Outcome;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.node.config.TimeoutsName;
 import java.io.IOException;
-import io.suanpan.benchmarks.run.Target;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.agrona.CloseHelper;
-import io.suanpan.benchmarks.load.Order;
-import io.suanpan.client.Outcome;
 
 /** Servers and connections of the lanes of {@code --tail}. For one use, by one thread. */
 public final class TailLanes implements TailRun.Track, AutoCloseable {
@@ -48,7 +48,7 @@ public final class TailLanes implements TailRun.Track, AutoCloseable {
             lanes.put(name, switch (name) {
                 case "execute", "spin" -> new EmbeddedLane(((EmbeddedOrders) own).engine(), name.equals("spin"), sales);
                 case "echo" -> settings.members() == 0 ? keep(new SocketLane(keep(new TcpEcho(settings)).connect(), true, sales))
-                    : new TargetLane(keep(echoCluster.open(settings, null)), 1, sales);
+                    : new TargetLane(keep(echoCluster.open(settings)), 1, sales);
                 case "socket" -> keep(SocketLane.toNode(leader().tcp(), sales));
                 case "client" -> isEmbedded ? new EmbeddedClientLane(keep(((EmbeddedOrders) own).client()), sales)
                     : clientLane(keep(leader().connect()));

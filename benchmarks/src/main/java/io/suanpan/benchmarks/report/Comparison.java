@@ -1,17 +1,12 @@
 package io.suanpan.benchmarks.report;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
- * Comparison of the figures of two benchmarks. A benchmark is a report folder, or a folder of several: its repetitions.
+ * Comparison of the figures of two builds, each from the repetitions of a run.
  * A figure has changed if its medians differ by more than noise, and if no repetition before is within those after.
  */
 public final class Comparison {
@@ -24,35 +19,8 @@ public final class Comparison {
 
     private final List<String> lines = new ArrayList<>();
     private boolean isWorse;
-    private int compared;
 
     private Comparison() {}
-
-    /**
-     * Compares two benchmarks.
-     *
-     * @param before folder of the first
-     * @param after  folder of the second
-     * @return the comparison
-     * @throws IOException if a folder has no report, or the two have no run in common
-     */
-    public static Comparison of(final Path before, final Path after) throws IOException {
-        final Comparison comparison = new Comparison();
-        final Map<String, List<Report>> old = read(before);
-        final Map<String, List<Report>> fresh = read(after);
-        for (final Map.Entry<String, List<Report>> run : old.entrySet()) {
-            if (fresh.containsKey(run.getKey())) {
-                comparison.compare(run.getKey(), run.getValue(), fresh.get(run.getKey()));
-            } else {
-                comparison.lines.add(run.getKey() + ": not compared: " + after + " does not contain it");
-            }
-        }
-        if (comparison.compared == 0) {
-            throw new IOException(
-                "nothing to compare: " + before + " and " + after + " have no valid run with the same name and conditions");
-        }
-        return comparison;
-    }
 
     /**
      * Compares the repeated runs of two builds.
@@ -60,50 +28,22 @@ public final class Comparison {
      * @throws IOException if they cannot be compared
      */
     public static Comparison of(final Report before, final Report after) throws IOException {
-        final Comparison comparison = new Comparison();
-        comparison.compare(after.text("scenario"), List.of(before), List.of(after));
-        if (comparison.compared == 0) {
-            throw new IOException(comparison.lines.get(0));
+        final String difference = before.isValid() ? difference(before, after) : "it was INVALID before";
+        if (difference != null) {
+            throw new IOException(after.text("scenario") + ": not compared: " + difference);
         }
+        final Comparison comparison = new Comparison();
+        comparison.compare(after.text("scenario"), before, after);
         return comparison;
     }
 
-    /** Reads all repetitions of each run. */
-    private static Map<String, List<Report>> read(final Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            throw new IOException(folder + " is no folder");
+    private void compare(final String run, final Report before, final Report after) {
+        if (!after.isGood() && before.isGood()) {
+            isWorse = true;
+            lines.add(run + ": WORSE: " + after.headline());
         }
-        final List<Path> files;
-        try (Stream<Path> all = Files.walk(folder, 2)) {
-            files = all.filter(file -> file.endsWith(ReportFolder.RESULTS)).sorted().toList();
-        }
-        if (files.isEmpty()) {
-            throw new IOException(folder + " contains no " + ReportFolder.RESULTS);
-        }
-        final Map<String, List<Report>> runs = new TreeMap<>();
-        for (final Path file : files) {
-            Results.read(file.getParent()).runs().stream().filter(run -> !run.isSummary())
-                .forEach(run -> runs.computeIfAbsent(run.name(), name -> new ArrayList<>()).add(run));
-        }
-        return runs;
-    }
-
-    private void compare(final String run, final List<Report> before, final List<Report> after) {
-        final String difference = difference(before.get(0), after.get(0));
-        if (!before.stream().allMatch(Report::isValid) || difference != null) {
-            lines.add(run + ": not compared: " + (difference == null ? "it was INVALID before" : difference));
-            return;
-        }
-        compared++;
-        for (final Report report : after) {
-            if (!report.isGood() && before.stream().allMatch(Report::isGood)) {
-                isWorse = true;
-                lines.add(run + ": WORSE: " + report.headline());
-            }
-        }
-        if (after.stream().allMatch(Report::isValid)) {
-            before.get(0).members().keySet().stream().filter(name -> Unit.of(name).direction() != 0 && !name.matches(IGNORED))
-                .filter(name -> !before.get(0).isSearch() || name.matches("(found|ceiling)_per_s")) // the others depend on the rate
+        if (after.isValid()) {
+            before.members().keySet().stream().filter(name -> Unit.of(name).direction() != 0 && !name.matches(IGNORED))
                 .forEach(name -> compare(run, name, values(before, name), values(after, name)));
         }
     }
@@ -111,14 +51,13 @@ public final class Comparison {
     /** Finds a condition that differs, so that the figures cannot be compared. */
     private static String difference(final Report before, final Report after) {
         return Report.CONDITIONS.stream().sorted().filter(name -> !"version".equals(name) && !"seed".equals(name))
-            .filter(name -> !("offered".equals(name) && before.isSearch() && after.isSearch()))
             .filter(name -> before.members().containsKey(name) && after.members().containsKey(name))
             .filter(name -> !String.valueOf(before.members().get(name)).equals(String.valueOf(after.members().get(name))))
             .map(name -> name + " was " + before.members().get(name) + " and is " + after.members().get(name)).findFirst().orElse(null);
     }
 
-    private static double[] values(final List<Report> reports, final String figure) {
-        return reports.stream().flatMapToDouble(report -> Repetitions.values(report, figure)).filter(value -> value > 0).sorted().toArray();
+    private static double[] values(final Report report, final String figure) {
+        return Repetitions.values(report, figure).filter(value -> value > 0).sorted().toArray();
     }
 
     private void compare(final String run, final String figure, final double[] before, final double[] after) {
@@ -151,7 +90,7 @@ public final class Comparison {
     /**
      * Lists all changes.
      *
-     * @return one line for each figure that changed, and for each run that could not be compared
+     * @return one line for each figure that changed
      */
     public List<String> lines() {
         return lines;

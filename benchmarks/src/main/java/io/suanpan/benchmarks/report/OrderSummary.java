@@ -18,7 +18,6 @@ public final class OrderSummary {
     public static final String BESIDE = "beside";
 
     private static final String ORDERS = "orders_per_s";
-    private static final String HISTORY = "history_bytes_per_order";
     /** Factors by which two runs of the same program can differ. */
     private static final double RATE_NOISE = 1.3;
     private static final double P99_NOISE = 2;
@@ -49,8 +48,6 @@ public final class OrderSummary {
         rate("cluster", "cluster");
         rate("Redis", "redis");
         rate("PostgreSQL", "postgresql");
-        compare("numbers", "standalone", "standalone-uuidv7");
-        compare("numbers in a cluster", "cluster", "cluster-uuidv7");
         compare("batches", "standalone", faster("redis", "postgresql"));
         compare("64 threads", "standalone-64-threads", faster("redis-64-threads", "postgresql-64-threads"));
         compare("10x accounts", "standalone-10x-accounts", "standalone");
@@ -59,13 +56,6 @@ public final class OrderSummary {
         ratio("p99 at half rate", figure("cluster", "half_p99_us"), figure("cluster", "echo_p99_us"), Unit.MICROSECONDS,
             "p99 of cluster at half of its highest rate / p99 of an Aeron Cluster that only echoes");
         final Report summary = Report.of("summary", new Report(SCENARIO).members());
-        final double with = figure("standalone", HISTORY);
-        final double without = figure("standalone-uuidv7", HISTORY);
-        if (with > 0 && without > 0) {
-            summary.put("history_bytes_per_number", with - without);
-            line("history of a number", Unit.BYTES.text(with - without), "Bytes an order in standalone - in standalone-uuidv7: "
-                + Math.round(with) + " - " + Math.round(without) + ". A number has 25 characters on average");
-        }
         final String answer = rates.isEmpty() ? runs.size() + " runs passed their checks" : answer(rates);
         return summary.put("answer", answer).put(RATES, rates).put("ratios", ratios)
             .put("sections",

@@ -8,7 +8,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
@@ -31,9 +30,6 @@ final class Plots {
     private static Map<String, String> logs() {
         final Map<String, String> logs = new LinkedHashMap<>();
         logs.put("latency", "answers");
-        logs.put("with", "with snapshots");
-        logs.put("without", "without snapshots");
-        logs.put("refund", "refunds");
         logs.put("force", "fsyncs of the bare disk");
         logs.put("hiccup", "pauses of the idle machine");
         logs.put("empty-pipeline", "empty pipeline");
@@ -46,6 +42,7 @@ final class Plots {
         if (run.isValid()) {
             plots.put("load", run.isSearch() ? load(run) : "");
             plots.put("rate", RateLog.plot(run));
+            plots.put("costs", CallCosts.plot(run));
             plots.put("percentiles", percentiles(run));
             plots.put("time", overTime(intervals(run, "latency")));
             plots.put("memory", new Chart("Memory of the server").add("heap and native memory", run.parts(Report.MEMORY_LOG).stream()
@@ -53,8 +50,6 @@ final class Plots {
                 .lines("orders", Plots::count, megabytes -> plain(megabytes / 1e3) + " GB"));
             plots.put("stages", new Chart("Use of each stage").bars(run.numbers("stage_share"), 1,
                 share -> Math.round(100 * share) + " % of the time"));
-            plots.put("threads", new Chart("CPU of the engine's threads").bars(run.numbers("thread_cores").keySet().stream()
-                .anyMatch(Set.of("ring", "ledger")::contains) ? run.numbers("thread_cores") : Map.of(), 1, Unit.CORES::text));
         }
         plots.values().removeIf(String::isEmpty);
         return plots;

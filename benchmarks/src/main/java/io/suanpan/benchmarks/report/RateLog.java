@@ -10,11 +10,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Arithmetic, text and plot of a run that pays a number of orders without a break. Places in the run are percentages of that number.
- * Between two readings, times are interpolated. For one use, by one thread.
+ * Arithmetic, text and plot of a run's rate over time. Places in the run are percentages of its calls. Between two readings, times are
+ * interpolated. For one use, by one thread.
  */
 public final class RateLog {
-    /** Member with the orders, the seconds since the start and the rate, for each hundredth of the orders. */
+    /** Member with the calls, the seconds since the start and the rate, for each hundredth of the calls. */
     static final String LOG = "rate_log";
     /** Member with the rate of the second half, as a share of the early rate. */
     static final String SHARE = "late_share";
@@ -29,95 +29,95 @@ public final class RateLog {
     private static final int LONGEST_BAR = 60;
     private static final String ROW = "  %-22s%20s%20s%n";
 
-    private final long orders;
     private final List<Reading> readings = new ArrayList<>();
-    private long longestNs;
+    private long calls;
 
-    private record Reading(double percent, Map<String, Long> totals) {}
+    private record Reading(long calls, long waitNs, Map<String, Long> totals) {}
 
     private record Window(String name, int from, int to) {
-        String rate() {
-            return name + "_orders_per_s";
+        String rate(final Report run) {
+            return name + '_' + unit(run) + "s_per_s";
         }
 
-        String stages() {
-            return name + '_' + Report.STAGES;
+        String stages(final Report run) {
+            return name + "_stage_ns_per_" + unit(run);
         }
 
         String title(final Report run) {
-            return Plots.count(run.number("orders") * from / END) + " to " + Plots.count(run.number("orders") * to / END);
+            return Plots.count(count(run) * from / END) + " to " + Plots.count(count(run) * to / END);
         }
-    }
-
-    /** Begins the log of a run with a number of orders. */
-    public RateLog(final long orders) {
-        this.orders = orders;
     }
 
     /**
      * Adds a reading. The first is that of the start.
      *
-     * @param paid   orders that were answered so far
-     * @param waitNs longest wait of the answers since the last reading
-     * @param totals nanoseconds so far: the clock as {@link Gains#RATE}, and the CPU time of each stage
-     * @return share of the orders that are paid, 0 to 1
+     * @param answered calls that were answered so far
+     * @param waitNs   longest wait of the answers since the last reading
+     * @param totals   nanoseconds so far: the clock as {@link Gains#RATE}, and the CPU time of each stage
      */
-    public double add(final long paid, final long waitNs, final Map<String, Long> totals) {
-        final Reading reading = new Reading((double) END * paid / orders, totals);
-        readings.add(reading);
-        if (reading.percent > EARLY.from) {
-            longestNs = Math.max(longestNs, waitNs);
-        }
-        return reading.percent / END;
+    public void add(final long answered, final long waitNs, final Map<String, Long> totals) {
+        readings.add(new Reading(answered, waitNs, totals));
+        calls = answered;
     }
 
-    /** Adds the figures to a report, and checks that all orders were answered. */
-    public void addTo(final Report report) {
-        final double percent = readings.get(readings.size() - 1).percent;
-        report.check("all orders answered", percent == END, Math.round(percent * orders / END) + " of " + orders);
-        if (percent != END) {
+    /** Adds the rate over time to a report. */
+    public void addRates(final Report report) {
+        if (calls > 0) {
+            report.put(LOG, IntStream.rangeClosed(1, END).mapToObj(to -> new TreeMap<>(
+                Map.of("calls", calls * to / END, "seconds", ns(Gains.RATE, 0, to) / 1e9, "calls_per_s", rate(to - 1, to)))).toList());
+        }
+    }
+
+    /** Checks that a number of calls were answered. Adds the rate over time to a report, and compares an early window with a late one. */
+    public void addWindows(final Report report, final long expected) {
+        report.check("all calls answered", calls == expected, calls + " of " + expected);
+        if (calls != expected) {
             return;
         }
         for (final Window window : List.of(EARLY, LATE)) {
-            report.put(window.rate(), rate(window.from, window.to)).put(window.stages(), stages(window.from, window.to));
+            report.put(window.rate(report), rate(window.from, window.to)).put(window.stages(report), stages(window.from, window.to));
         }
         final double nodeNs = ns(Gains.ALL, EARLY.from, END) - ns("client", EARLY.from, END);
-        report.put(SHARE, report.number(LATE.rate()) / report.number(EARLY.rate())).put(LONGEST, longestNs / 1e6)
+        final long longestNs = readings.stream().filter(reading -> percent(reading) > EARLY.from).mapToLong(Reading::waitNs).max()
+            .orElse(0);
+        addRates(report.put(SHARE, rate(LATE.from, LATE.to) / rate(EARLY.from, EARLY.to)).put(LONGEST, longestNs / 1e6)
             .put("warmup_seconds", ns(Gains.RATE, 0, EARLY.from) / 1e9)
-            .compiled(ns("compiler", EARLY.from, END) / Math.max(nodeNs, ns(Gains.RATE, EARLY.from, END)))
-            .put(LOG, IntStream.rangeClosed(1, END).mapToObj(to -> new TreeMap<>(
-                Map.of("orders", orders * to / END, "seconds", ns(Gains.RATE, 0, to) / 1e9, "orders_per_s", rate(to - 1, to)))).toList());
+            .compiled(ns("compiler", EARLY.from, END) / Math.max(nodeNs, ns(Gains.RATE, EARLY.from, END))));
     }
 
     /** Returns true if {@link #text} shows a member. */
     static boolean shows(final String member) {
-        return List.of(LOG, EARLY.rate(), LATE.rate(), EARLY.stages(), LATE.stages(), SHARE, LONGEST).contains(member);
+        return List.of(LOG, SHARE, LONGEST).contains(member) || member.matches("(early|late)_.*");
     }
 
     static String headline(final Report run) {
-        return String.format(Locale.ROOT, "%s orders at %s; the second half has %.1f %% of the rate of orders %s; longest wait %s",
-            Unit.NONE.text(run.number("orders")), Unit.RATE.text(run.number("orders_per_s")), END * run.number(SHARE), EARLY.title(run),
+        return String.format(Locale.ROOT, "%s %ss at %s; the second half has %.1f %% of the rate of %2$ss %s; longest wait %s",
+            Unit.NONE.text(count(run)), unit(run), Unit.RATE.text(run.number("commands_per_s")), END * run.number(SHARE), EARLY.title(run),
             Unit.MILLISECONDS.text(run.number(LONGEST)));
     }
 
-    /** Bars of the rate, and a table of both windows; empty for a report of another kind. */
+    /** Bars of the rate, and a table of both windows if the run has them; empty for a report without a log. */
     static String text(final Report run) {
         if (run.list(LOG).isEmpty()) {
             return "";
         }
         final Map<Integer, Double> bars = new LinkedHashMap<>();
         for (int to = PERCENT_A_BAR; to <= END; to += PERCENT_A_BAR) {
-            bars.put(to, run.number("orders") * PERCENT_A_BAR / END / (seconds(run, to) - seconds(run, to - PERCENT_A_BAR)));
+            bars.put(to, count(run) * PERCENT_A_BAR / END / (seconds(run, to) - seconds(run, to - PERCENT_A_BAR)));
         }
         final double most = bars.values().stream().reduce(0.0, Math::max);
-        final StringBuilder text = new StringBuilder(String.format(Locale.ROOT, "  %12s%10s%12s%n", "up to order", "at", "rate"));
+        final StringBuilder text = new StringBuilder(String.format(Locale.ROOT, "  %12s%10s%12s%n", "up to " + unit(run), "at", "rate"));
         bars.forEach((to, rate) -> text.append(String.format(Locale.ROOT, "  %12s%10s%12s  %s%n",
-            Plots.count(run.number("orders") * to / END), Unit.SECONDS.text(seconds(run, to)), Unit.RATE.text(rate),
+            Plots.count(count(run) * to / END), Unit.SECONDS.text(seconds(run, to)), Unit.RATE.text(rate),
             "#".repeat((int) Math.round(LONGEST_BAR * rate / most)))));
-        text.append('\n').append(String.format(Locale.ROOT, ROW, "orders", EARLY.title(run), LATE.title(run))).append(
-            String.format(Locale.ROOT, ROW, "rate", Unit.RATE.text(run.number(EARLY.rate())), Unit.RATE.text(run.number(LATE.rate()))));
-        run.numbers(LATE.stages()).forEach((stage, ns) -> text.append(String.format(Locale.ROOT, ROW, stage,
-            Unit.NANOSECONDS.text(run.part(EARLY.stages()).number(stage)), Unit.NANOSECONDS.text(ns))));
+        if (!run.members().containsKey(SHARE)) {
+            return text.append('\n').toString();
+        }
+        text.append('\n').append(String.format(Locale.ROOT, ROW, unit(run) + 's', EARLY.title(run), LATE.title(run))).append(
+            String.format(Locale.ROOT, ROW, "rate", Unit.RATE.text(run.number(EARLY.rate(run))),
+                Unit.RATE.text(run.number(LATE.rate(run)))));
+        run.numbers(LATE.stages(run)).forEach((stage, ns) -> text.append(String.format(Locale.ROOT, ROW, stage,
+            Unit.NANOSECONDS.text(run.part(EARLY.stages(run)).number(stage)), Unit.NANOSECONDS.text(ns))));
         return text.append('\n').toString();
     }
 
@@ -126,13 +126,26 @@ public final class RateLog {
         if (run.list(LOG).isEmpty()) {
             return "";
         }
-        final Chart chart = new Chart("Orders a second over time").linear().add("each 1 % of the orders",
-            run.parts(LOG).stream().map(point -> new Chart.Point(point.number("seconds"), point.number("orders_per_s"))));
+        final Chart chart = new Chart("Rate over time").linear().add("each 1 % of the " + unit(run) + 's',
+            run.parts(LOG).stream().map(point -> new Chart.Point(point.number("seconds"), point.number(unit(run) + "s_per_s"))));
         for (final Window window : List.of(EARLY, LATE)) {
-            chart.add("orders " + window.title(run),
-                Stream.of(window.from, window.to).map(percent -> new Chart.Point(seconds(run, percent), run.number(window.rate()))));
+            chart.add(unit(run) + "s " + window.title(run),
+                Stream.of(window.from, window.to).map(percent -> new Chart.Point(seconds(run, percent), run.number(window.rate(run)))));
         }
         return chart.lines("seconds", Unit.NONE::text, Plots::count);
+    }
+
+    /** Published reports without a mix count orders. */
+    private static String unit(final Report run) {
+        return run.members().containsKey(Report.MIX) ? "call" : "order";
+    }
+
+    private static double count(final Report run) {
+        return run.parts(LOG).getLast().number(unit(run) + 's');
+    }
+
+    private double percent(final Reading reading) {
+        return (double) END * reading.calls / calls;
     }
 
     private static double seconds(final Report run, final int percent) {
@@ -140,15 +153,15 @@ public final class RateLog {
     }
 
     private double rate(final int from, final int to) {
-        return 1e9 * orders * (to - from) / END / ns(Gains.RATE, from, to);
+        return 1e9 * calls * (to - from) / END / ns(Gains.RATE, from, to);
     }
 
-    /** CPU time of each stage for one order; the sum of all comes last. */
+    /** CPU time of each stage for one call; the sum of all comes last. */
     private Map<String, Long> stages(final int from, final int to) {
         final Map<String, Long> stages = new LinkedHashMap<>();
         Stream.concat(readings.get(readings.size() - 1).totals.keySet().stream().sorted()
             .filter(name -> !name.equals(Gains.RATE) && !name.equals(Gains.ALL)), Stream.of(Gains.ALL))
-            .forEach(name -> stages.put(name, Math.round(ns(name, from, to) * END / (to - from) / orders)));
+            .forEach(name -> stages.put(name, Math.round(ns(name, from, to) * END / (to - from) / calls)));
         return stages;
     }
 
@@ -159,7 +172,7 @@ public final class RateLog {
     /** A total at the time when the run first reached a place. */
     private double total(final String name, final int percent) {
         int next = 0;
-        while (readings.get(next).percent < percent) {
+        while (percent(readings.get(next)) < percent) {
             next++;
         }
         final Reading after = readings.get(next);
@@ -168,6 +181,6 @@ public final class RateLog {
             return afterNs;
         }
         final Reading before = readings.get(next - 1);
-        return afterNs - (afterNs - before.totals.getOrDefault(name, 0L)) * (after.percent - percent) / (after.percent - before.percent);
+        return afterNs - (afterNs - before.totals.getOrDefault(name, 0L)) * (percent(after) - percent) / (percent(after) - percent(before));
     }
 }

@@ -18,14 +18,18 @@ import org.HdrHistogram.Histogram;
  * of its JSON object. New versions may add names, but never change them. A figure's name contains its {@link Unit}.
  */
 public final class Report {
+    /** Scenario of a load of calls on orders. */
+    public static final String ORDERS = "orders";
+    /** Member with the shares of that load. */
+    public static final String MIX = "mix";
     /** Scenario of a failover under a load of orders. */
     public static final String ORDER_FAILOVER = "order-failover";
     /** Member that lists the memory of a server over time. */
     public static final String MEMORY_LOG = "memory_log";
     /** Member with the CPU time of each stage of a node, for one new order. */
     public static final String STAGES = "stage_ns_per_order";
-    /** Member with the value of {@code --orders}. */
-    public static final String COUNT = "order_count";
+    /** Member with the value of {@code --calls}. */
+    public static final String COUNT = "call_count";
     /** Member with the compiler's share of the measured processes' time. */
     public static final String COMPILER_SHARE = "compiler_share";
     /** Largest such share of a run that is steady. */
@@ -34,9 +38,8 @@ public final class Report {
     /** Names of what the user chose; everything else was measured. */
     static final Set<String> CONDITIONS = Set.of("engine", "scenario", "durability", "members", "threading", "idle", "accounts",
         "hot_share", "legs", "arrival", "force_delay_us", "entry_interval_us", "limit_us", "times", "history",
-        "ids", "batch", "sessions", "in_flight", "drivers", "retained", "offered", "rate", "timeouts", "compression", "rows",
-        "short_postings", "seed", "via", "version", "fees", "call", "files", "preload", "merchants", "against", "numbers", "age", "scale",
-        COUNT);
+        "ids", "batch", "sessions", "in_flight", "drivers", "retained", "offered", "rate", "timeouts", "compression", "seed", "via",
+        "version", "fees", "call", "files", "preload", "against", "numbers", "age", "scale", "order_count", MIX, COUNT);
 
     /** End of a headline with figures that must not be published. */
     static final String NOT_STEADY = " (NOT STEADY)";
@@ -226,7 +229,7 @@ public final class Report {
 
     /** Tells whether the run had the scenario {@code orders}, in which a command has all legs of its payment. */
     public boolean hasOrders() {
-        return "orders".equals(text("scenario"));
+        return ORDERS.equals(text("scenario"));
     }
 
     /** Tells whether all checks passed; false = the figures do not count. */
@@ -256,7 +259,7 @@ public final class Report {
 
     /** Names what gives the compiler more time. */
     public String longerWarmUp() {
-        return members.containsKey(COUNT) ? "more --orders" : "a longer --warmup";
+        return members.containsKey(COUNT) ? "more --calls" : "a longer --warmup";
     }
 
     /** Answers a second. Older reports have only those that were ok. */
@@ -284,13 +287,10 @@ public final class Report {
         return switch (text("scenario")) {
             case "night" -> "a day of " + Unit.NONE.text(number("orders")) + " orders closed in " + Unit.SECONDS.text(number("seconds"))
                 + ", with " + Unit.MICROSECONDS.text(number("night_cpu_ns_per_order") / MICRO) + " of CPU time for an order";
-            case "reconcile" -> Unit.NONE.text(number("tps")) + " rows/s reconciled";
             case "sql" -> String.format(Locale.ROOT, "%s postings/s to Parquet: %.1f times as fast as CSV, in %.0f %% of its bytes; totals "
                 + "%.1f times as fast as PostgreSQL", Unit.NONE.text(number("tps")), number("times_csv"),
                 100 * number("size_ratio"),
                 number("times_postgresql"));
-            case "settle" -> Unit.NONE.text(number("tps")) + " merchants/s settled: " + Math.round(100 * number("share_of_payments"))
-                + " % of the rate of payments with a fee, " + Math.round(100 * number("share_of_transfers")) + " % of plain transfers";
             case "import" -> Unit.NONE.text(number("tps")) + " wallets/s checked, booked and compared: "
                 + Math.round(100 * number("share_of_transfers")) + " % of the rate of plain transfers";
             case "crossing" -> Unit.NONE.text(number("tps")) + " cross-shard payments/s, beside " + Unit.NONE.text(number("inside_per_s"))
@@ -303,8 +303,6 @@ public final class Report {
                 "payments paused for " + Unit.MILLISECONDS.text(number("silence_ms")) + " while the leader was replaced; "
                     + "each of " + Unit.NONE.text(number("orders")) + " orders was paid once";
             case "cluster-snapshot" -> "no commands for " + Unit.MILLISECONDS.text(number("longest_ms")) + " during a snapshot";
-            case "past" -> "a refund of a payment on disk takes p99 " + Unit.MICROSECONDS.text(number("refund_p99_us"));
-            case "statement-pages" -> "a page of the long account takes " + Unit.NONE.text(number("ratio")) + " times as long";
             case "plan", OrderSummary.SCENARIO, OrderSummary.BESIDE -> text("answer");
             case Gains.SCENARIO -> Gains.headline(this);
             case Gains.OF_AGES -> "a model of books with " + Unit.NONE.text(number("age")) + " orders has "
@@ -314,15 +312,16 @@ public final class Report {
             case "tail" -> members.keySet().stream().filter(figure -> figure.matches("[a-z]+_at_\\d+_p99_us"))
                 .map(figure -> figure.replace("_p99_us", "").replace('_', ' ') + ' ' + Unit.MICROSECONDS.text(number(figure)))
                 .collect(Collectors.joining(", ", "p99: ", ""));
-            case "orders" -> members.containsKey(RateLog.LOG) ? RateLog.headline(this)
-                : throughput(number("orders_per_s")) + ", p99 " + Unit.MICROSECONDS.text(number("p99_us"));
+            case ORDERS -> members.containsKey(RateLog.SHARE) ? RateLog.headline(this)
+                : (members.containsKey(MIX) ? throughput(number("commands_per_s")) + " with " : "") + Unit.NONE.text(number("orders_per_s"))
+                    + " new orders/s" + ", p99 " + Unit.MICROSECONDS.text(number("p99_us"));
             default -> throughput(number("tps")) + ", p99 " + Unit.MICROSECONDS.text(number("p99_us"));
         };
     }
 
     private String throughput(final double commands) {
         if (hasOrders()) {
-            return Unit.NONE.text(commands) + " orders/s";
+            return Unit.NONE.text(commands) + " calls/s";
         }
         final long legs = (long) number("legs");
         return legs > 1 ? Unit.NONE.text(commands / legs) + " payments/s of " + legs + " legs" : Unit.NONE.text(commands) + " commands/s";

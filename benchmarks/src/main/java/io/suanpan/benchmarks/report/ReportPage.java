@@ -17,6 +17,7 @@ final class ReportPage {
     private static Map<String, String> columns() {
         final Map<String, String> columns = new LinkedHashMap<>();
         columns.put(Gains.GAIN, "times as fast");
+        columns.put("commands_per_s", "calls");
         columns.put("orders_per_s", "new orders");
         columns.put(RateLog.LONGEST, "longest wait after the warm-up");
         columns.put("tps", "ok a second");

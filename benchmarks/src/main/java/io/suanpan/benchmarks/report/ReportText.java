@@ -11,7 +11,7 @@ import java.util.Set;
 public final class ReportText {
     private static final Set<String> ELSEWHERE = Set.of("valid", "why_invalid", "checks", "remarks", "gave_way", "answer",
         OrderSummary.RATES, Step.STEPS,
-        Repetitions.VALUES, Report.MEMORY_LOG, Gains.GAINS, Gains.GAIN, Gains.MAIN);
+        Repetitions.VALUES, Report.MEMORY_LOG, CallCosts.COSTS, Gains.GAINS, Gains.GAIN, Gains.MAIN);
     private static final String PERCENTILE = "(p\\d+|max)_us";
     private static final Map<String, String> GROUPS = Map.of(PERCENTILE, "latency", "tps|accepted|declined|.*_per_s", "rate",
         ".*_cores", "cpu", "seconds|warmup_seconds|steady|compiler_share", "duration");
@@ -40,7 +40,7 @@ public final class ReportText {
                 String.format(Locale.ROOT, "  %12s for %7s   p50 %7s   p99 %7s   %s%n", step.cells(report.number("limit_us")).toArray())));
             page.text.append('\n');
         }
-        page.text.append(Gains.table(report)).append(RateLog.text(report));
+        page.text.append(Gains.table(report)).append(RateLog.text(report)).append(CallCosts.text(report));
         report.members().forEach((name, value) -> {
             if (value != null && !ELSEWHERE.contains(name) && !RateLog.shows(name)) {
                 page.add(Report.CONDITIONS.contains(name) ? "conditions" : group(name), name, value, Unit.NONE);

@@ -1,12 +1,12 @@
 package io.suanpan.benchmarks.run;
 
 import io.suanpan.benchmarks.load.Population;
-import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.sbe.AccountResultEncoder;
 import io.suanpan.engine.sbe.MessageHeaderEncoder;
+import io.suanpan.engine.sbe.OrderResultEncoder;
 import io.suanpan.engine.sbe.PostingResultEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -14,22 +14,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class Answers {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final PostingResultEncoder posting = new PostingResultEncoder();
+    private final OrderResultEncoder order = new OrderResultEncoder();
     private final AccountResultEncoder account = new AccountResultEncoder();
     private final ResultBatch results = new ResultBatch();
     private UnsafeBuffer frames = new UnsafeBuffer(new byte[ResultFrame.BYTES]);
-    private int operation;
-    private int commands;
     private int count;
 
-    /**
-     * Begins the answer to a batch.
-     *
-     * @param ofAll    operation of all its commands
-     * @param commands number of its commands
-     */
-    public Answers begin(final int ofAll, final int commands) {
-        operation = ofAll;
-        this.commands = commands;
+    /** Begins the answer to a batch with a number of commands. */
+    public Answers begin(final int commands) {
         count = 0;
         if (frames.capacity() < commands * ResultFrame.BYTES) {
             frames = new UnsafeBuffer(new byte[commands * ResultFrame.BYTES]);
@@ -37,20 +29,20 @@ public final class Answers {
         return this;
     }
 
-    /** Number of commands in the batch. */
-    public int commands() {
-        return commands;
+    /** Adds the result of the next command, from a ledger that tells no figures of its order. */
+    public void add(final ResultCode code) {
+        posting.wrapAndApplyHeader(frames, next(), header).resultCode(code.number());
     }
 
-    /** Adds the result of the next command. */
-    public void add(final ResultCode code, final long amount) {
-        posting.wrapAndApplyHeader(frames, next(), header).operation((short) operation).marks((short) 0).resultCode(code.number())
-            .amount(amount);
+    /** Adds the result of the next call, with the figures of its order. */
+    public void add(final ResultCode code, final long reserved, final long captured, final long fee, final long refunded) {
+        order.wrapAndApplyHeader(frames, next(), header).resultCode(code.number()).reserved(reserved).captured(captured).fee(fee)
+            .refunded(refunded);
     }
 
     /** Adds the account that the next command reads. The caller sets its balances. */
     public AccountResultEncoder addAccount() {
-        return account.wrapAndApplyHeader(frames, next(), header).operation((short) operation).marks((short) 0)
+        return account.wrapAndApplyHeader(frames, next(), header)
             .resultCode(ResultCode.OK.number());
     }
 
@@ -66,9 +58,9 @@ public final class Answers {
 
     /** The answer of an echo to a number of orders. */
     public ResultBatch allOk(final int orders) {
-        begin(Operation.PAY.number(), orders);
+        begin(orders);
         for (int i = 0; i < orders; i++) {
-            add(ResultCode.OK, 0);
+            add(ResultCode.OK);
         }
         return results();
     }

@@ -1,7 +1,9 @@
 package io.suanpan.benchmarks.run;
 
+import io.suanpan.benchmarks.load.Books;
+import io.suanpan.benchmarks.load.CallKind;
 import io.suanpan.benchmarks.load.Load;
-import io.suanpan.benchmarks.load.Population;
+import io.suanpan.benchmarks.load.OrderFlow;
 import io.suanpan.benchmarks.measure.BookSums;
 import io.suanpan.benchmarks.measure.Tally;
 import io.suanpan.benchmarks.report.Report;
@@ -10,31 +12,20 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Audit of a run: counts the answers to the clients, and compares them with the engine and its journal. One thread. */
+/** Audit of a run: counts the answers to the clients, and compares the ledger's books with those of the load. One thread. */
 final class Audit {
     private final Report report;
-    private final Population population;
-    private final boolean hasOthers;
+    private final RunSettings settings;
     private final SortedMap<String, Long> codes = new TreeMap<>();
     private final List<String> losses = new ArrayList<>();
     private long answered;
     private long opened;
-    private long amount;
-    private long postings;
-    /** Rows of another database, if they are not its postings. */
-    private Long rows;
     private long unexpected;
-    private long digest;
+    private String firstFault;
 
-    /**
-     * Begins an audit.
-     *
-     * @param hasOthers whether the engine gets commands that no client sends: checkpoints of a node, or records from a history
-     */
-    Audit(final Report report, final Population population, final boolean hasOthers) {
+    Audit(final Report report, final RunSettings settings) {
         this.report = report;
-        this.population = population;
-        this.hasOthers = hasOthers;
+        this.settings = settings;
     }
 
     void addOpenings(final Load load, final Tally tally) {
@@ -50,17 +41,11 @@ final class Audit {
 
     void addAnswers(final Tally tally) {
         answered += tally.answered();
-        amount += tally.amount();
-        postings += tally.postings();
         unexpected += tally.unexpected();
+        if (firstFault == null) {
+            firstFault = tally.firstFault();
+        }
         tally.codes().forEach((code, count) -> codes.merge(code, count, Long::sum));
-    }
-
-    /** Takes the totals from a load that keeps its own books, instead of from the answers. */
-    void expect(final long allAmounts, final long allPostings, final long allRows) {
-        amount = allAmounts;
-        postings = allPostings;
-        rows = allRows;
     }
 
     void addPhase(final String phase, final Load load, final Throwable unknownCause) {
@@ -75,49 +60,33 @@ final class Audit {
         }
     }
 
-    /** The books as read through the engine, and the engine's own view, once everything is answered. */
-    void checkBooks(final Load load, final BookSums books, final Target.State status) {
-        addPhase("reading accounts", load, books.unknownCause());
-        answered += books.answered();
-        digest = status.digest();
+    /** Compares the accounts that were read, and the target's own view, with what a flow has sent. Everything must be answered. */
+    void checkBooks(final BookSums books, final Target.State status, final OrderFlow flow) {
+        final Books own = flow.books();
         report.put("answers", codes);
         checkAnswers("every batch answered");
-        report.check("accounts", opened == population.accounts() && books.accounts() == opened,
+        report.check("accounts", opened == settings.population().accounts() && books.accounts() == opened,
             opened + " opened, " + books.accounts() + " found");
         books.ledgers()
             .forEach((number, sums) -> report.check("debits = credits in ledger " + number, sums.areBalanced(), sums.toString()));
-        report.check("debits posted = amounts acknowledged", books.debitsPosted() == amount, books.debitsPosted() + " = " + amount);
-        report.check("every command answered as expected", unexpected == 0, unexpected + " otherwise, of " + codes);
-        if (books.versions() < 0) { // another database, which has neither versions nor sequences
-            final long payments = rows == null ? postings : rows;
-            report.check("payments stored = payments acknowledged", status.transfers() == payments, status.transfers() + " = " + payments);
+        report.check("debits posted = amounts acknowledged", books.debitsPosted() == own.amount(),
+            books.debitsPosted() + " = " + own.amount());
+        report.check("every command answered as expected", unexpected == 0,
+            unexpected + " otherwise, of " + codes + (firstFault == null ? "" : "; the first: " + firstFault));
+        report.check("each account has the debits and credits of its orders", books.fingerprint() == own.fingerprint(),
+            Long.toHexString(books.fingerprint()) + " = " + Long.toHexString(own.fingerprint()));
+        if (settings.isRival()) { // it has neither versions nor sequences
+            final long rows = flow.sent(kind -> kind.isNewOrder() || kind.isRefund() || kind == CallKind.DECLINE);
+            report.check("payments stored = payments acknowledged", status.transfers() == rows, status.transfers() + " = " + rows);
             return;
         }
-        report.check("versions = 2 × postings acknowledged", books.versions() == 2 * postings,
-            books.versions() + " = 2 × " + postings);
-        checkCount("last sequence", status.sequence());
+        report.check("versions = 2 × postings acknowledged", books.versions() == 2 * own.postings(),
+            books.versions() + " = 2 × " + own.postings());
+        final long commands = answered + books.answered() - flow.sent(CallKind.READ_OLD::equals); // a node adds commands of its own
+        report.check("last sequence ≥ commands acknowledged", status.sequence() >= commands, status.sequence() + " ≥ " + commands);
     }
 
     void checkAnswers(final String name) {
         report.check(name, losses.isEmpty(), losses.isEmpty() ? "nothing is missing" : String.join("; ", losses));
-    }
-
-    /** Compares the journal that was read back, and the digest of a new ledger after it. */
-    void checkJournal(final long commands, final long replayed) {
-        checkCount("commands in journal", commands);
-        if (digest != 0) { // a node in another process does not tell it; the replay compares those in its checkpoints
-            report.check("digest after replay = digest live", replayed == digest,
-                Long.toHexString(replayed) + " = " + Long.toHexString(digest));
-        }
-    }
-
-    void failReplay(final RuntimeException cause) {
-        report.check("the journal can be replayed", false, cause.toString());
-    }
-
-    private void checkCount(final String what, final long count) {
-        final String relation = hasOthers ? " ≥ " : " = ";
-        report.check(what + relation + "commands acknowledged", hasOthers ? count >= answered : count == answered,
-            count + relation + answered);
     }
 }

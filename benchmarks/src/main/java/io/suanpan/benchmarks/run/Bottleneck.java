@@ -17,10 +17,9 @@ final class Bottleneck {
     static String of(final Report period, final double limitUs) {
         final Map<String, Double> shares = period.numbers("stage_share");
         final boolean isOverloaded = period.number("offered") == 0 || period.number("p50_us") > limitUs;
-        final boolean isElsewhere = shares.isEmpty() || shares.containsKey("network");
         final double pauseUs = period.number("gc_max_pause_ms") * 1e3;
         if (!isOverloaded && pauseUs > limitUs && period.number("gc_pause_ms") / 1e3 >= TAIL * period.number("seconds")) {
-            return (isElsewhere ? "collector of the load generator" : "collector") + ": pauses of up to "
+            return "collector of the load generator: pauses of up to "
                 + Unit.MICROSECONDS.text(pauseUs);
         }
         if (shares.isEmpty()) {

@@ -32,13 +32,6 @@ public final class JavaCommand {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().containsAll(OF_LOAD);
     }
 
-    /** Returns the command line of a verb, without the range checks of buffers. The caller may add more arguments. */
-    public static List<String> of(final String... arguments) {
-        final List<String> command = shipped(arguments);
-        command.add(command.indexOf("-cp"), NO_BOUNDS_CHECKS);
-        return command;
-    }
-
     /** Returns the command line of a verb, with only the options that the launcher has given to this JVM. */
     public static List<String> shipped(final String... arguments) {
         return withFirst(List.of(), arguments);

@@ -1,5 +1,6 @@
 package io.suanpan.benchmarks.run;
 
+import io.suanpan.benchmarks.load.CallKind;
 import io.suanpan.benchmarks.load.LoadShape;
 import io.suanpan.benchmarks.load.Order;
 import io.suanpan.benchmarks.load.OrderFlow;
@@ -8,18 +9,27 @@ import io.suanpan.benchmarks.report.RateLog;
 import io.suanpan.benchmarks.report.Report;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.ToLongFunction;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Run of the scenario {@code orders}. It compares the books with those that its load has kept. For one use, by one thread. */
-public final class OrderRun extends LoadRun {
-    private List<OrderFlow> flows = List.of();
+/**
+ * Run of a load on one target. It opens the accounts, fills the memory, warms up and measures. Then it compares the books with those that
+ * the load has kept. For one use, by one thread.
+ */
+public final class OrderRun {
+    private final RunSettings settings;
+    private final Progress progress;
+    private final Report report;
 
-    /** Prepares a run whose settings have {@link RunSettings#orders()}. */
     public OrderRun(final RunSettings settings, final Progress progress) {
-        super(settings, progress, settings.scenario().toString(), true);
-        report.put("legs", settings.orders().legs())
-            .put("fees", settings.orders().byRule() ? "rule" : "legs").put("preload", settings.orders().preload())
+        this.settings = settings;
+        this.progress = progress;
+        this.report = settings.report(Report.ORDERS).put("fees", settings.orders().byRule() ? "rule" : "legs")
+            .put("preload", settings.orders().preload())
             .put("call", settings.isRival() ? null : settings.orders().isOrderCall() ? "pay_order" : "pay");
     }
 
@@ -30,16 +40,14 @@ public final class OrderRun extends LoadRun {
      * @return the report, valid or not
      */
     public Report run(final OrderTarget target, final Target.Factory echo) throws IOException, InterruptedException {
+        final OrderFlow flow;
         try (target) {
             report.put("files", Files.getFileStore(settings.directory()).type());
             final Phases phases = open(target);
-            if (settings.orders().count() > 0) {
-                measureWithoutBreak(phases, target);
-            } else {
-                measure(phases, target);
-            }
+            flow = phases.flow();
+            measure(phases, target);
             if (settings.orders().feed() && !settings.isRival()) {
-                new FeedRun(settings, target, report, progress).run(sum(OrderFlow::orders),
+                new FeedRun(settings, target, report, progress).run(flow.orders(),
                     (rate, seconds) -> phases.measure("paying beside the feed", settings.shape().paced(rate), seconds).figures());
             }
             final Yardsticks yardsticks = new Yardsticks(settings, progress);
@@ -47,11 +55,13 @@ public final class OrderRun extends LoadRun {
             yardsticks.addTo(report);
             check(phases, target);
         }
-        if (settings.history() && report.isValid()) { // a node that has stopped has written its buffers
-            report.put("history_bytes_per_order", (double) HistoryFiles.bytes(settings.historyDirectory()) / sum(OrderFlow::orders));
+        final Path history = settings.nodeDirectory(0).resolve("history");
+        if (Files.exists(history) && report.isValid()) { // a node that has stopped has written its buffers
+            final double bytes = (double) HistoryFiles.bytes(history);
+            report.put("history_bytes_per_order", bytes / flow.orders()).put("history_bytes_per_posting", bytes / flow.books().postings());
         }
         if (settings.orders().echo() && report.isValid()) {
-            try (Target bare = echo.open(settings, LogSource::journal)) {
+            try (Target bare = echo.open(settings)) {
                 measureEcho(bare);
             }
         }
@@ -67,56 +77,86 @@ public final class OrderRun extends LoadRun {
     }
 
     private Phases open(final OrderTarget target) throws IOException, InterruptedException {
-        final Phases phases = begin(target);
-        flows = phases.workloads().stream().map(OrderFlow.class::cast).toList();
+        final Phases phases = new Phases(settings, target, new Audit(report, settings), progress);
+        phases.openAccounts();
         target.setFees();
         return phases;
     }
 
-    private void fillMemory(final Phases phases) throws IOException, InterruptedException {
-        phases.order(settings.retained() / settings.orders().legs() + 1L);
+    private void fillMemory(final Phases phases) throws InterruptedException {
+        phases.pay(settings.retained() / settings.orders().legs() + 1L);
     }
 
-    private void preload(final Phases phases) throws IOException, InterruptedException {
-        phases.order(settings.orders().preload() - sum(OrderFlow::orders));
+    private void preload(final Phases phases) throws InterruptedException {
+        phases.pay(settings.orders().preload() - phases.flow().orders());
     }
 
     private void measure(final Phases phases, final OrderTarget target) throws IOException, InterruptedException {
-        try (MemoryLog memory = new MemoryLog(target.servers(), () -> sum(OrderFlow::orders))) {
-            fillMemory(phases);
-            final long fullBytes = memory.read();
-            preload(phases);
-            phases.warmUp(report);
-            measure(phases);
-            if (settings.orders().hasCurve()) {
-                new LatencyCurve(settings, report).measure(phases, "", List.of(LatencyCurve.CALLERS, 1));
-            } else if (settings.orders().echo()) {
-                phases.measure("warming up", half(), settings.warmupSeconds() / 4);
-                final Phases.Period period = phases.measure("measuring half of the rate", half(), settings.seconds());
-                report.put("half_per_s", period.figures().number("commands_per_s")).latencies("half", period.latencies());
+        final boolean seesNode = !settings.isRival() && !target.servers().isEmpty(); // a database can have many processes
+        try (MemoryLog memory = new MemoryLog(target.servers(), phases.flow()::orders)) {
+            if (settings.orders().count() > 0) {
+                measureCalls(phases, target);
+            } else {
+                fillMemory(phases);
+                report.put("server_full_bytes", seesNode ? memory.read() : null);
+                preload(phases);
+                phases.warmUp(report);
+                measureTime(phases, target);
             }
-            report.put("orders", sum(OrderFlow::orders));
-            if (!settings.isRival()) { // the memory of a database can be in shared buffers, and in many processes
-                report.put("server_full_bytes", fullBytes).put("server_end_bytes", memory.read())
-                    .put("server_most_bytes", memory.mostBytes()).put(Report.MEMORY_LOG, memory.points());
+            report.put("orders", phases.flow().orders());
+            if (seesNode) {
+                report.put("server_end_bytes", memory.read()).put("server_most_bytes", memory.mostBytes())
+                    .put(Report.MEMORY_LOG, memory.points());
             }
+        }
+        if (seesNode && isFlatOut() && settings.orders().mix().weights().size() > 1 && !settings.orders().hasCurve()) {
+            new CostMeter(settings, phases, target).measure(report);
         }
     }
 
-    /** One load pays all orders, from the first on. It ends when the flows have no more. */
-    private void measureWithoutBreak(final Phases phases, final OrderTarget target) throws IOException, InterruptedException {
-        final RateLog rates = new RateLog(settings.orders().count());
-        try (MemoryLog memory = new MemoryLog(target.servers(), () -> sum(OrderFlow::orders))) {
-            report.putAll(
-                phases.measure("paying orders", settings.shape(), Double.POSITIVE_INFINITY, new Timeline(target, rates)).figures());
-            report.members().keySet().removeAll(List.of(Report.STAGES, "driver_cores")); // these lack the threads that have ended
-            report.put("orders", sum(OrderFlow::orders)).put("server_end_bytes", memory.read())
-                .put("server_most_bytes", memory.mostBytes()).put(Report.MEMORY_LOG, memory.points());
+    private boolean isFlatOut() {
+        return settings.shape().isClosed() && settings.search() == null;
+    }
+
+    private void measureTime(final Phases phases, final OrderTarget target) throws InterruptedException {
+        if (isFlatOut()) {
+            measureRate(phases, target, settings.seconds()).addRates(report);
+        } else if (settings.search() == null) {
+            report.putAll(phases.measure("measuring", settings.shape(), settings.seconds()).figures());
+        } else {
+            phases.search(report);
         }
-        rates.addTo(report);
+        if (settings.orders().hasCurve()) {
+            new LatencyCurve(settings, report).measure(phases, "", List.of(LatencyCurve.CALLERS, 1));
+        } else if (settings.orders().echo()) {
+            phases.measure("warming up", half(), settings.warmupSeconds() / 4);
+            final Phases.Period period = phases.measure("measuring half of the rate", half(), settings.seconds());
+            report.put("half_per_s", period.figures().number("commands_per_s")).latencies("half", period.latencies());
+        }
+    }
+
+    /** One load makes all calls, from the first order on. */
+    private void measureCalls(final Phases phases, final OrderTarget target) throws IOException, InterruptedException {
+        phases.flow().use(settings.orders().mix(), settings.orders().count());
+        measureRate(phases, target, Double.POSITIVE_INFINITY).addWindows(report, settings.orders().count());
+        phases.flow().use(settings.orders().mix());
+        report.members().keySet().removeAll(List.of(Report.STAGES, "driver_cores")); // these lack the threads that have ended
         if (target.isRunning()) { // a history that puts off its work makes the rate look better
             report.put("index_behind_records", target.historyMetrics().get("index_behind_records"));
         }
+    }
+
+    /** Measures the highest rate. The report counts the calls of each kind, because a young flow can lack orders for some. */
+    private RateLog measureRate(final Phases phases, final OrderTarget target, final double seconds) throws InterruptedException {
+        final RateLog rates = new RateLog();
+        final Map<CallKind, Long> before = Stream.of(CallKind.values())
+            .collect(Collectors.toMap(kind -> kind, kind -> phases.flow().sent(kind::equals)));
+        report.putAll(phases.measure("measuring", settings.shape(), seconds, new Timeline(target, rates)).figures());
+        final Map<String, Long> sent = new LinkedHashMap<>();
+        settings.orders().mix().weights().keySet()
+            .forEach(kind -> sent.put(kind.text(), phases.flow().sent(kind::equals) - before.get(kind)));
+        report.put("sent", sent);
+        return rates;
     }
 
     private LoadShape half() {
@@ -134,12 +174,8 @@ public final class OrderRun extends LoadRun {
         if (settings.orders().hasCurve() && settings.via() != null && settings.members() == 0) {
             new LatencyCurve(settings, report).measureFirstSeconds(phases);
         }
-        final long paid = sum(OrderFlow::orders) + sum(OrderFlow::refunds);
-        audit.expect(sum(OrderFlow::amount), paid * settings.orders().legs(), paid + sum(OrderFlow::declines));
-        final long fingerprint = phases.readBooks().fingerprint();
-        report.check("each account has the debits and credits of its orders", fingerprint == sum(OrderFlow::fingerprint),
-            Long.toHexString(fingerprint) + " = " + Long.toHexString(sum(OrderFlow::fingerprint)));
-        final List<Order> samples = flows.stream().flatMap(flow -> flow.samples().stream()).toList();
+        phases.checkBooks();
+        final List<Order> samples = phases.flow().samples();
         int found = 0;
         for (final Order order : samples) {
             found += target.finds(order) ? 1 : 0;
@@ -150,7 +186,7 @@ public final class OrderRun extends LoadRun {
     }
 
     private void measureEcho(final Target echo) throws InterruptedException {
-        final Audit echoes = new Audit(report, settings.population(), true);
+        final Audit echoes = new Audit(report, settings);
         final Phases phases = new Phases(settings, echo, echoes, progress);
         if (settings.orders().hasCurve()) {
             new LatencyCurve(settings, report).measure(phases, "echo_", settings.members() == 0 ? List.of(1) : List.of());
@@ -159,9 +195,5 @@ public final class OrderRun extends LoadRun {
             report.latencies("echo", phases.measure("measuring an echo", half(), settings.seconds()).latencies());
         }
         echoes.checkAnswers("every batch echoed");
-    }
-
-    private long sum(final ToLongFunction<OrderFlow> figure) {
-        return flows.stream().mapToLong(figure).sum();
     }
 }

@@ -1,12 +1,14 @@
 package io.suanpan.benchmarks.run;
 
+import io.suanpan.benchmarks.load.Mix;
 import io.suanpan.benchmarks.load.NumberKind;
 import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Settings that only the scenario {@code orders} has.
+ * Settings of the orders of a run, and of its further measurements.
  *
+ * @param mix               shares of the calls
  * @param legs              legs of each order
  * @param byRule            whether the ledger calculates the fees; false = the client sends each leg
  * @param isOrderCall       whether the client sends {@code pay_order} with a scope; false = commands with ids or references
@@ -20,10 +22,10 @@ import java.util.List;
  * @param lanes ways to servers that take turns at the rates; empty = none
  * @param kafka             address of a broker for that feed; null = none
  * @param numbers           kind of the order numbers
- * @param count             orders after which the load ends; 0 = it ends after a time
+ * @param count             calls after which the load ends; 0 = it ends after a time
  */
 public record OrderSettings(
-    int legs, boolean byRule, boolean isOrderCall, long preload, String clusterDurability, boolean echo, List<Integer> rates,
+    Mix mix, int legs, boolean byRule, boolean isOrderCall, long preload, String clusterDurability, boolean echo, List<Integer> rates,
     Path program, Path config, boolean feed, String kafka, List<String> lanes, NumberKind numbers, long count) {
     /** Whether latency is measured against the rate. */
     public boolean hasCurve() {

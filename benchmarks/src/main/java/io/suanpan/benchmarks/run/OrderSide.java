@@ -23,8 +23,8 @@ public final class OrderSide {
     public static final String READ = "read";
     /** Question for the metrics of the history, and the member of the answer that has them. */
     public static final String HISTORY = "history";
-    /** Question for the new orders of all turns so far, and the member of the answer that has them. */
-    public static final String PAID = "paid";
+    /** Question for the calls of all turns so far, and their name in the answer and in the totals. */
+    public static final String CALLS = "calls";
     /** Last question. Its answer is a report with the checks of the books. */
     public static final String CHECK = "check";
     /** Name of the postings in the totals. */
@@ -34,7 +34,6 @@ public final class OrderSide {
 
     private final OrderRun run;
     private final OrderTarget target;
-    private final int legs;
     private final Tally tally = new Tally("turns");
     private final ThreadTimes.Sum stages;
     private Phases phases;
@@ -46,7 +45,6 @@ public final class OrderSide {
     public OrderSide(final RunSettings settings, final OrderTarget target) {
         this.run = new OrderRun(settings, (phase, done, detail) -> {});
         this.target = target;
-        this.legs = settings.orders().legs();
         this.stages = new ThreadTimes.Sum(target.servers().get(0));
     }
 
@@ -63,7 +61,7 @@ public final class OrderSide {
                     out.println(Json.write(switch (line) {
                         case READ -> Map.of(READ, read());
                         case HISTORY -> Map.of(HISTORY, history());
-                        case PAID -> Map.of(PAID, tally.counts().orders());
+                        case CALLS -> Map.of(CALLS, tally.answered());
                         default -> Map.of(RUNS, turn(Double.parseDouble(line)));
                     }));
                 }
@@ -116,7 +114,7 @@ public final class OrderSide {
         final long clientNs = ThreadTimes.cpuNs(ProcessHandle.current()) - ThreadTimes.compilerNs(ProcessHandle.current());
         totals.putAll(Map.of("client", clientNs, Gains.ALL, clientNs + target.serverCpuNs(), Gains.RATE, elapsedNs, Gains.COUNT,
             tally.counts().orders()));
-        totals.put(POSTINGS, tally.counts().accepted() * legs);
+        totals.putAll(Map.of(POSTINGS, tally.counts().postings(), CALLS, tally.answered()));
         return totals;
     }
 }

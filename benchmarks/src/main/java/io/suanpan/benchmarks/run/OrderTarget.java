@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
-/** Target that takes the scenario {@code orders}, in processes of its own. */
+/** Target that keeps books of its orders. */
 public interface OrderTarget extends Target {
     /** Notes that the servers will be suspended on purpose, so that their warnings about it are left out. */
     default void expectPauses() {}
@@ -37,7 +37,7 @@ public interface OrderTarget extends Target {
         return Map.of();
     }
 
-    /** Main process of each server. Any thread. */
+    /** Main process of each server, the leader first; empty = the run has not started them. Any thread. */
     List<ProcessHandle> servers();
 
     /** All servers, and their running children. */

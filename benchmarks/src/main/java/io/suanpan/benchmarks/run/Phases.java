@@ -2,14 +2,18 @@ package io.suanpan.benchmarks.run;
 
 import io.suanpan.benchmarks.load.AccountReads;
 import io.suanpan.benchmarks.load.AnswerListener;
+import io.suanpan.benchmarks.load.CallKind;
 import io.suanpan.benchmarks.load.Load;
 import io.suanpan.benchmarks.load.LoadShape;
+import io.suanpan.benchmarks.load.Mix;
+import io.suanpan.benchmarks.load.Openings;
+import io.suanpan.benchmarks.load.OrderFlow;
 import io.suanpan.benchmarks.load.Workload;
 import io.suanpan.benchmarks.measure.BookSums;
 import io.suanpan.benchmarks.measure.CompilerShare;
 import io.suanpan.benchmarks.measure.EffortMeter;
 import io.suanpan.benchmarks.measure.GcPauses;
-import io.suanpan.benchmarks.measure.StageMeter;
+import io.suanpan.benchmarks.measure.StageUse;
 import io.suanpan.benchmarks.measure.Tally;
 import io.suanpan.benchmarks.measure.ThreadTimes;
 import io.suanpan.benchmarks.report.Report;
@@ -20,9 +24,9 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
 /** Phases of a run on an open target. One thread calls them in order. */
@@ -35,7 +39,7 @@ final class Phases {
     private final Target target;
     private final Audit audit;
     private final Progress progress;
-    private final List<Workload> workloads;
+    private final OrderFlow flow;
 
     /**
      * Result of a measured period.
@@ -44,74 +48,46 @@ final class Phases {
      */
     record Period(Report figures, Histogram latencies) {}
 
-    /** Completed share of a phase. */
-    @FunctionalInterface
-    private interface Share {
-        double of(Tally tally) throws IOException;
-    }
-
     Phases(final RunSettings settings, final Target target, final Audit audit, final Progress progress) {
         this.settings = settings;
         this.target = target;
         this.audit = audit;
         this.progress = progress;
-        final int callers = settings.orders() != null && settings.orders().hasCurve() ? LatencyCurve.CALLERS : 0;
-        this.workloads = IntStream.range(0, Math.max(callers, settings.shape().drivers()))
-            .mapToObj(driver -> settings.scenario().workload(settings, settings.seed(), driver))
-            .toList();
+        this.flow = settings.flow();
     }
 
-    List<Workload> workloads() {
-        return workloads;
+    OrderFlow flow() {
+        return flow;
     }
 
     void openAccounts() throws InterruptedException {
         final Tally tally = new Tally("openings");
-        audit.addOpenings(sendAll("opening accounts", settings.scenario().openings(settings.population()), tally,
-            () -> (double) tally.answered() / settings.population().accounts()), tally);
+        audit.addOpenings(sendAll("opening accounts", Openings.ofMarket(settings.population()), tally,
+            () -> (double) tally.answered() / settings.population().accounts(), () -> true), tally);
     }
 
-    /** Makes a number of payments in large batches. */
-    void pay(final Workload payments, final long total) throws InterruptedException {
-        final Tally tally = new Tally("paying");
-        audit.addLoad("paying", sendAll("paying", payments, tally, () -> (double) tally.answered() / total), tally);
-    }
-
-    private Load sendAll(final String phase, final Workload workload, final AnswerListener answers, final DoubleSupplier done)
+    private Load sendAll(final String phase, final Workload workload, final AnswerListener answers, final DoubleSupplier done,
+        final BooleanSupplier goesOn)
         throws InterruptedException {
-        final Load load = new Load(settings.shape().bulk(), target, driver -> workload, answers);
+        final Load load = new Load(settings.shape().bulk(), target, workload, answers);
         load.start();
-        while (load.isWorking()) {
+        while (isGoing(load) && goesOn.getAsBoolean()) {
             progress.onProgress(phase, done.getAsDouble(), "");
             Thread.sleep(TICK_MS);
         }
-        load.join();
+        load.stop();
         return load;
     }
 
-    /** Fills the table of transfers. From then on, each new transfer replaces an old one, as in production. */
-    void fillTables() throws IOException, InterruptedException {
-        fill("filling the tables", tally -> (double) target.state().transfers() / settings.retained());
-    }
-
-    /** Pays at least a number of orders in large batches. */
-    void order(final long orders) throws IOException, InterruptedException {
+    /** Makes a number of new payments in large batches. */
+    void pay(final long orders) throws InterruptedException {
         if (orders > 0) {
-            fill("paying orders", tally -> (double) tally.counts().orders() / orders);
+            final Tally tally = new Tally("paying orders");
+            audit.addLoad("paying orders", sendAll("paying orders", flow.use(Mix.of(CallKind.PAY), orders), tally,
+                () -> (double) tally.answered() / orders, () -> tally.unknownCause() == null), tally);
+            flow.use(settings.orders().mix());
+            System.gc();
         }
-    }
-
-    private void fill(final String phase, final Share done) throws IOException, InterruptedException {
-        final Tally tally = new Tally(phase);
-        final Load load = new Load(settings.shape().bulk(), target, workloads::get, tally);
-        load.start();
-        while (isGoing(load) && tally.unknownCause() == null && done.of(tally) < 1) {
-            progress.onProgress(phase, done.of(tally), "");
-            Thread.sleep(TICK_MS);
-        }
-        load.stop();
-        audit.addLoad(phase, load, tally);
-        System.gc();
     }
 
     /** Warms up. It begins with a short measurement, so that the code that measures is compiled before it counts. */
@@ -122,7 +98,7 @@ final class Phases {
         }
         final Tally tally = new Tally("warm-up");
         final LoadShape shape = settings.search() == null ? settings.shape() : settings.shape().at(0, settings.seconds());
-        final Load load = new Load(shape, target.clients(shape), workloads::get, tally);
+        final Load load = new Load(shape, target.clients(shape), flow, tally);
         final SteadyState state = new SteadyState();
         final List<ProcessHandle> measured = measuredProcesses();
         final Stopwatch whole = new Stopwatch();
@@ -152,22 +128,17 @@ final class Phases {
             .run(settings.shape().rate(), report);
     }
 
-    /** Measures one period with the load of the settings. */
-    Period measure() throws InterruptedException {
-        return measure("measuring", settings.shape(), settings.seconds());
-    }
-
     Period measure(final String phase, final LoadShape shape, final double duration) throws InterruptedException {
         return measure(phase, shape, duration, null);
     }
 
-    /** Measures until the time or the workloads end. A timeline gets a reading at the start, and one each second; null = none. */
+    /** Measures until the time or the flow ends. A timeline gets a reading at the start, and one each second; null = none. */
     Period measure(final String phase, final LoadShape shape, final double duration, final Timeline timeline) throws InterruptedException {
-        final Tally tally = new Tally(settings.scenario() + ", " + settings.promise());
-        final Load load = new Load(shape, target.clients(shape), workloads::get, tally);
+        final Tally tally = new Tally("orders, " + settings.promise());
+        final Load load = new Load(shape, target.clients(shape), flow, tally);
         final EffortMeter meter = new EffortMeter();
         GcPauses.take();
-        final Supplier<StageMeter.Use> stages = target.meterStages();
+        final Supplier<StageUse> stages = target.meterStages();
         final Supplier<Map<String, Long>> threads = meterThreads();
         final long serverNs = serverCpuNs();
         final CompilerShare compiler = new CompilerShare(measuredProcesses());
@@ -179,18 +150,18 @@ final class Phases {
         final Supplier<Map<String, Double>> processes = target.meterProcesses();
         meter.start();
         follow(phase, load, tally, watch, duration, timeline);
-        while (shape.isClosed() && isEmpty(tally) && isGoing(load) && watch.seconds() < shape.patience()) {
-            Thread.sleep(TICK_MS); // a pause can fill a short period; a throughput needs at least one answer
+        while (shape.isClosed() && tally.counts().orders() == 0 && isGoing(load) && watch.seconds() < shape.patience()) {
+            Thread.sleep(TICK_MS); // a pause can fill a short period; a throughput needs at least one new order
         }
         final double seconds = watch.seconds();
         final Tally.Counts counts = tally.counts();
-        final Map<String, Object> effort = meter.stop(counts.answered());
+        final Map<String, Object> effort = meter.stop();
         final Map<String, Double> processNs = processes.get();
         final LongSummaryStatistics pauses = GcPauses.take();
         load.stop();
         final double serverCores = (serverCpuNs() - serverNs) / watch.seconds() / 1e9; // slow enough to disturb a load
         final double compilerShare = compiler.read();
-        final StageMeter.Use use = stages.get();
+        final StageUse use = stages.get();
         final Map<String, Long> stageNs = threads.get();
         final Histogram latencies = tally.latencies();
         audit.addLoad(phase, load, tally);
@@ -206,15 +177,11 @@ final class Phases {
         if (!shape.isClosed()) {
             period.put("offered", shape.rate()).put("due_per_s", shape.dueRate(seconds));
         }
-        addStages(period, use.withThreads(period.numbers("thread_cores")), tally.answered());
+        addStages(period, use, tally.answered());
         addProcesses(period, processNs, Math.max(1, counts.answered()));
-        if (settings.orders() != null) {
-            period.members().keySet().removeIf(name -> name.matches("ring_.*|thread_cores")); // this process has no engine
-            period.put("orders_per_s", counts.orders() / seconds).put("postings_per_s", period.number("tps") * settings.orders().legs())
-                .put("server_cores", serverCores).put("other_cores", Math.max(0, period.number("other_cores") - serverCores));
-            stageNs.replaceAll((stage, ns) -> ns / Math.max(1, tally.counts().orders()));
-            period.put(Report.STAGES, stageNs);
-        }
+        stageNs.replaceAll((stage, ns) -> ns / Math.max(1, tally.counts().orders()));
+        period.put("orders_per_s", counts.orders() / seconds).put("server_cores", serverCores)
+            .put("other_cores", Math.max(0, period.number("other_cores") - serverCores)).put(Report.STAGES, stageNs);
         return new Period(period, latencies);
     }
 
@@ -227,19 +194,18 @@ final class Phases {
             await(load, watch, Math.min(second, duration));
             goesOn = isGoing(load) && watch.seconds() < duration; // before the reading, so that the last one has all answers
             final long longestNs = tally.log().endInterval();
-            final double done = timeline == null ? watch.seconds() / duration : timeline.read(tally.counts().orders(), longestNs);
+            if (timeline != null) {
+                timeline.read(tally.answered(), longestNs);
+            }
+            final double done = Double.isFinite(duration) ? watch.seconds() / duration
+                : (double) tally.answered() / settings.orders().count();
             progress.onProgress(phase, done, rate(tally.answered(), watch.seconds()));
         }
     }
 
-    /** Only new orders count for a rate of orders, and a first answer can be a decline or a refund. */
-    private boolean isEmpty(final Tally tally) {
-        return (settings.orders() == null ? tally.answered() : tally.counts().orders()) == 0;
-    }
-
     /** Sends the load of the settings for a short time, and returns the nanoseconds until its last answer. {@link #audit} must follow. */
     long turn(final double seconds, final Tally tally) throws InterruptedException {
-        final Load load = new Load(settings.shape(), target.clients(settings.shape()), workloads::get, tally);
+        final Load load = new Load(settings.shape(), target.clients(settings.shape()), flow, tally);
         final long startNs = System.nanoTime();
         load.start();
         TimeUnit.NANOSECONDS.sleep((long) (seconds * 1e9));
@@ -248,12 +214,25 @@ final class Phases {
         return System.nanoTime() - startNs;
     }
 
+    /** Sends what is left of the flow, as the settings' clients do, and returns the nanoseconds until its last answer. */
+    long finish(final String phase, final Tally tally) throws InterruptedException {
+        final Load load = new Load(settings.shape(), target.clients(settings.shape()), flow, tally);
+        final long startNs = System.nanoTime();
+        load.start();
+        while (!load.join(TICK_MS) && target.isRunning()) {
+            progress.onProgress(phase, 0, "");
+        }
+        load.stop();
+        audit.addPhase(phase, load, tally.unknownCause());
+        return System.nanoTime() - startNs;
+    }
+
     /** Counts the answers of all turns. */
     void audit(final Tally turns) {
         audit.addAnswers(turns);
     }
 
-    /** The processes that the run has started; without any, this one has the engine. */
+    /** The servers that the run has started; without any, this process. */
     private List<ProcessHandle> measuredProcesses() {
         final List<ProcessHandle> started = target instanceof OrderTarget nodes ? nodes.servers()
             : ProcessHandle.current().descendants().toList();
@@ -262,7 +241,7 @@ final class Phases {
 
     /** Begins to measure the stages of a node; in a cluster, those of the leader. */
     private Supplier<Map<String, Long>> meterThreads() {
-        if (settings.isRival() || !(target instanceof final OrderTarget nodes)) {
+        if (settings.isRival() || !(target instanceof final OrderTarget nodes) || nodes.servers().isEmpty()) {
             return TreeMap::new;
         }
         final ThreadTimes before = new ThreadTimes(nodes.servers().get(0));
@@ -273,7 +252,7 @@ final class Phases {
         return target instanceof OrderTarget servers ? servers.serverCpuNs() : 0;
     }
 
-    private static void addStages(final Report period, final StageMeter.Use stages, final long commands) {
+    private static void addStages(final Report period, final StageUse stages, final long commands) {
         if (!stages.shares().isEmpty()) {
             period.put("stage_share", stages.shares()).put("stage_longest_us", stages.longestUs())
                 .put("entry_commands", stages.commits() == 0 ? 0 : (double) commands / stages.commits());
@@ -288,11 +267,12 @@ final class Phases {
         }
     }
 
-    BookSums readBooks() throws IOException, InterruptedException {
+    /** Reads all accounts, and compares them with the books of the flow. */
+    void checkBooks() throws IOException, InterruptedException {
         final BookSums books = new BookSums();
-        final Load load = sendAll("reading all accounts", new AccountReads(settings.population()), books, () -> 0);
-        audit.checkBooks(load, books, target.state());
-        return books;
+        final Load load = sendAll("reading all accounts", new AccountReads(settings.population()), books, () -> 0, () -> true);
+        audit.addPhase("reading accounts", load, books.unknownCause());
+        audit.checkBooks(books, target.state(), flow);
     }
 
     private boolean isGoing(final Load load) {

@@ -1,9 +1,8 @@
 package io.suanpan.benchmarks.run;
 
 import io.suanpan.benchmarks.load.LoadShape;
-import io.suanpan.benchmarks.measure.StageMeter;
+import io.suanpan.benchmarks.measure.StageUse;
 import io.suanpan.benchmarks.report.Report;
-import io.suanpan.engine.ledger.LedgerMemory;
 import io.suanpan.engine.ring.Submitter;
 import java.io.IOException;
 import java.util.Map;
@@ -14,8 +13,8 @@ public interface Target extends Submitter, AutoCloseable {
     /** Opens the target of a run. */
     @FunctionalInterface
     interface Factory {
-        /** Returns a running target. Only an engine in this process opens the log. */
-        Target open(RunSettings settings, LogSource logs) throws IOException;
+        /** Returns a running target. */
+        Target open(RunSettings settings) throws IOException;
     }
 
     /**
@@ -40,14 +39,9 @@ public interface Target extends Submitter, AutoCloseable {
         return this;
     }
 
-    /** Memory of the tables; 0 if they are not in this process. */
-    default LedgerMemory memory() {
-        return new LedgerMemory(0, 0, 0, 0);
-    }
-
     /** Begins to measure the use of the stages, until the result is read. Do both without load, which they could disturb. */
-    default Supplier<StageMeter.Use> meterStages() {
-        return () -> StageMeter.Use.UNKNOWN;
+    default Supplier<StageUse> meterStages() {
+        return () -> StageUse.UNKNOWN;
     }
 
     /** Begins to measure the CPU time of its processes, until the result is read: nanoseconds by role, such as {@code leader}. */

@@ -39,7 +39,7 @@ final class Yardsticks {
             add("empty_pipeline", pipeline());
         }
         progress.onProgress("measuring the machine", 0, "");
-        if (settings.durability() == Durability.DISK) {
+        if (settings.durability() == Durability.DISK && settings.members() == 0) {
             final double seconds = settings.yardsticks() ? shortened(FORCE_SECONDS) : briefly;
             add("force", ForceRate.measure(settings.directory(), seconds));
             add("force_busy", ForceRate.measureBusy(settings.directory(), seconds));
@@ -73,7 +73,7 @@ final class Yardsticks {
         try (EmptyPipeline pipeline = new EmptyPipeline(shape.batch())) {
             final LoadShape alone = new LoadShape(1, 1, shape.inFlight() * shape.sessions(), shape.batch(), shape.rate(),
                 shape.idle(), shape.patience(), shape.traffic());
-            final Load load = new Load(alone, pipeline, driver -> settings.scenario().workload(settings, ~settings.seed(), driver), tally);
+            final Load load = new Load(alone, pipeline, settings.flow(), tally);
             load.start();
             for (int second = 0; second < PIPELINE_WARMUP_SECONDS; second++) {
                 sleep(1);

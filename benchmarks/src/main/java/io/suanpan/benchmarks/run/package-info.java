@@ -1,6 +1,6 @@
 /**
  * One run, from opening the accounts to the checks: its settings, its phases and its result. Runs on the calling
- * thread; uses the load, the measurements, the engine and the journal.
+ * thread; uses the load, the measurements and the reports.
  */
 @Internal
 package io.suanpan.benchmarks.run;

@@ -4,7 +4,7 @@ import io.suanpan.benchmarks.load.Market;
 import io.suanpan.benchmarks.load.SplitMix;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** New orders between random accounts of the scenario {@code orders}. All lanes of a run share it. Thread-safe; allocates nothing. */
+/** New orders between random accounts of a market. All lanes of a run share it. Thread-safe; allocates nothing. */
 public final class Sales {
     /** Amount of each order, in minor units. */
     public static final long AMOUNT = 10_000;

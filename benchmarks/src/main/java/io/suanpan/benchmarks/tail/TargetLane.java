@@ -1,20 +1,21 @@
 package io.suanpan.benchmarks.tail;
 
+import io.suanpan.benchmarks.load.CallKind;
+import io.suanpan.benchmarks.load.Order;
 import io.suanpan.engine.command.CommandBatch;
-import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.Submitter;
+import java.util.UUID;
 
-/** Lane to any target of the scenario {@code orders}. */
+/** Lane to any target. */
 public record TargetLane(Submitter target, int threads, Sales sales) implements Lane {
     @Override
     public void send(final Turn turn, final int call) {
         final CommandBatch batch = CommandBatch.onHeap(1);
-        batch.transfer(Operation.PAY).idHi(1).idLo(sales.number()).debitAccountId(sales.customer()).creditAccountId(sales.merchant())
-            .amount(Sales.AMOUNT);
+        new Order(CallKind.PAY, new UUID(1, sales.number()), null, sales.customer(), sales.merchant(), Sales.AMOUNT).addTo(batch);
         final ResultHandler handler = handler(turn, call);
         Submission submission = target.submit(batch, handler);
         while (submission == Submission.OVERLOADED) {

@@ -17,8 +17,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Frames of one journal entry, as ports would have made them from the requests of a load. Reusable. One thread. */
 final class LedgerEntry {
-    /** Most frames of one command: the refund of an order has two numbers. */
-    static final int MOST_FRAMES = 3;
+    /** Most frames of one command: a cart has a number, a payer and its sellers. */
+    static final int MOST_FRAMES = 3 + Order.SELLERS;
 
     private final OrderSettings orders;
     private final CommandBatch request = CommandBatch.onHeap(CommandBatch.MAX_COMMANDS);

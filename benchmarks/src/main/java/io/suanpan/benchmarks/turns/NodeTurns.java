@@ -38,6 +38,8 @@ public final class NodeTurns {
     private final Progress progress;
     private boolean hasFailed;
     private boolean hasOldBooks;
+    /** False = the figures are for one new order. */
+    private boolean countsCalls;
 
     /** Prepares a comparison with the times of some settings. */
     public NodeTurns(final RunSettings settings, final Progress progress) {
@@ -51,8 +53,9 @@ public final class NodeTurns {
      * @param commands command lines of the sides; the first is that of the other build
      */
     public Report compareBuilds(final List<List<String>> commands) throws IOException {
-        final Report report = settings.report(Gains.SCENARIO).put("legs", settings.orders().legs())
+        final Report report = settings.report(Gains.SCENARIO)
             .put("call", settings.orders().isOrderCall() ? "pay_order" : "pay");
+        countsCalls = true;
         Gains.put(report, Gains.RATE, compare(commands, List.of("the other build", "this build"), report));
         return report;
     }
@@ -63,7 +66,7 @@ public final class NodeTurns {
      * @param commands command lines of the sides; the first has the ids
      */
     public Report compareIds(final List<List<String>> commands) throws IOException {
-        final Report report = settings.report("turns").put("legs", settings.orders().legs()).put("preload", settings.orders().preload());
+        final Report report = settings.report("turns").put("preload", settings.orders().preload());
         final List<List<Map<String, Double>>> readings = compare(commands, List.of("UUIDv7", "numbers"), report);
         final Gain rate = Gains.of(Gains.RATE, readings);
         return report.put("orders_per_s", rate.own()).put("uuidv7_orders_per_s", rate.base()).put("share_of_uuidv7", rate.times())
@@ -79,7 +82,7 @@ public final class NodeTurns {
      * @param age      orders for which its books stand at the start
      */
     public Report compareAges(final List<List<String>> commands, final long age) throws IOException {
-        final Report report = settings.report(Gains.OF_AGES).put("legs", settings.orders().legs())
+        final Report report = settings.report(Gains.OF_AGES)
             .put("numbers", settings.orders().numbers().text()).put("age", age).put("scale", SCALE);
         hasOldBooks = true;
         final List<List<Map<String, Double>>> readings = compare(commands, List.of("new books", "old books"), report);
@@ -101,7 +104,7 @@ public final class NodeTurns {
      */
     public Report compareSystems(final Map<String, List<String>> commands) throws IOException {
         final Report report = new Report(OrderSummary.BESIDE).put("accounts", settings.population().accounts())
-            .put("retained", settings.retained());
+            .put("retained", settings.retained()).put(Report.MIX, settings.orders().mix().toString());
         final List<String> names = List.copyOf(commands.keySet());
         final List<List<Map<String, Double>>> readings = compare(List.copyOf(commands.values()), names, report);
         final Map<String, Double> rates = new LinkedHashMap<>();
@@ -131,7 +134,7 @@ public final class NodeTurns {
                     embedded.put(side, new Standstill(List.of(side.toHandle())));
                 }
             }
-            final List<List<Map<String, Double>>> readings = settings.orders().count() > 0 ? measureOrders(report) : measureTime(report);
+            final List<List<Map<String, Double>>> readings = settings.orders().count() > 0 ? measureCalls(report) : measureTime(report);
             progress.onProgress("checking the books", 0, "");
             for (int side = 0; side < sides.size(); side++) {
                 final Report checked = ask(sides.get(side), OrderSide.CHECK);
@@ -163,36 +166,36 @@ public final class NodeTurns {
         return readings;
     }
 
-    /** Measures the second half of the orders. So the books have the same age on a fast and on a slow machine. */
-    private List<List<Map<String, Double>>> measureOrders(final Report report) throws IOException {
+    /** Measures the second half of the calls. So the books have the same age on a fast and on a slow machine. */
+    private List<List<Map<String, Double>>> measureCalls(final Report report) throws IOException {
         final long count = settings.orders().count();
-        payUpTo(count / 2);
+        sendUpTo(count / 2);
         final List<List<Map<String, Double>>> readings = new ArrayList<>(List.of(read()));
         for (int part = 1; part <= Gains.PARTS; part++) {
-            payUpTo(count * (Gains.PARTS + part) / (2 * Gains.PARTS));
+            sendUpTo(count * (Gains.PARTS + part) / (2 * Gains.PARTS));
             readings.add(read());
         }
         final Map<String, Double> first = readings.get(0).get(1);
         final Map<String, Double> last = readings.get(Gains.PARTS).get(1);
         report.put("warmup_seconds", first.get(Gains.RATE) / 1e9).put("seconds", (last.get(Gains.RATE) - first.get(Gains.RATE)) / 1e9)
-            .put("warmup_orders", first.get(Gains.COUNT)).put("orders", last.get(Gains.COUNT));
+            .put("warmup_calls", first.get(Gains.COUNT)).put("calls", last.get(Gains.COUNT));
         return readings;
     }
 
     /** Gives each side a turn, and then always the one that is behind. So all books grow together, whichever side is faster. */
-    private void payUpTo(final long orders) throws IOException {
+    private void sendUpTo(final long calls) throws IOException {
         run(TURN_SECONDS);
         while (!hasFailed) {
-            final List<Double> paid = new ArrayList<>();
+            final List<Double> answered = new ArrayList<>();
             for (final Process side : sides) {
-                paid.add(ask(side, OrderSide.PAID).number(OrderSide.PAID));
+                answered.add(ask(side, OrderSide.CALLS).number(OrderSide.CALLS));
             }
-            final double least = Collections.min(paid);
-            if (least >= orders) {
+            final double least = Collections.min(answered);
+            if (least >= calls) {
                 return;
             }
             progress.onProgress("taking turns", least / settings.orders().count(), "");
-            hasFailed = !ask(sides.get(paid.indexOf(least)), Double.toString(TURN_SECONDS)).isTrue(OrderSide.RUNS);
+            hasFailed = !ask(sides.get(answered.indexOf(least)), Double.toString(TURN_SECONDS)).isTrue(OrderSide.RUNS);
         }
     }
 
@@ -210,6 +213,9 @@ public final class NodeTurns {
             final Map<String, Double> own = new HashMap<>(ask(side, OrderSide.READ).numbers(OrderSide.READ));
             if (hasOldBooks) {
                 own.putAll(ask(side, OrderSide.HISTORY).numbers(OrderSide.HISTORY));
+            }
+            if (countsCalls) {
+                own.put(Gains.COUNT, own.get(OrderSide.CALLS));
             }
             totals.add(own);
         }

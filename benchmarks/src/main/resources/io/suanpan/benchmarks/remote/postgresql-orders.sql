@@ -1,4 +1,13 @@
--- Orders and their refunds, on the accounts of postgresql.sql. One row has all three legs. All functions lock customers before
+-- A ledger in PostgreSQL. No account spends more than it has and may borrow.
+CREATE TABLE accounts (
+    id bigint PRIMARY KEY,
+    debits bigint NOT NULL DEFAULT 0,
+    credits bigint NOT NULL DEFAULT 0,
+    credit_limit bigint NOT NULL,
+    CHECK (debits <= credits + credit_limit)
+) WITH (fillfactor = 50); -- room for new versions of a row on its page, so that no index changes
+
+-- Orders and their refunds. One row has all three legs. All functions lock customers before
 -- merchants, each in the order of their ids. No account is both, so transactions never wait for each other in a circle.
 CREATE TABLE orders (
     number text PRIMARY KEY,

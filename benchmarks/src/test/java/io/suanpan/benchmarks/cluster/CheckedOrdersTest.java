@@ -26,8 +26,8 @@ class CheckedOrdersTest {
     @Test
     void shouldSayPaidOnceOnlyIfTheLedgerAgrees() throws IOException {
         final MemberSettings settings = new MemberSettings(
-            1, MemberSettings.anyBasePort(), directory, TimeoutsName.PATIENT, true, 500, 20_000, 500);
-        try (LocalCluster cluster = LocalCluster.start(settings, false);
+            1, MemberSettings.anyBasePort(), directory, TimeoutsName.PATIENT, 500, 20_000, 500);
+        try (LocalCluster cluster = LocalCluster.start(settings);
             SuanpanClient client = SuanpanClient.connect(settings.tcpAddress(cluster.leader())).within(Duration.ofMinutes(2))) {
             final CheckedOrders orders = new CheckedOrders(client, 10, 1);
             orders.open();

@@ -21,11 +21,11 @@ class LocalClusterTest {
     @Test
     void shouldSeeAndKillRealNodes() throws IOException {
         final MemberSettings settings = new MemberSettings(
-            1, MemberSettings.anyBasePort(), directory, TimeoutsName.DEFAULT, true, 500, 2_000, 500);
+            1, MemberSettings.anyBasePort(), directory, TimeoutsName.DEFAULT, 500, 2_000, 500);
         final Path driver = Path.of(settings.addresses().get(0).driverDirectory());
-        try (LocalCluster cluster = LocalCluster.start(settings, false)) {
+        try (LocalCluster cluster = LocalCluster.start(settings)) {
             final MemberState state = cluster.states().get(0);
-            assertTrue(state.leads() && state.cpuNs() > 0, state::toString);
+            assertTrue(state.leads(), state::toString);
             assertTrue(Files.exists(driver));
             cluster.kill(0);
             Await.until("the member has gone", () -> cluster.states().isEmpty());

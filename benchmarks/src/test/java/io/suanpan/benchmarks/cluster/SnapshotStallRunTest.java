@@ -21,8 +21,8 @@ class SnapshotStallRunTest {
     void shouldTimeEachSnapshot() throws Exception {
         final LoadShape shape = new LoadShape(1, 1, 8, 16, 0, () -> YieldingIdleStrategy.INSTANCE, 10);
         final MemberSettings members = new MemberSettings(1, MemberSettings.anyBasePort(), directory.resolve("data"),
-            TimeoutsName.DEFAULT, false, 1_000, 1_000, 1_000);
-        final Report report = SnapshotStallRun.run(new Population(1_000, 0, 1L << 40), shape, members, Compression.LZ4);
+            TimeoutsName.DEFAULT, 1_000, 1_000, 1_000);
+        final Report report = SnapshotStallRun.run(new Population(1_000), shape, members, Compression.LZ4);
         assertTrue(report.isValid(), report::headline);
         assertEquals(3, report.list("stalls_ms").size());
         assertTrue(report.list("stalls_ms").stream().allMatch(ms -> (double) ms > 0), report::headline);

@@ -40,9 +40,9 @@ class OpenLoopTest {
     @ParameterizedTest
     @EnumSource
     void shouldReportAConstantLatencyAsItIs(final Arrival arrival) {
-        final LoadShape shape = shape(4_096, new Traffic(3, arrival, 1, 7));
+        final LoadShape shape = shape(4_096, new Traffic(arrival, 1, 7));
         final Histogram latencies = run(shape, count -> nowNs + 2 * MS);
-        assertEquals(shape.dueRate(1), (double) latencies.getTotalCount(), 3);
+        assertEquals(shape.dueRate(1), (double) latencies.getTotalCount(), 1);
         assertEquals(2, ms(latencies, 0), 0.015);
         assertEquals(2, ms(latencies, 100), 0.015);
     }
@@ -83,14 +83,14 @@ class OpenLoopTest {
     @ParameterizedTest
     @CsvSource({"BURSTY, 3, 3.1, 5", "BURSTY, 3.1, 4, 0.556", "DAY, 12, 13, 5", "DAY, 0, 24, 1", "POISSON, 0, 24, 1"})
     void shouldFollowThePattern(final Arrival arrival, final double from, final double to, final double timesTheMean) {
-        final LoadShape shape = shape(1, new Traffic(1, arrival, 24, 7));
+        final LoadShape shape = shape(1, new Traffic(arrival, 24, 7));
         final double due = shape.dueRate(to) * to - (from == 0 ? 0 : shape.dueRate(from) * from);
         assertEquals(timesTheMean, due / (to - from) / RATE, 0.01);
     }
 
     @Test
     void shouldDrawExponentialDistances() {
-        final Schedule schedule = new Schedule(shape(1, new Traffic(1, Arrival.POISSON, 1, 7)), 0);
+        final Schedule schedule = new Schedule(shape(1, new Traffic(Arrival.POISSON, 1, 7)), 0);
         double aboveMean = 0;
         for (int i = 0; i < RATE; i++) {
             final long beforeNs = schedule.dueNs();
@@ -126,7 +126,7 @@ class OpenLoopTest {
         loop = new OpenLoop(shape, 0, (batch, handler) -> {
             open.add(new Request(handler, batch.count(), system.applyAsLong(batch.count())));
             return Submission.ACCEPTED;
-        }, new Transfers(new Population(100, 0, 1), IdKind.SEQUENTIAL, 1, 0, shape.traffic().legs()), tally, () -> nowNs);
+        }, new Transfers(new Population(100), 1), tally, () -> nowNs);
         loop.run();
         return tally.latencies();
     }

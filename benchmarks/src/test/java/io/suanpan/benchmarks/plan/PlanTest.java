@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.benchmarks.load.CallKind;
+import io.suanpan.benchmarks.load.Mix;
+import io.suanpan.benchmarks.report.CallCosts;
 import io.suanpan.benchmarks.report.PlanSummary;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.report.ReportText;
@@ -38,7 +41,7 @@ class PlanTest {
     })
     void shouldAnswer(final int payments, final int p99Us, final long accounts, final int members, final int forceUs, final boolean isMet,
         final String answer) {
-        final Report plan = new Plan(new Wish(payments, 3, p99Us, accounts, 0, 1_826, 1_826, members, forceUs, 0.1, false, true),
+        final Report plan = new Plan(wish(payments, 3, p99Us, accounts, 0, 1_826, 1_826, members, forceUs, 0.1, false, true),
             of(engine, port, crossing)).report();
         assertTrue(plan.headline().startsWith(answer), plan::headline);
         assertEquals(isMet, plan.isGood());
@@ -46,7 +49,7 @@ class PlanTest {
 
     @Test
     void shouldPriceCrossingsByTheirRunAndTheirShare() {
-        final Wish half = new Wish(583_000, 3, 10_000, 1_000_000, 0, 100, 10, 3, 0, 0.5, false, true);
+        final Wish half = wish(583_000, 3, 10_000, 1_000_000, 0, 100, 10, 3, 0, 0.5, false, true);
         final Report plan = new Plan(half, of(engine, crossing.put("node_cost", 9))).report();
         assertEquals(20, plan.number("leaders")); // 5 × 1,749,000 / (500,000 × 0.9 for old books)
         assertEquals(292, plan.number("crossing_machines")); // 291,500 / 1,000
@@ -58,14 +61,14 @@ class PlanTest {
     @ParameterizedTest
     @CsvSource({"1, false, 8", "400, false, 8", "1, true, 8", "400, true, 128"}) // 20 billion × 3 bytes × 1.25 = 75 GB
     void shouldCountTheMemoryOfOldBooksByTheirNumbers(final int days, final boolean areRandom, final long memoryGib) {
-        final Report plan = new Plan(new Wish(20_000, 3, 10_000, 1_000_000, 5e7, 400, days, 3, 0, 0, areRandom, true), of(engine)).report();
+        final Report plan = new Plan(wish(20_000, 3, 10_000, 1_000_000, 5e7, 400, days, 3, 0, 0, areRandom, true), of(engine)).report();
         assertEquals(memoryGib << 30, (long) plan.number("memory_bytes"));
         assertEquals((areRandom ? 0.8 : 0.9) * 500_000 / 60_000, plan.number("head_room"), 1e-9);
     }
 
     @Test
     void shouldTimeTheNightByThePublishedRun() {
-        final Report plan = new Plan(new Wish(20_000, 3, 10_000, 1_000_000, 8e7, 400, 30, 3, 0, 0, false, true), of(engine, port)).report();
+        final Report plan = new Plan(wish(20_000, 3, 10_000, 1_000_000, 8e7, 400, 30, 3, 0, 0, false, true), of(engine, port)).report();
         assertTrue(Published.NIGHT_NS > 0);
         assertEquals(Published.NIGHT_NS / 100, plan.number("night_seconds"), 0.5); // 80,000,000 orders on 8 cores
     }
@@ -75,7 +78,7 @@ class PlanTest {
     void shouldCountNoFewerLegsThanWereMeasured(final int legs, final int counted) {
         final Calibration measured = of(staged("node", 100_000, 9_800).put("history_bytes_per_order", 150));
 
-        final Report plan = new Plan(new Wish(15_000, legs, 10_000, 1_000_000, 1e8, 100, 10, 1, 0, 0, false, true), measured).report();
+        final Report plan = new Plan(wish(15_000, legs, 10_000, 1_000_000, 1e8, 100, 10, 1, 0, 0, false, true), measured).report();
 
         assertEquals(9.0 / counted, plan.number("head_room"), 1e-9); // 45,000 orders of three legs
         assertTrue(ReportText.of(plan).contains(counted + "00,000,000 transfers × 50 bytes"), () -> ReportText.of(plan));
@@ -87,7 +90,7 @@ class PlanTest {
     void shouldCountTheReplicationToMoreFollowersAndNoGainFromFewer(final int measured, final int members, final double headRoom) {
         final Report cluster = staged("cluster", 30_000, 1).put("members", measured).put(Report.STAGES, Map.of("replication", 4_800));
 
-        final Report plan = new Plan(new Wish(15_000, 3, 10_000, 1_000_000, 1e6, 100, 10, members, 0, 0, false, true),
+        final Report plan = new Plan(wish(15_000, 3, 10_000, 1_000_000, 1e6, 100, 10, members, 0, 0, false, true),
             of(staged("node", 100_000, 4_800), cluster)).report();
 
         assertEquals(headRoom, plan.number("head_room"), 0.1);
@@ -95,7 +98,7 @@ class PlanTest {
 
     @Test
     void shouldShowHowTheAnswerChangesWithLoadTimeAndAssumptions() {
-        final Report plan = new Plan(new Wish(400_000, 3, 10_000, 1_000_000, 3e8, 400, 100, 3, 0, 0, true, true), of(engine, crossing))
+        final Report plan = new Plan(wish(400_000, 3, 10_000, 1_000_000, 3e8, 400, 100, 3, 0, 0, true, true), of(engine, crossing))
             .report();
 
         // A leader carries 400,000 transfers/s.
@@ -118,7 +121,7 @@ class PlanTest {
 
     @Test
     void shouldLetDiskAndMemoryGrowForNodesThatNeverForget() {
-        final Report plan = new Plan(new Wish(20_000, 3, 10_000, 1_000_000, 1e8, 400, 100, 3, 0, 0, true, false), of(engine)).report();
+        final Report plan = new Plan(wish(20_000, 3, 10_000, 1_000_000, 1e8, 400, 100, 3, 0, 0, true, false), of(engine)).report();
 
         final List<Report> days = plan.parts(PlanSummary.BY_DAY);
         final Report planned = days.get(days.size() / 2);
@@ -145,7 +148,7 @@ class PlanTest {
     @ParameterizedTest
     @CsvSource({"50000, Probably", "1000, Not shown"})
     void shouldNotExpectLessLatencyOfAClusterThanItsNodeHad(final int p99Us, final String answer) {
-        final Report plan = new Plan(new Wish(256_000, 3, p99Us, 1_000_000, 1.5e9, 30, 30, 3, 0, 0, false, true),
+        final Report plan = new Plan(wish(256_000, 3, p99Us, 1_000_000, 1.5e9, 30, 30, 3, 0, 0, false, true),
             Calibration.of(Published.ORDERS)).report();
 
         assertTrue(plan.headline().startsWith(answer), plan::headline);
@@ -181,7 +184,7 @@ class PlanTest {
         final Report cluster = orders("cluster").put("tps", 30_000).put("members", 3).put("durability", "cluster+disk");
         final Report faster = orders("faster").put("tps", 45_000).put("members", 3).put("durability", "cluster");
         final Report ids = orders("ids").put("tps", 200_000).put("ids", "uuidv7");
-        final Report plan = new Plan(new Wish(10_000, 3, 10_000, 1_000_000, 1e6, 100, 10, 3, 0, 0.1, false, true),
+        final Report plan = new Plan(wish(10_000, 3, 10_000, 1_000_000, 1e6, 100, 10, 3, 0, 0.1, false, true),
             of(engine, ids, node, faster, cluster))
             .report();
         assertEquals(2.25, plan.number("head_room"), 1e-9); // 100,000 orders × 0.5 for replication × 0.5 × 0.9 for the index, for 10,000
@@ -189,7 +192,7 @@ class PlanTest {
 
         final Report single = orders("single").put("batch", 1).put("tps", 1).put("found_per_s", 12_000).put("ceiling_per_s", 20_000)
             .put(Step.STEPS, List.of(step(12_000, 2_000)));
-        assertEquals(1.2, new Plan(new Wish(10_000, 3, 10_000, 1_000_000, 1e6, 100, 10, 1, 0, 0.1, false, true), of(node, single)).report()
+        assertEquals(1.2, new Plan(wish(10_000, 3, 10_000, 1_000_000, 1e6, 100, 10, 1, 0, 0.1, false, true), of(node, single)).report()
             .number("head_room"), 1e-9);
     }
 
@@ -201,7 +204,7 @@ class PlanTest {
         for (final int sharedRate : List.of(3_000, 30_000)) {
             final Report cluster = staged("cluster", sharedRate, 9_800).put("members", 3).put("durability", "cluster+disk");
 
-            final Report plan = new Plan(new Wish(payments, 3, 10_000, accounts, 1e6, 100, 10, 3, 0, 0.1, false, true),
+            final Report plan = new Plan(wish(payments, 3, 10_000, accounts, 1e6, 100, 10, 3, 0, 0.1, false, true),
                 of(staged("node", 100_000, 4_800), cluster, crossing)).report();
 
             final String first = plan.list("remarks").get(0).toString();
@@ -220,6 +223,70 @@ class PlanTest {
         assertEquals(3 * 100_000, node.predict(5_200, 64), 1);
     }
 
+    /**
+     * The run's ledger takes 6 µs for a call, twice what its kinds take alone. So a payment counts 2 µs, an old refund 42 µs, and the disk
+     * 0.2 µs for each call. A plan uses 0.5 × 0.9 of the rate.
+     */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "pay=1              | 2.2  | false",
+        "pay=9,refund-old=1 | 6.89 | false", // (9 × 2 + 42 + 10 × 0.2) / 9
+        "pay=1,refund-old=1 | 44.4 | false",
+        "pay=1,refund=1     | 4.4  | true",
+    })
+    void shouldPriceEachKindOfCall(final String mix, final double orderUs, final boolean lacksPrice) {
+        final Report node = staged("node", 90_000, 0).put(Report.MIX, "pay=9,refund-old=1").put("commands_per_s", 100_000)
+            .put(Report.STAGES, Map.of("ledger", 6_000 / 0.9));
+        final CallCosts costs = new CallCosts();
+        costs.add(CallKind.PAY, 1, 1, Map.of("ledger", 1_000L));
+        costs.add(CallKind.REFUND_OLD, 1, 1, Map.of("ledger", 21_000L));
+        costs.addTo(node);
+
+        final Report plan = plan(mix, 600, node);
+
+        assertEquals(orderUs, 45 / plan.number("head_room"), 0.01);
+        assertEquals(lacksPrice, plan.list("remarks").toString().contains("The source has no cost of refund."));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1000000, 1", "600, 3750000, 1", "86400, 31250000, 2"}) // half of 10,000 a second, or of 100,000,000 a day; × 1.25
+    void shouldMakeRoomForOpenAuthorizations(final int seconds, final int holds, final int leaders) {
+        final Report plan = plan("pay=1,authorize=1,capture=1", seconds, engine);
+
+        assertEquals(List.of(holds, leaders), List.of((int) plan.number("open_holds"), (int) plan.number("leaders")));
+        assertEquals(seconds > 600, plan.list("remarks").get(0).toString().startsWith("The open authorizations decide"));
+        assertEquals(seconds > 1, plan.parts(PlanSummary.BY_DAY).getFirst().number("memory_bytes")
+            > plan("pay=1,authorize=1,capture=1", 1, engine).parts(PlanSummary.BY_DAY).getFirst().number("memory_bytes"));
+    }
+
+    @Test
+    void shouldSizeDiskAndFeedByThePostingsOfAllCalls() {
+        final Report node = staged("node", 100_000, 4_800).put("history_bytes_per_posting", 70).put("feed_orders_per_s", 15_000)
+            .put("feed_cpu_ns_per_order", 30_000).put("feed_end_bytes", 2e9);
+
+        final Report plan = plan("pay=1,refund=1", 600, node);
+
+        final String text = ReportText.of(plan).replaceAll("\\s+", " ");
+        assertEquals(0.6, plan.number("feed_cores"), 1e-9);
+        assertEquals(2.5e9, plan.number("feed_memory_bytes"));
+        assertTrue(text.contains("600,000,000 transfers × 70 bytes") && text.contains("falls behind by 15 s in each minute"), text);
+    }
+
+    @Test
+    void shouldNameEachStallOfItsSource() {
+        final Report node = staged("node", 100_000, 4_800).put("max_us", 9_000);
+        final Report cluster = staged("cluster", 30_000, 9_800).put("members", 3).put("half_max_us", 1_700_000).put("half_p99_us",
+            1_500_000);
+
+        final Report plan = plan("pay=1", 600, node, cluster);
+
+        assertTrue(plan.headline().endsWith("; a measured call waited 1.7 s"), plan::headline);
+        assertTrue(plan.list("remarks").get(1).toString()
+            .endsWith("not remove. In run cluster at half of its rate, the longest wait was 1.7 s, and p99 1.5 s."),
+            plan.list("remarks")::toString);
+        assertFalse(plan("pay=1", 600, node).headline().contains("waited"));
+    }
+
     @Test
     void shouldRefuseRunsThatProveNothing() {
         port.check("digest", false, "1 = 2");
@@ -228,8 +295,21 @@ class PlanTest {
         assertThrows(IllegalArgumentException.class, () -> of(engine));
     }
 
+    /** A wish for new payments alone. */
+    private static Wish wish(final double payments, final int legs, final double p99Us, final long accounts, final double daily,
+        final double keepDays, final double historyDays, final int members, final double forceUs, final double crossing,
+        final boolean areRandom, final boolean forgets) {
+        return new Wish(payments, legs, p99Us, accounts, daily, keepDays, historyDays, members, forceUs, crossing, areRandom, forgets,
+            Mix.of(CallKind.PAY), 600);
+    }
+
+    private static Report plan(final String mix, final double holdSeconds, final Report... runs) {
+        return new Plan(new Wish(10_000, 3, 10_000, 1_000_000, 1e8, 100, 10, runs.length == 1 ? 1 : 3, 0, 0, false, true, Mix.parse(mix),
+            holdSeconds), of(runs)).report();
+    }
+
     private static Report plan(final int legs, final Calibration calibration) {
-        return new Plan(new Wish(20_000, legs, 10_000, 1_000_000, 1e6, 100, 10, 3, 0, 0.1, false, true), calibration).report();
+        return new Plan(wish(20_000, legs, 10_000, 1_000_000, 1e6, 100, 10, 3, 0, 0.1, false, true), calibration).report();
     }
 
     private static Calibration of(final Report... runs) {

@@ -2,7 +2,7 @@ package io.suanpan.benchmarks.remote;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.suanpan.benchmarks.measure.StageMeter;
+import io.suanpan.benchmarks.measure.StageUse;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +11,7 @@ class NodeCountersTest {
     void shouldCountOnlyWhatHappenedBetweenTwoReadings() {
         final NodeCounters before = new NodeCounters(0, Map.of("network", 100_000_000L), forces(7, 7, 8, 3));
         final NodeCounters after = new NodeCounters(2_000_000_000, Map.of("network", 1_600_000_000L), forces(16, 17, 18, 3.5));
-        assertEquals(new StageMeter.Use(Map.of("network", 0.75, "disk", 0.25), Map.of("disk", 500.0), 10), after.since(before));
+        assertEquals(new StageUse(Map.of("network", 0.75, "disk", 0.25), Map.of("disk", 500.0), 10), after.since(before));
     }
 
     private static Map<String, Double> forces(final int fast, final int slow, final int all, final double seconds) {

@@ -4,36 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.node.SuanpanCommand;
-import io.suanpan.node.cli.Terminal;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ComparisonTest {
     private static final String VALID = "\"accounts\":100,\"valid\":true,";
 
-    @TempDir
-    private Path root;
-
-    /** Writes one report for each repetition, and returns their folder. */
-    private Path reports(final String name, final String... repetitions) throws IOException {
-        final Path folder = Files.createDirectories(root.resolve(name));
-        for (final String figures : repetitions) {
-            new ReportFolder(folder, LocalDate.of(2026, 1, 1), "made-up", "bench", Map.of())
-                .write(List.of(Report.read("disk", "{" + figures + "}")));
-        }
-        return folder;
+    private static Report run(final String figures) throws IOException {
+        return Report.read("run", "{\"scenario\":\"disk\"," + figures + "}");
     }
 
     @ParameterizedTest
@@ -49,43 +31,33 @@ class ComparisonTest {
         "\"offered\":900,\"tps\":900  | \"offered\":900,\"tps\":880   | disk: WORSE: 900/s offered, 880/s reached",
     })
     void shouldTellChangesFromNoise(final String before, final String after, final String change) throws IOException {
-        final Comparison comparison = Comparison.of(reports("a", VALID + before), reports("b", VALID + after));
+        final Comparison comparison = Comparison.of(run(VALID + before), run(VALID + after));
         assertEquals(change == null ? List.of() : List.of(change), comparison.lines());
         assertEquals(change != null && change.contains("WORSE"), comparison.isWorse());
     }
 
     @Test
     void shouldSeeSmallChangesInManyRepetitions() throws IOException {
-        final Path before = reports("a", repetitions(1_000, 1_010, 1_020, 1_030, 1_040));
-        assertTrue(Comparison.of(before, reports("b", repetitions(900, 910, 920, 930, 940))).isWorse());
-        assertEquals(List.of(), Comparison.of(before, reports("c", repetitions(900, 910, 920, 930, 1_000))).lines());
+        final Report before = repeated(1_000, 1_010, 1_020, 1_030, 1_040);
+        assertTrue(Comparison.of(before, repeated(900, 910, 920, 930, 940)).isWorse());
+        assertEquals(List.of(), Comparison.of(before, repeated(900, 910, 920, 930, 1_000)).lines());
     }
 
-    private static String[] repetitions(final int... tps) {
-        return Arrays.stream(tps).mapToObj(value -> VALID + "\"tps\":" + value).toArray(String[]::new);
+    private static Report repeated(final int... tps) {
+        return Repetitions.combine(Arrays.stream(tps).mapToObj(value -> new Report("disk").put("tps", value)).toList());
     }
 
     @Test
     void shouldNotCompareDifferentConditions() throws IOException {
-        final Path before = reports("a", VALID + "\"tps\":1");
-        final Path after = reports("b", "\"accounts\":200,\"valid\":true,\"tps\":1");
-        assertTrue(assertThrows(IOException.class, () -> Comparison.of(before, after)).getMessage().startsWith("nothing to compare: "));
+        final Report before = run(VALID + "\"tps\":1");
+        final Report after = run("\"accounts\":200,\"valid\":true,\"tps\":1");
+        assertTrue(assertThrows(IOException.class, () -> Comparison.of(before, after)).getMessage()
+            .endsWith("not compared: accounts was 100 and is 200"));
     }
 
     @Test
-    void shouldExitWithOneOnlyAfterARegression() throws IOException {
-        final String fast = reports("fast", VALID + "\"tps\":1000").toString();
-        final String slow = reports("slow", VALID + "\"tps\":500").toString();
-        final String wrong = reports("wrong", "\"accounts\":100,\"valid\":false,\"why_invalid\":\"digest: 1 = 2\"").toString();
-        assertEquals(0, run(fast, fast));
-        assertEquals(0, run(slow, fast));
-        assertEquals(1, run(fast, slow));
-        assertEquals(1, run(fast, wrong));
-        assertEquals(2, run(fast, root.resolve("nowhere").toString()));
-    }
-
-    private static int run(final String before, final String after) {
-        final PrintWriter out = new PrintWriter(new StringWriter());
-        return new SuanpanCommand(Terminal.NONE, out, out).run("bench", "compare", before, after);
+    void shouldTakeAnInvalidRunForARegression() throws IOException {
+        assertTrue(Comparison.of(run(VALID + "\"tps\":1000"), run("\"accounts\":100,\"valid\":false,\"why_invalid\":\"digest: 1 = 2\""))
+            .isWorse());
     }
 }

@@ -9,8 +9,7 @@ import org.junit.jupiter.api.Test;
 class OrderSummaryTest {
     private final Report postgres = run("postgresql", 20_000);
     private final List<Report> runs = List.of(run("redis", 10_000), postgres,
-        run("standalone", 100_000).put("history_bytes_per_order", 180),
-        run("standalone-uuidv7", 125_000).put("history_bytes_per_order", 135),
+        run("standalone", 100_000),
         run("cluster", 40_000).put("half_p99_us", 3_000).put("echo_p99_us", 2_000), run("cluster-unforced", 50_000));
 
     private static Report run(final String name, final double orders) {
@@ -21,16 +20,15 @@ class OrderSummaryTest {
     void shouldCompareWithTheFasterDatabase() {
         final Report summary = OrderSummary.of(runs);
         assertEquals("Orders a second: standalone 100,000, cluster 40,000, Redis 10,000, PostgreSQL 20,000", summary.headline());
-        assertEquals(Map.of("numbers", 0.8, "batches", 5.0, "cluster", 0.4, "cluster_on_disk", 0.8, "p99_at_half_rate", 1.5),
+        assertEquals(Map.of("batches", 5.0, "cluster", 0.4, "cluster_on_disk", 0.8, "p99_at_half_rate", 1.5),
             summary.numbers("ratios"));
-        assertEquals(45, summary.number("history_bytes_per_number"));
     }
 
     @Test
     void shouldPrintNoRatioThatIsWithinNoise() {
         final List<String> lines = ReportText.of(OrderSummary.of(runs)).lines().filter(line -> line.contains("within noise"))
             .map(line -> line.substring(0, line.indexOf("within noise")).strip()).toList();
-        assertEquals(List.of("numbers", "cluster on disk", "p99 at half rate"), lines);
+        assertEquals(List.of("cluster on disk", "p99 at half rate"), lines);
     }
 
     @Test

@@ -2,16 +2,10 @@ package io.suanpan.benchmarks.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.suanpan.benchmarks.load.IdKind;
-import io.suanpan.benchmarks.load.LoadShape;
-import io.suanpan.benchmarks.load.NumberKind;
-import io.suanpan.benchmarks.load.Population;
+import io.suanpan.benchmarks.load.Mix;
 import io.suanpan.benchmarks.remote.OrderNodes;
 import io.suanpan.benchmarks.report.Report;
-import io.suanpan.engine.log.Durability;
-import io.suanpan.engine.ring.ThreadingMode;
 import io.suanpan.node.config.TimeoutsName;
-import io.suanpan.standalone.config.IdleStrategyName;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -19,7 +13,6 @@ import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
-import org.agrona.concurrent.YieldingIdleStrategy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,10 +22,8 @@ class OrderSideTest {
 
     @Test
     void shouldTakeNoMoreTurnsAfterItsNodeWasKilled() throws IOException, InterruptedException {
-        final RunSettings settings = new RunSettings("suanpan", Scenario.ORDERS, new Population(500, 0, 1L << 40), IdKind.NUMBERS,
-            new LoadShape(1, 1, 4, 16, 0, () -> YieldingIdleStrategy.INSTANCE, 60), Durability.DISK, directory, ThreadingMode.SHARED,
-            IdleStrategyName.DOORBELL, 16_384, 1_024, 2_000, 1, 0, 0.4, 1, false, 0, true, null, 0, 0, null,
-            new OrderSettings(3, true, true, 0, "", false, List.of(), null, null, false, null, List.of(), NumberKind.RISING, 0));
+        final RunSettings settings = SmallRuns.of("suanpan", directory, 2_000, 0.4, SmallRuns.clients(1, 4, 16),
+            SmallRuns.orders(Mix.DAY, true, List.of(), 0));
         final OrderTarget nodes = OrderNodes.start(settings, TimeoutsName.PATIENT);
         final StringWriter out = new StringWriter();
 

@@ -4,15 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.benchmarks.load.Batches;
-import io.suanpan.benchmarks.measure.StageMeter;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.report.Step;
-import io.suanpan.engine.log.NoLog;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,7 +43,7 @@ class RateSearchTest {
     @ParameterizedTest
     @CsvSource({
         // p50, pause of the collector, longest force, shares of disk and ledger, times that the ring was full
-        "100,   30, 30000, 0.5, 0.1, 0, collector: pauses of up to 30 ms",
+        "100,   30, 30000, 0.5, 0.1, 0, collector of the load generator: pauses of up to 30 ms",
         "100,   0,  30000, 0.1, 0.5, 0, disk: it took up to 30 ms",
         "50000, 30, 30000, 0.2, 0.7, 9, ledger: it took 70 %",
         "50000, 0,  100,   0.2, 0.2, 9, ring: it was full 9 times",
@@ -60,19 +55,6 @@ class RateSearchTest {
             .put("gc_pause_ms", gcMs).put("stage_longest_us", Map.of("disk", forceUs, "ledger", 50))
             .put("stage_share", Map.of("disk", disk, "ledger", ledger)).put("overloads", overloads), 10_000);
         assertTrue(named.startsWith(expected), named);
-    }
-
-    @Test
-    void shouldChargeEachStageWithItsOwnTime() {
-        final StageMeter stages = new StageMeter(new NoLog(), 0, LongStream.of(0, 0, 100, 500, 700, 750, 1_000).iterator()::nextLong);
-        final Supplier<StageMeter.Use> period = stages.start();
-        stages.append(new Batches(2, 1).next(), 0, 0, 0);
-        stages.commit();
-        stages.doDeferredWork();
-        stages.doDeferredWork();
-        final StageMeter.Use use = period.get();
-        assertEquals(Map.of("journal", 0.15, "disk", 0.4, "ledger", 0.2), use.shares());
-        assertEquals(Map.of("journal", 0.15, "disk", 0.4, "ledger", 0.9), use.withThreads(Map.of("ledger", 0.9)).shares());
     }
 
     private static Report search(final RateSearch.Meter system) throws InterruptedException {

@@ -3,15 +3,10 @@ package io.suanpan.benchmarks.turns;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.benchmarks.load.IdKind;
-import io.suanpan.benchmarks.load.LoadShape;
-import io.suanpan.benchmarks.load.NumberKind;
-import io.suanpan.benchmarks.load.Population;
+import io.suanpan.benchmarks.load.Mix;
 import io.suanpan.benchmarks.report.Report;
-import io.suanpan.benchmarks.run.OrderSettings;
 import io.suanpan.benchmarks.run.Progress;
-import io.suanpan.benchmarks.run.RunSettings;
-import io.suanpan.benchmarks.run.Scenario;
+import io.suanpan.benchmarks.run.SmallRuns;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.sbe.MessageHeaderEncoder;
@@ -30,20 +25,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class LedgerTurnsTest {
-    private static final int ACCOUNTS = 500;
+    private static final int ACCOUNTS = SmallRuns.ACCOUNTS;
     private static final int RETAINED = 100_000;
     private static final Progress SILENT = (phase, done, detail) -> {};
     private static final LedgerTurns.Opener RIGHT = (commands, answers) -> new LedgerDriver(ACCOUNTS, RETAINED, commands, answers);
 
     private static LedgerTurns turns(final String call, final int batch) {
-        final boolean hasOrders = !call.equals("transfer");
-        return new LedgerTurns(new RunSettings("suanpan", hasOrders ? Scenario.ORDERS : Scenario.TRANSFER,
-            new Population(ACCOUNTS, 0, 1L << 40), hasOrders ? IdKind.NUMBERS : IdKind.UUIDV7, new LoadShape(1, 1, 1, batch, 0, null, 60),
-            null, null, null, null, 0, 0, RETAINED, 1, 0, 0.01, 1, false, 0, false, null, 0, 0, null,
-            hasOrders
-                ? new OrderSettings(3, true, call.equals("pay_order"), 0, "", false, List.of(), null, null, false, null, List.of(),
-                    NumberKind.RISING, 0)
-                : null));
+        return new LedgerTurns(SmallRuns.of("suanpan", null, RETAINED, 0.01, SmallRuns.clients(1, 1, batch),
+            SmallRuns.orders(call.equals("pay") ? Mix.BASIC : Mix.DAY, !call.equals("pay"), List.of(), 0)), call.equals("transfer"));
     }
 
     @ParameterizedTest
