@@ -196,16 +196,16 @@ public final class SiteGuard {
     /** A member of the new cluster can get its call before it has applied the new epoch itself. */
     private void decide() {
         if (laterEpoch != 0 && laterEpoch > books.get().epoch()) {
-            show(SiteState.REPLACED);
+            publish(SiteState.REPLACED);
             refusal = "a promotion or restore at " + Instant.EPOCH.plusNanos(laterEpoch) + " has replaced this cluster. Use the new one";
             return;
         }
         final boolean isClear = calls.keySet().containsAll(standbys);
         runs |= clearOthers + (isClear ? 1 : 0) >= majority;
         if (runs) {
-            show(SiteState.RUNS);
+            publish(SiteState.RUNS);
         } else {
-            show(isClear ? SiteState.CLEAR : SiteState.WAITS);
+            publish(isClear ? SiteState.CLEAR : SiteState.WAITS);
         }
         if (isReplaced) {
             refusal = "another member knows that a promotion or restore has replaced this cluster. Use the new one";
@@ -219,7 +219,7 @@ public final class SiteGuard {
         }
     }
 
-    private void show(final SiteState state) {
+    private void publish(final SiteState state) {
         view = new SiteView(state, laterEpoch, List.copyOf(standbys));
         isReplaced = state == SiteState.REPLACED || heard.values().stream().anyMatch(epoch -> epoch != 0 && epoch > books.get().epoch());
     }

@@ -7,7 +7,6 @@ import io.suanpan.engine.ledger.books.IdIndex;
 import io.suanpan.engine.ledger.books.Mixing;
 import io.suanpan.engine.ledger.books.RecordTable;
 
-
 /**
  * Part of the {@link Lookahead} for steps and carts. It reads the records of their orders, and the lines of the index for the notes and
  * postings that they will check and write. It guesses that an order has as many legs as the one before. Only a hint.
