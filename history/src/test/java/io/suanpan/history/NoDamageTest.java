@@ -123,7 +123,7 @@ class NoDamageTest {
             final long[] first = new Rows(1).next();
             history.find(first[RecordHistory.ID_LO], first[RecordHistory.ID_HI], row); // loads the classes
             for (final Class<?> type : List.of(RocksFaults.class, RocksDBException.class, Status.class, Status.Code.class,
-                Status.SubCode.class)) {
+                Status.SubCode.class, IdSearch.DamagedRunException.class)) {
                 Class.forName(type.getName());
             }
             try {
