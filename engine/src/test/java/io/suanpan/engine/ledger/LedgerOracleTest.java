@@ -25,6 +25,8 @@ class LedgerOracleTest {
     private static final int COMMANDS_A_WORLD = 2_000;
     private static final int SAME_WORLDS = Campaign.size(60, 500);
     private static final int NEW_WORLDS = Campaign.size(40, 500);
+    /** Some results are so rare that these worlds can lack them. More of the same worlds follow until each was compared. */
+    private static final int MOST_WORLDS = 3_000;
     /** CI takes a long silence for a hang. */
     private static final int WORLDS_A_REPORT = 100;
 
@@ -35,6 +37,9 @@ class LedgerOracleTest {
         final Coverage coverage = new Coverage();
         run(Seeds.next(LedgerOracleTest.class), NEW_WORLDS, coverage);
         run(1, SAME_WORLDS, coverage);
+        for (int done = SAME_WORLDS; Campaign.isOn() && done < MOST_WORLDS && !coverage.gaps().isEmpty(); done += WORLDS_A_REPORT) {
+            run(1 + done, WORLDS_A_REPORT, coverage);
+        }
         System.out.println(coverage);
         if (Campaign.isOn()) { // a few worlds do not see everything
             assertEquals(List.of(), coverage.gaps());
