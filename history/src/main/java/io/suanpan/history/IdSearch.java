@@ -91,7 +91,7 @@ final class IdSearch {
         }
     }
 
-    /** An order that has a row needs its other ids too, and those have no floor. */
+    /** The floor only decides whether an order has any row. Its steps can lie below the floor, if the marks lack its number. */
     private Family family(final RunFilters young, final long hi, final long lo, final long floor, final long upTo) {
         final Family family = FAMILIES.get();
         if (family.covers(young, hi, floor, upTo)) {
@@ -100,13 +100,14 @@ final class IdSearch {
         family.begin();
         young.addRuns(upTo, hi, lo, family);
         long last = Math.min(upTo, young.after);
-        while (last > young.catalog.after()) {
-            last = newest(true, hi, lo, family.size() == 0 ? floor : 0, last);
+        final boolean mayHaveRow = family.size() > 0 || newest(true, hi, lo, floor, last) > young.catalog.after();
+        while (mayHaveRow && last > young.catalog.after()) {
+            last = newest(true, hi, lo, 0, last);
             if (last > young.catalog.after()) {
                 last = addEra(young.catalog, last, hi, hash.ofPayment(hi, lo), upTo, family);
             }
         }
-        family.end(young, hi, family.size() == 0 ? floor : 0, upTo);
+        family.end(young, hi, mayHaveRow ? 0 : floor, upTo);
         return family;
     }
 
