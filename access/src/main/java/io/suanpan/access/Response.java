@@ -9,6 +9,7 @@ import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.sbe.TransferResultDecoder;
+import io.suanpan.engine.wire.FrameMemory;
 import io.suanpan.engine.wire.OrderFrames;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -186,8 +187,12 @@ public abstract class Response implements Entrance.Caller {
         int row = 0;
         for (int i = 0; i < count; i++) {
             if (results.hasRows(i)) {
-                ResultFrame.rowPosition(target, first + i * ResultFrame.BYTES, row);
-                results.copyRows(i, target, first + count * ResultFrame.BYTES + row * RowMemory.ROW_BYTES);
+                final int rows = first + count * ResultFrame.BYTES + row * RowMemory.ROW_BYTES;
+                results.copyRows(i, target, rows);
+                // The protocol has the other fees of a call in that place.
+                final boolean isCall = results.isOrder(i) && !Operation.isRead(results.order(i).operation());
+                ResultFrame.rowPosition(target, first + i * ResultFrame.BYTES,
+                    isCall ? FrameMemory.getLong(target, rows, OrderFrames.OTHER_FEES_OF_ROW) : row);
                 row += results.rows(i).count();
             }
         }

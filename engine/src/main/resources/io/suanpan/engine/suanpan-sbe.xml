@@ -27,6 +27,7 @@
         <type name="referenceText" primitiveType="uint8" length="100" description="UTF-8, and zeros behind it"/>
         <type name="ruleName" primitiveType="uint8" length="32" description="UTF-8, and zeros behind it"/>
         <type name="scopeText" primitiveType="uint8" length="32" description="UTF-8, and zeros behind it"/>
+        <type name="channelText" primitiveType="uint8" length="48" description="UTF-8, and zeros behind it"/>
         <type name="nameText" primitiveType="uint8" length="64" description="UTF-8, and zeros behind it"/>
 
         <!-- Encodings that the releases have written inside of other messages. Only the package wire reads them. -->
@@ -170,13 +171,14 @@
         <field name="sequence" id="11" type="int64" offset="112"/>
     </sbe:message>
 
-    <sbe:message name="OrderCommand" id="21" blockLength="120" description="Call on an order. Its extensions follow each other: number, step, metadata, parties">
+    <sbe:message name="OrderCommand" id="21" blockLength="120" description="Call on an order. Its extensions follow each other: number, step, metadata, parties, the channel's number">
         <field name="operation" id="1" type="uint8" offset="0"/>
         <field name="control" id="2" type="uint8" offset="1"/>
         <field name="flags" id="3" type="uint16" offset="2" description="Bit 1: only authorize; 2: has parties; 3: keep fees; 4: lost, or includes_fees is false; 5: not final; 7: won, or includes_fees is true; 8: despite refunds, by the channel, or return the fee; 14: dry run"/>
         <field name="code" id="4" type="uint16" offset="4" description="pay_order; 0: the default"/>
         <field name="attempt" id="5" type="uint16" offset="6" description="0: the first. Of close_dispute: the round"/>
         <field name="stepPayee" id="15" type="int64" offset="8" description="The only payee that a step concerns; 0: all"/>
+        <field name="channel" id="16" type="int64" offset="16" description="Account of the channel whose number the call has; 0: it has none"/>
         <field name="payer" id="6" type="int64" offset="24" description="Of a step: the only one that it concerns; 0: all"/>
         <field name="payee" id="7" type="int64" offset="32" description="Of dispute_order: the account that receives the fee"/>
         <field name="amount" id="8" type="int64" offset="40" description="Minor units; -1: all there is"/>
@@ -222,8 +224,18 @@
         <field name="side" id="4" type="uint32" offset="4" description="0: payer; 1: payee"/>
         <field name="accountId" id="5" type="int64" offset="8"/>
         <field name="amount" id="6" type="int64" offset="16"/>
+        <field name="ruleKey" id="9" type="int64" offset="24" description="Own fee rule of a payee of pay_order; 0: none"/>
         <field name="timestamp" id="7" type="int64" offset="104"/>
         <field name="sequence" id="8" type="int64" offset="112"/>
+    </sbe:message>
+
+    <sbe:message name="ChannelNumberExtension" id="26" blockLength="120" description="Number that the channel has given to the movement. The only extension of find_order">
+        <field name="operation" id="1" type="uint8" offset="0"/>
+        <field name="control" id="2" type="uint8" offset="1"/>
+        <field name="distance" id="3" type="uint16" offset="2"/>
+        <field name="text" id="4" type="channelText" offset="4"/>
+        <field name="timestamp" id="5" type="int64" offset="104"/>
+        <field name="sequence" id="6" type="int64" offset="112"/>
     </sbe:message>
 
     <!-- Released layouts. No frame has these templates: the extensions travel with that of ReferenceCommand -->
@@ -424,7 +436,7 @@
         <field name="marks" id="2" type="uint8" offset="1"/>
         <field name="resultCode" id="3" type="uint16" offset="2"/>
         <field name="reason" id="4" type="uint16" offset="4" description="Why the order is declined; 0: it is not"/>
-        <field name="legs" id="5" type="uint8" offset="7" description="Number of rows; only of lookup_order"/>
+        <field name="legs" id="5" type="uint8" offset="7" description="Number of rows: of lookup_order, and of a call on a cart"/>
         <field name="sequence" id="6" type="int64" offset="8"/>
         <field name="timestamp" id="7" type="int64" offset="16"/>
         <field name="idLo" id="8" type="uint64" offset="24" description="Of the first posting or the decline that this call made or repeats; of a read, of the order"/>
@@ -447,7 +459,7 @@
         <field name="state" id="25" type="uint8" offset="144" description="OrderState"/>
         <field name="postings" id="26" type="uint8" offset="145" description="Number of postings that this call has made"/>
         <field name="events" id="27" type="uint16" offset="146" description="Of lookup_order: all events, also those without a row"/>
-        <field name="legPosition" id="28" type="int32" offset="148" description="Number of the first row. Without rows: bits 0 to 31 of otherFees"/>
+        <field name="legPosition" id="28" type="int32" offset="148" description="Number of the first row. Of a call without rows, and of any call on the TCP port: bits 0 to 31 of otherFees"/>
         <field name="ruleVersion" id="29" type="uint32" offset="152"/>
         <field name="nextAttempt" id="31" type="uint16" offset="156" description="Attempt that is judged anew; 0: none"/>
         <field name="bound" id="32" type="uint8" offset="158" description="As in PostingResult"/>
@@ -478,16 +490,42 @@
         <field name="text" id="2" type="referenceText" offset="32" description="Next part of its metadata"/>
     </sbe:message>
 
-    <sbe:message name="OrderPartyRow" id="123" blockLength="168" description="Row of lookup_order: one payer or payee">
+    <sbe:message name="OrderPartyRow" id="123" blockLength="168" description="Row of an order: one payer, or one payee with its figures">
         <field name="side" id="1" type="uint32" offset="4" description="0: payer; 1: payee"/>
         <field name="accountId" id="2" type="int64" offset="8"/>
         <field name="amount" id="3" type="int64" offset="16"/>
+        <field name="reserved" id="4" type="int64" offset="24"/>
+        <field name="captured" id="5" type="int64" offset="32"/>
+        <field name="fee" id="6" type="int64" offset="40"/>
+        <field name="refunded" id="7" type="int64" offset="48"/>
+        <field name="feeRefunded" id="8" type="int64" offset="56"/>
+        <field name="disputed" id="9" type="int64" offset="64"/>
+        <field name="chargedBack" id="10" type="int64" offset="72"/>
+        <field name="kept" id="11" type="int64" offset="80"/>
+        <field name="rule" id="12" type="ruleName" offset="88" description="Its own fee rule; only zeros: none"/>
+        <field name="ruleVersion" id="13" type="uint32" offset="120"/>
     </sbe:message>
 
-    <sbe:message name="OrderTermsRow" id="124" blockLength="168" description="Row of lookup_order: the fee rule, and the next part of the metadata">
+    <sbe:message name="OrderTermsRow" id="124" blockLength="168" description="First row of an order: the fee rule, and the next part of the metadata">
         <field name="rule" id="1" type="ruleName" offset="0"/>
         <field name="text" id="2" type="referenceText" offset="32"/>
         <field name="kept" id="3" type="int64" offset="136" description="What the payees keep"/>
+        <field name="otherFees" id="4" type="int64" offset="144" description="As in OrderResult"/>
+    </sbe:message>
+
+    <sbe:message name="OrderChannelRow" id="126" blockLength="168" description="Last row of an event that has a number of its channel">
+        <field name="channel" id="1" type="int64" offset="0"/>
+        <field name="text" id="2" type="channelText" offset="8"/>
+    </sbe:message>
+
+    <sbe:message name="OrderNameResult" id="127" blockLength="168" description="Answer of find_order; begins as PostingResult does">
+        <field name="operation" id="1" type="uint8" offset="0"/>
+        <field name="marks" id="2" type="uint8" offset="1"/>
+        <field name="resultCode" id="3" type="uint16" offset="2"/>
+        <field name="sequence" id="4" type="int64" offset="8"/>
+        <field name="timestamp" id="5" type="int64" offset="16"/>
+        <field name="scope" id="6" type="scopeText" offset="24" description="As in OrderCommand"/>
+        <field name="text" id="7" type="referenceText" offset="56" description="Number of the order"/>
     </sbe:message>
 
     <!-- Rows of pages. A row of a statement is a TransferResult frame, and behind it a BalanceRow without a header -->

@@ -48,7 +48,7 @@ public final class BatchCheck {
             if (type == Extension.REFERENCE) {
                 offset = command > lastWithText && expectsReference(buffer, command) ? offset + CommandFrame.BYTES : -1;
                 lastWithText = command;
-            } else if (type == Extension.ORDER_NUMBER) {
+            } else if (type == Extension.ORDER_NUMBER || type == Extension.CHANNEL_NUMBER) {
                 offset = command > lastWithText ? OrderCheck.end(buffer, command, offset, end) : -1;
                 lastWithText = command;
                 orders++;

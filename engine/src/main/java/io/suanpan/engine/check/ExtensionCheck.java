@@ -25,7 +25,7 @@ final class ExtensionCheck {
             case REFERENCE -> ReferenceFrames.hasText(buffer, offset) ? null : FrameFault.RESERVED_NOT_ZERO;
             case PREVIOUS_ID -> Extension.hasOnlyId(buffer, offset) ? null : FrameFault.DETAIL_OUT_OF_RANGE;
             case FEE_LINE -> isValidLine(buffer, offset) ? null : FrameFault.DETAIL_OUT_OF_RANGE;
-            case ORDER_NUMBER, STEP_NUMBER, METADATA, PARTY -> OrderCheck.fault(type, buffer, offset);
+            case ORDER_NUMBER, STEP_NUMBER, METADATA, PARTY, CHANNEL_NUMBER -> OrderCheck.fault(type, buffer, offset);
             case BOUNDS -> Bounds.isValid(buffer, offset) ? null : FrameFault.DETAIL_OUT_OF_RANGE;
         };
     }

@@ -64,6 +64,8 @@ public enum FrameFault {
     NOTHING_RAISED("amount, timeoutS: one of them must not be 0"),
     /** An order has its accounts in its frame, or in extensions. */
     PARTY_OUT_OF_RANGE("payer, payee: accounts and shares must be 1 to 2^63-1, and stand either in the command or in extensions"),
+    /** A number of a channel is a short text, beside the account of that channel. */
+    CHANNEL_NUMBER_TEXT("channel, channelNumber: must be 1 to 2^63-1; and " + OrderFrames.CHANNEL_NUMBER_RULE),
     /** Arrays limit the sizes of tables. */
     SIZE_OUT_OF_RANGE("sizes: must be 0 to 60,000,000, those of groups 0 to 8,190"),
     /** Amounts are 0 to 2^63-1. Some operations also accept the value for everything that remains. */

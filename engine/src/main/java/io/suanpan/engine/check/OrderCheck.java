@@ -26,6 +26,7 @@ final class OrderCheck {
     private static final long FREE_BITS = 0x1_FFFFL << 32;
     /** Bits of that word of an extension that are neither its distance nor its text. */
     private static final long BEFORE_DISTANCE = 0x1_FFFF;
+    private static final int PARTIES_BEFORE_CARTS = 10;
 
     private OrderCheck() {}
 
@@ -38,7 +39,7 @@ final class OrderCheck {
         }
         return header == CALL_HEADER
             && (FrameMemory.getLong(buffer, offset, CommandFrame.OPERATION) & ~FREE_BITS) == Operation.PAY_ORDER.number()
-            && (CommandFrame.idLo(buffer, offset) | CommandFrame.idHi(buffer, offset)) == 0
+            && CommandFrame.idLo(buffer, offset) == 0 && OrderFrames.channel(buffer, offset) >= 0
             && CommandFrame.debitAccountId(buffer, offset) > 0 && CommandFrame.creditAccountId(buffer, offset) > 0
             && CommandFrame.amount(buffer, offset) >= 0
             && FrameMemory.isEmptyFrom(buffer, offset, OrderFrames.SCOPE + OrderFrames.SCOPE_BYTES)
@@ -55,6 +56,12 @@ final class OrderCheck {
         }
         if (OrderFrames.attempt(buffer, offset) > OrderFrames.MOST_ATTEMPTS) {
             return FrameFault.ATTEMPT_OUT_OF_RANGE;
+        }
+        if (OrderFrames.channel(buffer, offset) < (operation == Operation.FIND_ORDER ? 1 : 0)) {
+            return FrameFault.CHANNEL_NUMBER_TEXT;
+        }
+        if (operation == Operation.RELEASE_ORDER && Field.STEP_PAYEE.lo(buffer, offset) == 0) {
+            return FrameFault.PARTY_OUT_OF_RANGE;
         }
         final boolean takesBack = Operations.takesBack(operation);
         if (amount < (takesBack || operation == Operation.CAPTURE_ORDER ? CommandFrame.ALL : 0) || Field.FEE.lo(buffer, offset) < 0
@@ -107,6 +114,17 @@ final class OrderCheck {
         return fees == OrderFrames.EXCLUDES_FEES || (fees != 0 && operation == Operation.PAY_ORDER);
     }
 
+    /** Returns true if a frame is a party that came with {@code CARTS}: one with its own rule, or one behind the tenth of its side. */
+    static boolean needsCarts(final UnsafeBuffer buffer, final int offset) {
+        if (!Extension.PARTY.isAt(buffer, offset)) {
+            return false;
+        }
+        final int earlier = offset - PARTIES_BEFORE_CARTS * CommandFrame.BYTES;
+        return FrameMemory.getLong(buffer, offset, OrderFrames.OWN_RULE) != 0 || (earlier >= 0 && Extension.PARTY.isAt(buffer, earlier)
+            && ReferenceFrames.distance(buffer, offset) - ReferenceFrames.distance(buffer, earlier) == PARTIES_BEFORE_CARTS
+            && FrameMemory.getInt(buffer, earlier, OrderFrames.SIDE) == FrameMemory.getInt(buffer, offset, OrderFrames.SIDE));
+    }
+
     /** Flags of {@code includes_fees}. Other operations give these bits other meanings. */
     private static int feeFlags(final Operation operation, final int flags) {
         return Fields.of(operation).has(Field.INCLUDES_FEES) ? flags & Field.INCLUDES_FEES.flags() : 0;
@@ -118,7 +136,12 @@ final class OrderCheck {
             return FrameMemory.getInt(buffer, offset, OrderFrames.SIDE) >>> 1 == 0
                 && FrameMemory.getLong(buffer, offset, OrderFrames.ACCOUNT) > 0
                 && FrameMemory.getLong(buffer, offset, OrderFrames.SHARE) > 0
-                && FrameMemory.isEmptyFrom(buffer, offset, OrderFrames.SHARE + Long.BYTES) ? null : FrameFault.PARTY_OUT_OF_RANGE;
+                && FrameMemory.isEmptyFrom(buffer, offset, OrderFrames.OWN_RULE + Long.BYTES) ? null : FrameFault.PARTY_OUT_OF_RANGE;
+        }
+        if (type == Extension.CHANNEL_NUMBER) {
+            return ReferenceFrames.hasText(buffer, offset)
+                && ReferenceFrames.length(buffer, offset + ReferenceFrames.TEXT, ReferenceFrames.MAX_BYTES)
+                    <= OrderFrames.CHANNEL_NUMBER_BYTES ? null : FrameFault.CHANNEL_NUMBER_TEXT;
         }
         if (type != Extension.METADATA) {
             return ReferenceFrames.hasText(buffer, offset) ? null : FrameFault.NUMBER_TEXT;
@@ -137,13 +160,25 @@ final class OrderCheck {
     /**
      * Finds the end of the extensions of one call.
      *
-     * @param number offset of its number
+     * @param first  offset of the first one
      * @param end    end of the batch
      * @return offset behind the last one; -1 = they do not fit
      */
-    static int end(final UnsafeBuffer buffer, final int command, final int number, final int end) {
+    static int end(final UnsafeBuffer buffer, final int command, final int first, final int end) {
         final Operation operation = Operation.ofNumber(CommandFrame.operation(buffer, command));
         if (operation.layout() != Operation.Layout.ORDER) {
+            return -1;
+        }
+        final int offset = operation == Operation.FIND_ORDER ? first : endOfTerms(operation, buffer, command, first, end);
+        if (offset < 0 || OrderFrames.channel(buffer, command) == 0) {
+            return offset;
+        }
+        return isNext(Extension.CHANNEL_NUMBER, buffer, command, offset, end) ? offset + CommandFrame.BYTES : -1;
+    }
+
+    private static int endOfTerms(
+        final Operation operation, final UnsafeBuffer buffer, final int command, final int number, final int end) {
+        if (!Extension.ORDER_NUMBER.isAt(buffer, number)) {
             return -1;
         }
         final boolean isStep = operation != Operation.PAY_ORDER && Fields.of(operation).has(Field.ORDER_NUMBER);
@@ -200,14 +235,18 @@ final class OrderCheck {
 
     /** The shares of each side add up to the amount. */
     private static int endOfSide(final int side, final UnsafeBuffer buffer, final int command, final int first, final int end) {
+        final boolean mayHaveRules = side == OrderFrames.PAYEE && CommandFrame.operation(buffer, command) == Operation.PAY_ORDER.number();
         long left = CommandFrame.amount(buffer, command);
         int offset = first;
         while (left > 0 && isNext(Extension.PARTY, buffer, command, offset, end)
             && FrameMemory.getInt(buffer, offset, OrderFrames.SIDE) == side) {
+            if (!mayHaveRules && FrameMemory.getLong(buffer, offset, OrderFrames.OWN_RULE) != 0) {
+                return -1;
+            }
             left -= FrameMemory.getLong(buffer, offset, OrderFrames.SHARE);
             offset += CommandFrame.BYTES;
         }
-        return left == 0 && offset > first && offset - first <= OrderFrames.MOST_PARTIES * CommandFrame.BYTES ? offset : -1;
+        return left == 0 && offset > first && offset - first <= OrderFrames.mostParties(side) * CommandFrame.BYTES ? offset : -1;
     }
 
     private static boolean isNext(final Extension type, final UnsafeBuffer buffer, final int command, final int offset, final int end) {

@@ -4,6 +4,7 @@ import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.DayCuts;
+import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
@@ -13,7 +14,6 @@ import io.suanpan.engine.wire.Extension;
 import io.suanpan.engine.wire.FeeLines;
 import io.suanpan.engine.wire.KeyFrames;
 import io.suanpan.engine.wire.ReferenceFrames;
-import io.suanpan.engine.command.Field;
 import java.util.Objects;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -46,10 +46,11 @@ public final class VersionCheck {
         return DayCuts.isAccepted(buffer, offset, rules) && (rules == RulesVersion.NEWEST || isOldEnough(rules, buffer, offset));
     }
 
-    /** Operation of the frame at an index or, for a fee or metadata, that of its command. */
+    /** Operation of the frame at an index or, for a fee or a term of a call, that of its command. */
     private static Operation owner(final UnsafeBuffer buffer, final int index) {
         final int offset = index << CommandFrame.SHIFT;
-        final boolean isPart = Extension.FEE_LINE.isAt(buffer, offset) || Extension.METADATA.isAt(buffer, offset);
+        final boolean isPart = Extension.FEE_LINE.isAt(buffer, offset) || Extension.METADATA.isAt(buffer, offset)
+            || Extension.PARTY.isAt(buffer, offset) || Extension.CHANNEL_NUMBER.isAt(buffer, offset);
         final int owner = isPart ? Math.max(0, index - ReferenceFrames.distance(buffer, offset)) : index;
         return Objects.requireNonNullElse(Operation.ofNumber(CommandFrame.operation(buffer, owner << CommandFrame.SHIFT)),
             Operation.REFERENCE);
@@ -64,7 +65,9 @@ public final class VersionCheck {
         if ((!rules.has(RuleChange.ORDER_CALLS) && Extension.FEE_LINE.isAt(buffer, offset) && FeeLines.hasOptions(buffer, offset))
             || (Extension.BOUNDS.isAt(buffer, offset) && !Bounds.areKnown(rules, buffer, offset))
             || (!rules.has(RuleChange.CHANNEL_FACTS) && OrderCheck.needsFacts(operation, buffer, offset))
-            || (!rules.has(RuleChange.FACTS_HAVE_ONE_MEANING) && OrderCheck.needsOneMeaning(operation, buffer, offset))) {
+            || (!rules.has(RuleChange.FACTS_HAVE_ONE_MEANING) && OrderCheck.needsOneMeaning(operation, buffer, offset))
+            || (!rules.has(RuleChange.CARTS) && OrderCheck.needsCarts(buffer, offset))
+            || (!rules.has(RuleChange.CHANNEL_NUMBERS) && Extension.CHANNEL_NUMBER.isAt(buffer, offset))) {
             return false;
         }
         if (operation == Operation.OPEN_ACCOUNT && (CommandFrame.flags(buffer, offset) & AccountFlags.NEEDS_CONFIRMATION) != 0) {

@@ -119,7 +119,7 @@ public enum Field {
     PAYEE(FieldType.U63, CommandFrame.CREDIT_ACCOUNT_ID),
     /** In place of payer. Their amounts add up to the amount. */
     PAYERS(FieldType.PARTIES, OrderFrames.HAS_PARTIES),
-    /** In place of payee. Their amounts add up to the amount. */
+    /** In place of payee. Their amounts add up to the amount. In pay_order, each can have its own rule. */
     PAYEES(FieldType.PARTIES, OrderFrames.HAS_PARTIES),
     /** False = the money is only reserved. */
     CAPTURE(FieldType.IF_FALSE, OrderFrames.AUTHORIZE),
@@ -161,11 +161,15 @@ public enum Field {
     BY_CHANNEL(FieldType.IF_TRUE, OrderFrames.BY_CHANNEL),
     /** Needed only after the channel has failed a cancellation: the next_attempt of the answer. */
     CANCEL_ATTEMPT(ATTEMPT, FieldType.U16, OrderFrames.ATTEMPT),
+    /** Account of the channel that has given the channel_number. It is a payer or a payee of the order. */
+    CHANNEL(FieldType.U63, OrderFrames.CHANNEL),
+    /** Number that the channel has given to this movement. It is booked only once. A repeat of the call can add it. */
+    CHANNEL_NUMBER(FieldType.CHANNEL_NUMBER),
     /** Time of a script's clock. */
     AT_NS(FieldType.CLOCK),
     /** Last record up to which the history was read. */
     LAST_RECORD(ID, FieldType.SHORT_ID),
-    /** Half of a record. */
+    /** Half of a record. This field and all later ones belong to the node's own operations. */
     WORDS(FieldType.WORDS, CommandFrame.DEBIT_ACCOUNT_ID),
     /** This is the second half of a record. */
     SECOND_HALF(FieldType.HALF, RecordFrames.SECOND),
@@ -273,9 +277,9 @@ public enum Field {
         }
     }
 
-    /** No parser reads the contents of records and sizes, so these share a number. */
+    /** No parser reads the fields that only nodes use, so these share a number. */
     private String slotName() {
-        return type == FieldType.WORDS || type == FieldType.HALF || type == FieldType.SIZES ? "" : text;
+        return ordinal() >= WORDS.ordinal() ? "" : text;
     }
 
     private static int[] slots() {

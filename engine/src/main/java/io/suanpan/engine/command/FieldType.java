@@ -60,7 +60,10 @@ public enum FieldType {
     /** Scope of an order. */
     SCOPE(OrderFrames.SCOPE_BYTES, 0, OrderFrames.SCOPE_RULE),
     /** Accounts with their shares, in extensions. */
-    PARTIES(0, 0, "must be an array of 1 to " + OrderFrames.MOST_PARTIES + " objects with account and amount"),
+    PARTIES(0, 0, "must be an array of objects with account and amount: 1 to " + OrderFrames.MOST_PAYERS + " payers, or 1 to "
+        + OrderFrames.MOST_PAYEES + " payees"),
+    /** Number of a channel, in an extension. */
+    CHANNEL_NUMBER(0, 0, OrderFrames.CHANNEL_NUMBER_RULE),
     /** Keys and values, in extensions. */
     METADATA(0, 0, "must be an object of strings without control characters, with at most " + OrderFrames.METADATA_BYTES
         + " bytes of UTF-8; each key and each value counts one more"),

@@ -18,7 +18,8 @@ public final class Fields {
 
     static final Fields OF_ORDER = of().needs(Field.NUMBER).and(Field.SCOPE);
     static final Fields OF_STEP = of().needs(Field.ORDER_NUMBER).and(Field.SCOPE).needs(Field.NUMBER);
-    static final Fields OF_PARTY = of(Field.STEP_PAYER, Field.STEP_PAYEE, Field.METADATA);
+    static final Fields OF_CHANNEL = of(Field.CHANNEL, Field.CHANNEL_NUMBER);
+    static final Fields OF_PARTY = of(Field.STEP_PAYER, Field.STEP_PAYEE, Field.METADATA).and(OF_CHANNEL);
     static final Fields ACCOUNTS = of(Field.DEBIT_ACCOUNT_ID, Field.CREDIT_ACCOUNT_ID);
     static final Fields CONFIRMATION = of(Field.ID).and(ACCOUNTS).needs(Field.AMOUNT).and(CONTENT);
     static final Fields SUBJECTS = of(Field.ACCOUNT_ID, Field.LEDGER, Field.ACCOUNT_CODE, Field.TRANSFER_CODE);

@@ -94,7 +94,8 @@ public enum Operation {
     /** Pays or authorizes an order, see {@link OrderCall}. */
     PAY_ORDER(32, OperationKind.BOOKING, Layout.ORDER,
         Fields.OF_ORDER.and(Field.ORDER_ATTEMPT, Field.PAYER, Field.PAYEE, Field.PAYERS, Field.PAYEES).needs(Field.AMOUNT)
-            .and(Field.RULE, Field.CODE, Field.CAPTURE, Field.TIMEOUT_S, Field.METADATA, Field.BY_CHANNEL, Field.INCLUDES_FEES)),
+            .and(Field.RULE, Field.CODE, Field.CAPTURE, Field.TIMEOUT_S, Field.METADATA, Field.BY_CHANNEL, Field.INCLUDES_FEES)
+            .and(Fields.OF_CHANNEL)),
     /** Pays all or part of an authorized order. */
     CAPTURE_ORDER(33, OperationKind.BOOKING, Layout.ORDER,
         Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.AMOUNT, Field.FINAL).and(Fields.OF_PARTY).and(Field.BY_CHANNEL, Field.INCLUDES_FEES)),
@@ -129,7 +130,12 @@ public enum Operation {
     /** Makes unconfirmed money of the credit account available. The debit account is its source. Moves no money. */
     CONFIRM(45, OperationKind.BOOKING, Layout.TRANSFER, Fields.CONFIRMATION),
     /** Makes money of the credit account unconfirmed, and gives it the flag {@code needs_confirmation}. Moves no money. */
-    UNCONFIRM(46, OperationKind.BOOKING, Layout.TRANSFER, Fields.CONFIRMATION);
+    UNCONFIRM(46, OperationKind.BOOKING, Layout.TRANSFER, Fields.CONFIRMATION),
+    /** Frees what an order reserves for one payee. The timeline shows it as a reversal. */
+    RELEASE_ORDER(47, OperationKind.BOOKING, Layout.ORDER,
+        Fields.OF_STEP.needs(Field.STEP_PAYEE).and(Field.METADATA).and(Fields.OF_CHANNEL)),
+    /** Finds the scope and the number of the order that has a number of its channel. */
+    FIND_ORDER(48, OperationKind.READ, Layout.ORDER, Fields.of().needs(Field.CHANNEL).needs(Field.CHANNEL_NUMBER));
 
     /** SBE message that carries an operation. */
     public enum Layout {

@@ -30,10 +30,11 @@ public final class OrderCall {
     private long fee;
     private long stepPayee;
     private Map<String, String> metadata = Map.of();
+    private ChannelNumber channel = ChannelNumber.NONE;
 
     private OrderCall(final Operation operation, final String number, final String stepNumber) {
         final boolean isStep = operation.fields().has(Field.ORDER_NUMBER);
-        require(ReferenceFrames.isValid(number), isStep ? Field.ORDER_NUMBER : Field.NUMBER, ReferenceFrames.RULE);
+        require(operation == Operation.FIND_ORDER || ReferenceFrames.isValid(number), isStep ? Field.ORDER_NUMBER : Field.NUMBER, ReferenceFrames.RULE);
         require(!isStep || ReferenceFrames.isValid(stepNumber), Field.NUMBER, ReferenceFrames.RULE);
         this.operation = operation;
         this.number = number;
@@ -48,10 +49,10 @@ public final class OrderCall {
         return call;
     }
 
-    /** Pays from up to ten payers to up to ten payees. Both sides have the same sum. */
+    /** Pays from up to 10 payers to up to 50 payees. Both sides have the same sum. A payee can have its own fee rule. */
     public static OrderCall pay(final String number, final List<Party> payers, final List<Party> payees) {
-        final long amount = sum(payers, Field.PAYERS);
-        require(sum(payees, Field.PAYEES) == amount, Field.PAYEES, "must have the same sum as the payers");
+        final long amount = sum(payers, Field.PAYERS, false);
+        require(sum(payees, Field.PAYEES, true) == amount, Field.PAYEES, "must have the same sum as the payers");
         final OrderCall call = new OrderCall(Operation.PAY_ORDER, number, "").amount(amount);
         call.payers = List.copyOf(payers);
         call.payees = List.copyOf(payees);
@@ -125,6 +126,11 @@ public final class OrderCall {
         return call;
     }
 
+    /** Frees what an order reserves for one payee. The release has a number of its own within the order. */
+    public static OrderCall release(final String orderNumber, final String number, final long payee) {
+        return new OrderCall(Operation.RELEASE_ORDER, orderNumber, number).payee(payee);
+    }
+
     /** Reserves a further amount for an authorized order. With a {@link #timeout}, the amount can be 0. */
     public static OrderCall raise(final String orderNumber, final String number, final long amount) {
         return new OrderCall(Operation.RAISE_ORDER, orderNumber, number).amount(amount);
@@ -133,6 +139,18 @@ public final class OrderCall {
     /** Reads an order with its timeline. */
     public static OrderCall read(final String number) {
         return new OrderCall(Operation.LOOKUP_ORDER, number, "");
+    }
+
+    /** Finds the order that has a number of its channel. {@link Result#found()} has its scope and its number. */
+    public static OrderCall find(final long channelAccount, final String channelNumber) {
+        return new OrderCall(Operation.FIND_ORDER, "", "").channel(channelAccount, channelNumber);
+    }
+
+    /** Gives a payment or a step the number that its channel uses. Such a number is booked only once. A repeat of a call can add it. */
+    public OrderCall channel(final long account, final String channelNumber) {
+        require(OrderFrames.isChannelNumber(channelNumber), Field.CHANNEL_NUMBER, OrderFrames.CHANNEL_NUMBER_RULE);
+        channel = new ChannelNumber(atLeast(1, account, Field.CHANNEL), channelNumber);
+        return with(Field.CHANNEL_NUMBER);
     }
 
     /** Sets the owner of the number, such as a shop. */
@@ -219,12 +237,12 @@ public final class OrderCall {
         return this;
     }
 
-    /** Lets a refund take a share from each of up to ten payees. Its amount is their sum. */
+    /** Lets a refund take a share from each of up to 50 payees. Its amount is their sum. */
     public OrderCall payees(final List<Party> shares) {
         require(operation == Operation.REFUND_ORDER, Field.PAYEES, "only a refund names them like this");
         payees = List.copyOf(shares);
         flags |= OrderFrames.HAS_PARTIES;
-        return amount(sum(shares, Field.PAYEES));
+        return amount(sum(shares, Field.PAYEES, false));
     }
 
     /** Lets a raised order expire a number of seconds from now. */
@@ -284,7 +302,7 @@ public final class OrderCall {
     /** Creates the command. */
     public Command build() {
         final Command call = command.flags(flags)
-            .order(new OrderTerms(scope, number, stepNumber, attempt, payers, payees, fee, metadata, stepPayee)).build();
+            .order(new OrderTerms(scope, number, stepNumber, attempt, payers, payees, fee, metadata, stepPayee, channel)).build();
         final boolean isNeedless = operation.fields().has(Field.INCLUDES_FEES) && (flags & OrderFrames.EXCLUDES_FEES) != 0
             && !Operations.hasChannelsAmount(operation, flags, call.amount());
         return isNeedless ? command.flags(flags & ~OrderFrames.EXCLUDES_FEES).build() : call;
@@ -295,10 +313,13 @@ public final class OrderCall {
         return this;
     }
 
-    private static long sum(final List<Party> parties, final Field field) {
-        require(!parties.isEmpty() && parties.size() <= OrderFrames.MOST_PARTIES, field, "must be 1 to " + OrderFrames.MOST_PARTIES);
+    private static long sum(final List<Party> parties, final Field field, final boolean mayHaveRules) {
+        final int most = field == Field.PAYERS ? OrderFrames.MOST_PAYERS : OrderFrames.MOST_PAYEES;
+        require(!parties.isEmpty() && parties.size() <= most, field, "must be 1 to " + most);
         long sum = 0;
         for (final Party party : parties) {
+            require(mayHaveRules || party.rule().isEmpty(), field, "only the payees of a payment have rules");
+            require(party.rule().isEmpty() || RuleNames.isValid(party.rule()), Field.RULE, RuleNames.RULE);
             sum += party.amount();
             require(party.account() > 0 && party.amount() > 0 && sum > 0, field, "accounts, amounts and their sum must be 1 to 2^63-1");
         }

@@ -1,8 +1,10 @@
 package io.suanpan.engine.command;
 
 import io.suanpan.engine.api.Internal;
+import io.suanpan.engine.sbe.OrderChannelRowDecoder;
 import io.suanpan.engine.sbe.OrderCommandEncoder;
 import io.suanpan.engine.sbe.OrderEventRowDecoder;
+import io.suanpan.engine.sbe.OrderNameResultDecoder;
 import io.suanpan.engine.sbe.OrderPartyRowDecoder;
 import io.suanpan.engine.sbe.OrderResultDecoder;
 import io.suanpan.engine.sbe.OrderStepRowDecoder;
@@ -65,17 +67,19 @@ public final class OrderCodec {
         final ByteBuffer metadata = ByteBuffer.allocate(OrderFrames.METADATA_BYTES);
         String number = "";
         String step = "";
+        ChannelNumber channel = ChannelNumber.NONE;
         for (final int at : extensions) {
             switch (Extension.of(buffer, at)) {
                 case ORDER_NUMBER -> number = ReferenceFrames.text(buffer, at);
                 case STEP_NUMBER -> step = ReferenceFrames.text(buffer, at);
                 case METADATA -> append(buffer, at + ReferenceFrames.TEXT, metadata);
-                default -> addParty(buffer, at, sides);
+                case CHANNEL_NUMBER -> channel = new ChannelNumber(OrderFrames.channel(buffer, offset), ReferenceFrames.text(buffer, at));
+                default -> addParty(buffer, at, RuleNames.text(buffer.getLong(at + OrderFrames.OWN_RULE, ORDER)), sides);
             }
         }
         return new OrderTerms(OrderFrames.scope(buffer, offset), number, step, (int) Field.ORDER_ATTEMPT.lo(buffer, offset),
             sides.get(OrderFrames.PAYER), sides.get(OrderFrames.PAYEE), Field.FEE.lo(buffer, offset), metadata(metadata),
-            Field.STEP_PAYEE.lo(buffer, offset));
+            Field.STEP_PAYEE.lo(buffer, offset), channel);
     }
 
     /** Reads what the frame of a call has, without its extensions. */
@@ -89,7 +93,7 @@ public final class OrderCodec {
 
     private static OrderTerms plainTerms(final UnsafeBuffer buffer, final int offset, final String number) {
         return new OrderTerms(OrderFrames.scope(buffer, offset), number, "", (int) Field.ORDER_ATTEMPT.lo(buffer, offset), List.of(),
-            List.of(), Field.FEE.lo(buffer, offset), Map.of(), Field.STEP_PAYEE.lo(buffer, offset));
+            List.of(), Field.FEE.lo(buffer, offset), Map.of(), Field.STEP_PAYEE.lo(buffer, offset), ChannelNumber.NONE);
     }
 
     /** Returns true if the frame at an index exists, and is an extension of a command. Allocates nothing. */
@@ -106,20 +110,26 @@ public final class OrderCodec {
         }
         new OrderCommandEncoder().wrap(buffer, offset + FrameMemory.HEADER).code(call.code()).attempt(terms.attempt())
             .payer(call.debitAccountId()).payee(call.creditAccountId()).amount(call.amount()).timeoutS(call.timeoutS()).fee(terms.fee())
-            .stepPayee(terms.stepPayee());
+            .stepPayee(terms.stepPayee()).channel(terms.channel().channel());
         buffer.putBytes(offset + OrderFrames.SCOPE, Scopes.bytes(terms.scope()));
     }
 
     /** Number of the extensions of a call. */
     public static int extensions(final OrderTerms terms) {
-        return (terms.stepNumber().isEmpty() ? 1 : 2) + (bytes(terms.metadata()).length + PART - 1) / PART + terms.payers().size()
-            + terms.payees().size();
+        return count(terms.number()) + count(terms.stepNumber()) + (bytes(terms.metadata()).length + PART - 1) / PART
+            + terms.payers().size() + terms.payees().size() + count(terms.channel().number());
+    }
+
+    private static int count(final String number) {
+        return number.isEmpty() ? 0 : 1;
     }
 
     /** Appends the extensions of the call at an index. */
     static void extend(final CommandBatch batch, final int index, final OrderTerms terms) {
         final UnsafeBuffer buffer = batch.buffer();
-        putNumber(terms.number(), buffer, batch.attach(index, Extension.ORDER_NUMBER));
+        if (CommandFrame.operation(buffer, index << CommandFrame.SHIFT) != Operation.FIND_ORDER.number()) {
+            putNumber(terms.number(), buffer, batch.attach(index, Extension.ORDER_NUMBER));
+        }
         if (!terms.stepNumber().isEmpty()) {
             putNumber(terms.stepNumber(), buffer, batch.attach(index, Extension.STEP_NUMBER));
         }
@@ -131,17 +141,27 @@ public final class OrderCodec {
         for (int side = OrderFrames.PAYER; side <= OrderFrames.PAYEE; side++) {
             for (final Party party : side == OrderFrames.PAYER ? terms.payers() : terms.payees()) {
                 new PartyExtensionEncoder().wrap(buffer, batch.attach(index, Extension.PARTY) + FrameMemory.HEADER).side(side)
-                    .accountId(party.account()).amount(party.amount());
+                    .accountId(party.account()).amount(party.amount()).ruleKey(party.rule().isEmpty() ? 0 : RuleNames.key(party.rule()));
             }
         }
+        if (!terms.channel().number().isEmpty()) {
+            putNumber(terms.channel().number(), buffer, batch.attach(index, Extension.CHANNEL_NUMBER));
+        }
+    }
+
+    /** Reads an {@code OrderNameResult}. */
+    static OrderName name(final UnsafeBuffer buffer, final int frame) {
+        return new OrderName(Scopes.text(buffer, frame + FrameMemory.HEADER + OrderNameResultDecoder.scopeEncodingOffset()),
+            text(buffer, frame + FrameMemory.HEADER + OrderNameResultDecoder.textEncodingOffset(), PART));
     }
 
     /** Reads the order in an {@code OrderResult}, with its rows. */
     static OrderRecord record(final OrderResultDecoder order, final RowPage rows) {
         if (rows.count() == 0) {
-            return record(order, "", List.of(), List.of(), Map.of(), List.of(), keptWithoutRows(order));
+            return record(order, "", List.of(), List.of(), Map.of(), List.of(), keptWithoutRows(order), List.of());
         }
         final List<List<Party>> sides = List.of(new ArrayList<>(), new ArrayList<>());
+        final List<PayeeRecord> payees = new ArrayList<>();
         final List<OrderEvent> events = new ArrayList<>();
         final ByteBuffer metadata = ByteBuffer.allocate(OrderFrames.METADATA_BYTES);
         final UnsafeBuffer buffer = rows.buffer();
@@ -150,7 +170,13 @@ public final class OrderCodec {
         for (int i = 0; i < rows.count(); i++) {
             final int body = rows.offset(i) + FrameMemory.HEADER;
             switch (ResultFrame.templateId(buffer, rows.offset(i))) {
-                case OrderPartyRowDecoder.TEMPLATE_ID -> addParty(buffer, rows.offset(i), sides);
+                case OrderPartyRowDecoder.TEMPLATE_ID -> {
+                    final PayeeRecord party = party(buffer, body);
+                    addParty(buffer, rows.offset(i), party.rule(), sides);
+                    if (buffer.getInt(rows.offset(i) + OrderFrames.SIDE, ORDER) == OrderFrames.PAYEE) {
+                        payees.add(party);
+                    }
+                }
                 case OrderEventRowDecoder.TEMPLATE_ID -> events.add(event(rows, i));
                 case OrderTermsRowDecoder.TEMPLATE_ID -> {
                     rule = RuleNames.text(buffer, body + OrderTermsRowDecoder.ruleEncodingOffset());
@@ -162,15 +188,27 @@ public final class OrderCodec {
             }
         }
         return record(order, rule, List.copyOf(sides.get(OrderFrames.PAYER)), List.copyOf(sides.get(OrderFrames.PAYEE)), metadata(metadata),
-            List.copyOf(events), kept);
+            List.copyOf(events), kept, List.copyOf(payees));
     }
 
     private static OrderRecord record(final OrderResultDecoder order, final String rule, final List<Party> payers, final List<Party> payees,
-        final Map<String, String> metadata, final List<OrderEvent> events, final long kept) {
+        final Map<String, String> metadata, final List<OrderEvent> events, final long kept, final List<PayeeRecord> figures) {
         return new OrderRecord(OrderState.ofNumber(order.state()), order.attempt(), order.payer(), order.payee(), (int) order.ledger(),
             order.code(), order.amount(), order.reserved(), order.captured(), order.fee(), order.net(), order.refunded(),
             order.feeRefunded(), order.disputed(), order.chargedBack(), (int) order.ruleVersion(), rule, payers, payees, metadata, events,
-            order.events() - events.size(), kept, order.nextAttempt());
+            order.events() - events.size(), kept, order.nextAttempt(), figures);
+    }
+
+    private static PayeeRecord party(final UnsafeBuffer buffer, final int body) {
+        final OrderPartyRowDecoder row = new OrderPartyRowDecoder().wrap(buffer, body, OrderPartyRowDecoder.BLOCK_LENGTH,
+            OrderPartyRowDecoder.SCHEMA_VERSION);
+        return new PayeeRecord(row.accountId(), row.amount(), row.reserved(), row.captured(), row.fee(), row.refunded(), row.feeRefunded(),
+            row.disputed(), row.chargedBack(), row.kept(), RuleNames.text(buffer, body + OrderPartyRowDecoder.ruleEncodingOffset()),
+            (int) row.ruleVersion());
+    }
+
+    private static String text(final UnsafeBuffer buffer, final int at, final int most) {
+        return buffer.getStringWithoutLengthUtf8(at, ReferenceFrames.length(buffer, at, most));
     }
 
     /** Returns true if texts keep the rule of {@link FieldType#METADATA}. */
@@ -211,9 +249,9 @@ public final class OrderCodec {
     }
 
     /** An extension and a row have a party in the same place. */
-    private static void addParty(final UnsafeBuffer buffer, final int frame, final List<List<Party>> sides) {
+    private static void addParty(final UnsafeBuffer buffer, final int frame, final String rule, final List<List<Party>> sides) {
         sides.get(buffer.getInt(frame + OrderFrames.SIDE, ORDER))
-            .add(new Party(buffer.getLong(frame + OrderFrames.ACCOUNT, ORDER), buffer.getLong(frame + OrderFrames.SHARE, ORDER)));
+            .add(new Party(buffer.getLong(frame + OrderFrames.ACCOUNT, ORDER), buffer.getLong(frame + OrderFrames.SHARE, ORDER), rule));
     }
 
     private static void putNumber(final String number, final UnsafeBuffer buffer, final int frame) {
@@ -227,18 +265,21 @@ public final class OrderCodec {
         final UnsafeBuffer buffer = rows.buffer();
         final ByteBuffer metadata = ByteBuffer.allocate(OrderFrames.METADATA_BYTES);
         int timeoutS = 0;
-        for (int i = index + 1; i < rows.count()
-            && ResultFrame.templateId(buffer, rows.offset(i)) == OrderStepRowDecoder.TEMPLATE_ID; i++) {
+        int i = index + 1;
+        for (; i < rows.count() && ResultFrame.templateId(buffer, rows.offset(i)) == OrderStepRowDecoder.TEMPLATE_ID; i++) {
             timeoutS = buffer.getInt(rows.offset(i) + FrameMemory.HEADER + OrderStepRowDecoder.timeoutSEncodingOffset(), ORDER);
             append(buffer, rows.offset(i) + FrameMemory.HEADER + OrderStepRowDecoder.textEncodingOffset(), metadata);
         }
         final int body = rows.offset(index) + FrameMemory.HEADER;
         final OrderEventRowDecoder row = new OrderEventRowDecoder().wrap(buffer, body, OrderEventRowDecoder.BLOCK_LENGTH,
             OrderEventRowDecoder.SCHEMA_VERSION);
-        final int text = body + OrderEventRowDecoder.textEncodingOffset();
+        final boolean hasChannel = i < rows.count() && ResultFrame.templateId(buffer, rows.offset(i)) == OrderChannelRowDecoder.TEMPLATE_ID;
+        final int channel = rows.offset(i) + FrameMemory.HEADER;
         return new OrderEvent(OrderEvent.Kind.ofNumber(row.kind()), ResultCode.ofNumber(row.resultCode()),
-            buffer.getStringWithoutLengthUtf8(text, ReferenceFrames.length(buffer, text, PART)), row.attempt(), row.amount(), row.fee(),
+            text(buffer, body + OrderEventRowDecoder.textEncodingOffset(), PART), row.attempt(), row.amount(), row.fee(),
             new Id128(row.idHi(), row.idLo()), row.timestamp(), row.bookDate(), row.payer(), row.payee(), row.round(),
-            row.feeReturned() != 0, timeoutS, metadata(metadata), row.byChannel() != 0);
+            row.feeReturned() != 0, timeoutS, metadata(metadata), row.byChannel() != 0,
+            hasChannel ? buffer.getLong(channel + OrderChannelRowDecoder.channelEncodingOffset(), ORDER) : 0,
+            hasChannel ? text(buffer, channel + OrderChannelRowDecoder.textEncodingOffset(), OrderFrames.CHANNEL_NUMBER_BYTES) : "");
     }
 }

@@ -23,10 +23,13 @@ import java.util.Map;
  * @param timeoutS    new timeout of an incremental authorization, in unsigned seconds; 0 = none
  * @param metadata    texts of the caller about the step
  * @param byChannel   whether a payment, authorization or capture was booked as a fact of the channel
+ * @param channel     account of the channel that has given it a number; 0 = none
+ * @param channelNumber that number; empty = none
  */
 public record OrderEvent(
     Kind kind, ResultCode result, String number, int attempt, long amount, long fee, Id128 id, long timestamp, int bookDate, long payer,
-    long payee, int round, boolean feeReturned, int timeoutS, Map<String, String> metadata, boolean byChannel) {
+    long payee, int round, boolean feeReturned, int timeoutS, Map<String, String> metadata, boolean byChannel, long channel,
+    String channelNumber) {
     /** Kind of an event. */
     public enum Kind {
         /** The order was paid at once. */
@@ -57,7 +60,7 @@ public record OrderEvent(
         DISPUTE_FEE,
         /** The channel has failed a capture, and the payers have its money again. */
         CAPTURE_FAILED,
-        /** The channel has reversed the sale, or a part of it. */
+        /** The channel has reversed the sale or a part of it, or the reservation for a payee was freed. */
         REVERSAL;
 
         private static final Kind[] ALL = values();
@@ -85,7 +88,7 @@ public record OrderEvent(
                 case FAIL_ORDER -> AUTHORIZATION_FAILED;
                 case FAIL_REFUND, FAIL_CANCELLATION -> REFUND_FAILED;
                 case FAIL_CAPTURE -> CAPTURE_FAILED;
-                case REVERSE_ORDER -> REVERSAL;
+                case REVERSE_ORDER, RELEASE_ORDER -> REVERSAL;
                 default -> CANCELLATION;
             };
         }

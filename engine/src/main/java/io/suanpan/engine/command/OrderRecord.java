@@ -5,7 +5,7 @@ import java.util.Map;
 
 /**
  * Order as it is after a call. Amounts are in minor units. Only {@code lookup_order} fills the components from {@code rule} to
- * {@code eventsOmitted}.
+ * {@code eventsOmitted}, and {@code payeeFigures}. A call on a cart also fills the rule and the payees, with their figures.
  *
  * @param state         present state
  * @param attempt       attempt that was made, or the last one that was declined; 0 = none has arrived
@@ -31,11 +31,13 @@ import java.util.Map;
  * @param eventsOmitted number of older events that the timeline leaves out
  * @param kept          what the payees keep, after fees, refunds and disputes; can be negative
  * @param nextAttempt   attempt of this payment or step that is evaluated as new; 0 = none. Every answer can have it
+ * @param payeeFigures  all payees, each with its own figures
  */
 public record OrderRecord(
     OrderState state, int attempt, long payer, long payee, int ledger, int code, long amount, long reserved, long captured, long fee,
     long net, long refunded, long feeRefunded, long disputed, long chargedBack, int ruleVersion, String rule, List<Party> payers,
-    List<Party> payees, Map<String, String> metadata, List<OrderEvent> timeline, int eventsOmitted, long kept, int nextAttempt) {
+    List<Party> payees, Map<String, String> metadata, List<OrderEvent> timeline, int eventsOmitted, long kept, int nextAttempt,
+    List<PayeeRecord> payeeFigures) {
     /** Returns false if the number was cancelled, but no order has ever had it. Check the scope, if you expected one. */
     public boolean hasArrived() {
         return attempt > 0;

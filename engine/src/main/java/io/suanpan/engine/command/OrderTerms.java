@@ -17,10 +17,11 @@ import java.util.TreeMap;
  * @param fee        fee of a dispute. The command's credit account receives it
  * @param metadata   texts of the caller
  * @param stepPayee  the only payee that a step concerns; 0 = all. The command's debit account is the only payer
+ * @param channel    number that the channel has given to the movement
  */
 public record OrderTerms(
     String scope, String number, String stepNumber, int attempt, List<Party> payers, List<Party> payees, long fee,
-    Map<String, String> metadata, long stepPayee) {
+    Map<String, String> metadata, long stepPayee, ChannelNumber channel) {
     /** Copies the parties and the metadata. */
     public OrderTerms {
         payers = List.copyOf(payers);

@@ -69,4 +69,9 @@ public record Result(
     public OrderRecord order() {
         return details.order();
     }
+
+    /** Order that {@code find_order} has found; null = there is none. */
+    public OrderName found() {
+        return details.found();
+    }
 }

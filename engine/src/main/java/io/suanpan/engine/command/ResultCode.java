@@ -226,6 +226,12 @@ public enum ResultCode {
     SCOPE_MUST_BE_LOWERCASE(152, false),
     /** The order has a surcharge, and has had a capture or a reversal. Authorize the further amount as a new order. */
     SURCHARGE_IS_FIXED(153, false),
+    /** A payee has its own rule, so no rule of the order can have a surcharge. */
+    RULE_HAS_SURCHARGE(154, false),
+    /** Another payment or step has this number of the channel. */
+    CHANNEL_NUMBER_TAKEN(155, false),
+    /** The payment or step has another number of the channel. */
+    EXISTS_WITH_DIFFERENT_CHANNEL_NUMBER(156, false),
     /** The requested record does not exist. */
     NOT_FOUND(200, false),
     /** The table of accounts is full. Nothing was changed, and the id can be used again. */
@@ -302,6 +308,9 @@ public enum ResultCode {
             case AMOUNT_IS_AMBIGUOUS ->
                 "add includes_fees: true if the amount has the surcharge, else false. For a dispute, give the channel's amount";
             case SCOPE_MUST_BE_LOWERCASE -> "write the UUID of the scope in lowercase";
+            case RULE_HAS_SURCHARGE -> "payees with their own rules share no surcharge; use rules without on_top";
+            case CHANNEL_NUMBER_TAKEN -> "this movement is already booked under another number; find_order tells its order";
+            case EXISTS_WITH_DIFFERENT_CHANNEL_NUMBER -> "the channel has made a second movement; book it under a new number";
             default -> null;
         };
     }

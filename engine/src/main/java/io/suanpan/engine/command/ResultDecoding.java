@@ -5,6 +5,7 @@ import io.suanpan.engine.sbe.BalanceRowDecoder;
 import io.suanpan.engine.sbe.ClosingResultDecoder;
 import io.suanpan.engine.sbe.DeclineResultDecoder;
 import io.suanpan.engine.sbe.NameResultDecoder;
+import io.suanpan.engine.sbe.OrderNameResultDecoder;
 import io.suanpan.engine.sbe.OrderResultDecoder;
 import io.suanpan.engine.sbe.PageResultDecoder;
 import io.suanpan.engine.sbe.PostingResultDecoder;
@@ -32,6 +33,7 @@ final class ResultDecoding {
                 yield of(batch, index, transfer.id(), null, transfer, null, null);
             }
             case OrderResultDecoder.TEMPLATE_ID -> order(batch.order(index), details(batch, index));
+            case OrderNameResultDecoder.TEMPLATE_ID -> of(batch, index, Id128.ZERO, null, null, null, null);
             case NameResultDecoder.TEMPLATE_ID -> names(batch.names(index));
             case ClosingResultDecoder.TEMPLATE_ID -> closing(batch, index);
             case PageResultDecoder.TEMPLATE_ID -> batch.page(index).operation() == Operation.LOOKUP_RULE.number()
@@ -45,8 +47,12 @@ final class ResultDecoding {
         final int offset = batch.frames().offset(index);
         final int operation = ResultFrame.operation(buffer, offset);
         final boolean isDry = (ResultFrame.marks(buffer, offset) & ResultFrame.DRY_RUN) != 0;
+        final boolean isOmitted = (ResultFrame.marks(buffer, offset) & ResultFrame.LEGS_OMITTED) != 0;
+        if (batch.templateId(index) == OrderNameResultDecoder.TEMPLATE_ID) {
+            return new ResultDetails(0, List.of(), false, "", 0, List.of(), isDry, null, OrderCodec.name(buffer, offset));
+        }
         if (batch.isOrder(index)) {
-            return new ResultDetails(0, List.of(), false, "", 0, List.of(), isDry,
+            return new ResultDetails(0, List.of(), isOmitted, "", 0, List.of(), isDry,
                 OrderCodec.record(batch.order(index), batch.rows(index)));
         }
         if (operation == Operation.SET_RULE.number()) {
@@ -62,7 +68,6 @@ final class ResultDecoding {
                 rule, rule.isEmpty() ? 0 : (int) rows.transfer(0).timeoutS(), List.of(), isDry);
         }
         final int leg = ResultFrame.leg(buffer, offset);
-        final boolean isOmitted = (ResultFrame.marks(buffer, offset) & ResultFrame.LEGS_OMITTED) != 0;
         return leg != 0 || isOmitted || isDry ? new ResultDetails(leg, List.of(), isOmitted, "", 0, List.of(), isDry) : ResultDetails.NONE;
     }
 

@@ -13,10 +13,11 @@ import java.util.List;
  * @param fees        answer of {@code lookup_rule}
  * @param dryRun      whether the command was a dry run, which has changed nothing
  * @param order       order after a call on it; null = there is none
+ * @param found       answer of {@code find_order}; otherwise null
  */
 public record ResultDetails(
     int leg, List<TransferRecord> legs, boolean legsOmitted, String rule, int ruleVersion, List<Fee> fees, boolean dryRun,
-    OrderRecord order) {
+    OrderRecord order, OrderName found) {
     /** Details of a plain result. */
     public static final ResultDetails NONE = new ResultDetails(0, List.of(), false, "", 0, List.of(), false);
 
@@ -25,5 +26,12 @@ public record ResultDetails(
         final int leg, final List<TransferRecord> legs, final boolean legsOmitted, final String rule, final int ruleVersion,
         final List<Fee> fees, final boolean dryRun) {
         this(leg, legs, legsOmitted, rule, ruleVersion, fees, dryRun, null);
+    }
+
+    /** Creates the details of any result but that of {@code find_order}. */
+    public ResultDetails(
+        final int leg, final List<TransferRecord> legs, final boolean legsOmitted, final String rule, final int ruleVersion,
+        final List<Fee> fees, final boolean dryRun, final OrderRecord order) {
+        this(leg, legs, legsOmitted, rule, ruleVersion, fees, dryRun, order, null);
     }
 }

@@ -21,16 +21,16 @@ public final class ResultFrame {
     public static final int REPLAYED = 1;
     /** Mark: the frame carries the balances of both accounts after the posting. */
     public static final int BALANCES = 2;
-    /** Mark: the command has legs, but the node had no room for their rows. */
+    /** Mark: the command has legs or payees, but the node had no room for their rows. */
     public static final int LEGS_OMITTED = 4;
     /** Mark: the command was a dry run. */
     public static final int DRY_RUN = 8;
     /** Mark of a row: the posting is a part of a sale, and no dispute has marked it. */
     @Internal
     public static final int UNDISPUTED = 16;
-    /** Mark of a repeated call: the books have noted its higher attempt. */
+    /** Mark of a repeated call: the books have noted its higher attempt, or its number of the channel. */
     @Internal
-    public static final int USES_ATTEMPT = 32;
+    public static final int NOTED = 32;
     /** Value of an {@code available} that is not there: the account has no guard, or no amount was declined. */
     public static final long NONE = Long.MIN_VALUE;
 

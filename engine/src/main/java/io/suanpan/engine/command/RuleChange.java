@@ -165,7 +165,11 @@ public enum RuleChange {
     /** No new order has a UUID with capitals as its scope. */
     LOWERCASE_UUID_SCOPES(8),
     /** An account can need confirmation, and then has an unconfirmed balance. A restricted key needs a right to change that. */
-    CONFIRMATIONS(8, Operation.CONFIRM, Operation.UNCONFIRM);
+    CONFIRMATIONS(8, Operation.CONFIRM, Operation.UNCONFIRM),
+    /** A cart has up to 50 payees, with their own rules and figures. No payee pays the fee of a dispute for the others. */
+    CARTS(8, Operation.RELEASE_ORDER),
+    /** Payments and steps can have a number of their channel, and each such number is booked once. */
+    CHANNEL_NUMBERS(8, Operation.FIND_ORDER);
 
     private final int since;
     @SuppressWarnings("ImmutableEnumChecker") // it is immutable, but has no annotation that says so

@@ -60,7 +60,11 @@ public final class RuleNames {
         if (operation.layout() == Operation.Layout.RULE) {
             return text(buffer, frame + NAME);
         }
-        final long key = CommandFrame.ruleKey(buffer, frame);
+        return text(CommandFrame.ruleKey(buffer, frame));
+    }
+
+    /** Text that stands for a key; empty for 0. Allocates. */
+    static String text(final long key) {
         return key == 0 ? "" : "#" + Long.toHexString(key);
     }
 

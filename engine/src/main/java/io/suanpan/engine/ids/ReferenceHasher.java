@@ -25,9 +25,11 @@ public final class ReferenceHasher {
     /** Number that stands for orders with a scope. */
     static final int SCOPED = Operation.PAY_ORDER.number();
 
+    /** Number that stands for the numbers of channels. */
+    static final int CHANNEL = Operation.FIND_ORDER.number();
     /** Operations that have ids of their own. */
     private static final int[] FORMS = IntStream.range(0, ENTRY).filter(Operations::isTransferLike).toArray();
-    private static final byte[][] NAMES = new byte[SCOPED + 1][];
+    private static final byte[][] NAMES = new byte[CHANNEL + 1][];
     private static final int MOST_PREFIX_BYTES = 16;
     private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle TEXT_WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -39,6 +41,7 @@ public final class ReferenceHasher {
         }
         NAMES[ENTRY] = ReferenceIds.ENTRY.getBytes(StandardCharsets.UTF_8);
         NAMES[SCOPED] = "order".getBytes(StandardCharsets.UTF_8);
+        NAMES[CHANNEL] = "channel".getBytes(StandardCharsets.UTF_8);
     }
 
     /** Halves of the id that was calculated last. */
@@ -102,6 +105,13 @@ public final class ReferenceHasher {
     void scope(final UnsafeBuffer buffer, final int at) {
         lines[end++] = '\n';
         append(buffer, at, OrderFrames.SCOPE_BYTES);
+    }
+
+    /** Adds a number to the text, as a further line of eight little-endian bytes. */
+    void word(final long value) {
+        lines[end++] = '\n';
+        TEXT_WORDS.set(lines, end, value);
+        end += Long.BYTES;
     }
 
     /** Copies whole words, because the texts are short. A frame has a further word behind each text. */

@@ -311,7 +311,7 @@ final class Judge {
     }
 
     private ResultCode executeCall(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
-        final ResultCode code = orders.apply(commands, command, results, result);
+        final ResultCode code = orders.apply(commands, command, results, result, rows);
         if (!orders.isAnswered()) {
             writer.plain(commands, command, results, result, code);
         }

@@ -9,6 +9,7 @@ import io.suanpan.engine.command.OrderCall;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultFrame;
+import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.ledger.orders.OrderView;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +26,8 @@ public final class OrderWatch {
     private final Ledger ledger;
     private final CommandBatch lookup = CommandBatch.onHeap(2);
     private final FrameWindow frames = new FrameWindow(CommandFrame.BYTES).wrap(lookup.buffer(), 2);
-    private final ResultBatch results = new ResultBatch();
+    private final RowMemory rows = new RowMemory(Integer.highestOneBit(2 * RowMemory.MAX_PAGE));
+    private final ResultBatch results = new ResultBatch(rows);
     private long paidQuickly;
 
     /**
@@ -58,10 +60,11 @@ public final class OrderWatch {
         read.encode(lookup.clear());
         CommandFrame.stamp(lookup.references(List.of(read)).buffer(), 0, timestamp, sequence);
         final Map<Id128, Integer> fees = new HashMap<>();
-        if (!ledger.judge.orders.show(frames, results.frames().buffer(), fees)) {
+        if (!ledger.judge.orders.show(frames, results.frames().buffer(), rows, fees)) {
             return OrderView.unknown(scope, number);
         }
         final Result result = results.result(0);
+        rows.freeAll();
         return new OrderView(scope, number, sequence, result.order(), result.reason(), result.id(), fees.keySet(),
             Set.copyOf(fees.values()));
     }

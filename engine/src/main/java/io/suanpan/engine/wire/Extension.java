@@ -1,5 +1,6 @@
 package io.suanpan.engine.wire;
 
+import io.suanpan.engine.sbe.ChannelNumberExtensionEncoder;
 import io.suanpan.engine.sbe.MessageHeaderEncoder;
 import io.suanpan.engine.sbe.MetadataExtensionEncoder;
 import io.suanpan.engine.sbe.OrderNumberExtensionEncoder;
@@ -25,14 +26,16 @@ public enum Extension {
     FEE_LINE(ReferenceCommandEncoder.TEMPLATE_ID, ReleasedExtension.FEE_LINE.value()),
     /** Bounds of the key that has sent the batch. They belong to no command. */
     BOUNDS(ReferenceCommandEncoder.TEMPLATE_ID, ReleasedExtension.BOUNDS.value()),
-    /** Number of an order. It is the first extension of each call on an order. */
+    /** Number of an order. It is the first extension of each call on an order but {@code find_order}. */
     ORDER_NUMBER(OrderNumberExtensionEncoder.TEMPLATE_ID, 0),
     /** Number of a capture, refund or dispute within its order. */
     STEP_NUMBER(StepNumberExtensionEncoder.TEMPLATE_ID, 0),
     /** Part of the metadata of an order. */
     METADATA(MetadataExtensionEncoder.TEMPLATE_ID, 0),
     /** Payer or payee of an order that has several. */
-    PARTY(PartyExtensionEncoder.TEMPLATE_ID, 0);
+    PARTY(PartyExtensionEncoder.TEMPLATE_ID, 0),
+    /** Number that a channel has given to a payment or a step. It is the last extension of its call. */
+    CHANNEL_NUMBER(ChannelNumberExtensionEncoder.TEMPLATE_ID, 0);
 
     /** Number that all extensions have as their operation. */
     public static final int OPERATION = 18;

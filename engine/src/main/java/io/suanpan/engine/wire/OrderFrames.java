@@ -1,11 +1,14 @@
 package io.suanpan.engine.wire;
 
+import io.suanpan.engine.sbe.ChannelNumberExtensionEncoder;
 import io.suanpan.engine.sbe.MessageHeaderDecoder;
 import io.suanpan.engine.sbe.MetadataExtensionEncoder;
 import io.suanpan.engine.sbe.OrderCommandEncoder;
 import io.suanpan.engine.sbe.OrderResultEncoder;
+import io.suanpan.engine.sbe.OrderTermsRowEncoder;
 import io.suanpan.engine.sbe.PartyExtensionEncoder;
 import io.suanpan.engine.sbe.TransferResultDecoder;
+import java.nio.charset.StandardCharsets;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Fields that only the calls on orders and their extensions have. Payer, payee, amount, code and timeout stand as in a transfer. */
@@ -32,6 +35,7 @@ public final class OrderFrames {
     public static final int BY_CHANNEL = 1 << 8;
 
     public static final int STEP_PAYEE = FrameMemory.HEADER + OrderCommandEncoder.stepPayeeEncodingOffset();
+    public static final int CHANNEL = FrameMemory.HEADER + OrderCommandEncoder.channelEncodingOffset();
     public static final int ATTEMPT = FrameMemory.HEADER + OrderCommandEncoder.attemptEncodingOffset();
     public static final int RULE_KEY = FrameMemory.HEADER + OrderCommandEncoder.ruleKeyEncodingOffset();
     public static final int SCOPE = FrameMemory.HEADER + OrderCommandEncoder.scopeEncodingOffset();
@@ -39,6 +43,7 @@ public final class OrderFrames {
     public static final int SIDE = FrameMemory.HEADER + PartyExtensionEncoder.sideEncodingOffset();
     public static final int ACCOUNT = FrameMemory.HEADER + PartyExtensionEncoder.accountIdEncodingOffset();
     public static final int SHARE = FrameMemory.HEADER + PartyExtensionEncoder.amountEncodingOffset();
+    public static final int OWN_RULE = FrameMemory.HEADER + PartyExtensionEncoder.ruleKeyEncodingOffset();
 
     // Values of SIDE.
     public static final int PAYER = 0;
@@ -49,8 +54,10 @@ public final class OrderFrames {
     public static final int METADATA_BYTES = 3 * MetadataExtensionEncoder.textLength();
     /** Byte behind each key and each value of the metadata. */
     public static final char END_OF_ITEM = 31;
-    /** Most payers, and most payees. */
-    public static final int MOST_PARTIES = 10;
+    public static final int CHANNEL_NUMBER_BYTES = ChannelNumberExtensionEncoder.textLength();
+    public static final String CHANNEL_NUMBER_RULE = "must be 1 to " + CHANNEL_NUMBER_BYTES + " bytes of UTF-8 without control characters";
+    public static final int MOST_PAYERS = 10;
+    public static final int MOST_PAYEES = 50;
     public static final int MOST_ATTEMPTS = 32;
 
     /** First of the four bits in the flags of a {@code TransferResult} that have the step of its order. */
@@ -65,6 +72,8 @@ public final class OrderFrames {
     /** Offsets in an {@code OrderResult} of the two parts of {@code otherFees}. */
     public static final int OTHER_FEES_LO = FrameMemory.HEADER + OrderResultEncoder.legPositionEncodingOffset();
     public static final int OTHER_FEES_HI = FrameMemory.HEADER + OrderResultEncoder.boundEncodingOffset() + 1;
+    /** Offset of all of them in an {@code OrderTermsRow}. */
+    public static final int OTHER_FEES_OF_ROW = FrameMemory.HEADER + OrderTermsRowEncoder.otherFeesEncodingOffset();
 
     private OrderFrames() {}
 
@@ -91,6 +100,21 @@ public final class OrderFrames {
     /** Returns true if a text keeps the {@link #SCOPE_RULE}. */
     public static boolean isScope(final String text) {
         return ReferenceFrames.isValid(text) && Scopes.bytes(text).length <= SCOPE_BYTES;
+    }
+
+    /** Returns true if a text keeps the {@link #CHANNEL_NUMBER_RULE}. */
+    public static boolean isChannelNumber(final String text) {
+        return ReferenceFrames.isValid(text) && text.getBytes(StandardCharsets.UTF_8).length <= CHANNEL_NUMBER_BYTES;
+    }
+
+    /** Account of the channel whose number a call has; 0 = it has none. */
+    public static long channel(final UnsafeBuffer buffer, final int offset) {
+        return FrameMemory.getLong(buffer, offset, CHANNEL);
+    }
+
+    /** Most parties of {@link #PAYER} or {@link #PAYEE}. */
+    public static int mostParties(final int side) {
+        return side == PAYER ? MOST_PAYERS : MOST_PAYEES;
     }
 
     /** Scope of a call; empty = none. Allocates. */

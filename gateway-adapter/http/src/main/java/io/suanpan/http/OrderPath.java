@@ -22,7 +22,8 @@ record OrderPath(Operation operation, String order, String step) {
     private static final Pattern BELOW = Pattern.compile(ORDERS + "/([^/]+)(?:/([a-z]+)(?:(?:/([^/]+))?(/[a-z]+))?)?");
     private static final Map<String, Operation> CALLS = Map.of("captures", Operation.CAPTURE_ORDER, "refunds", Operation.REFUND_ORDER,
         "cancel", Operation.CANCEL_ORDER, "disputes", Operation.DISPUTE_ORDER, "raises", Operation.RAISE_ORDER,
-        "fail", Operation.FAIL_ORDER, "reversals", Operation.REVERSE_ORDER, "cancel/fail", Operation.FAIL_CANCELLATION);
+        "fail", Operation.FAIL_ORDER, "reversals", Operation.REVERSE_ORDER, "releases", Operation.RELEASE_ORDER,
+        "cancel/fail", Operation.FAIL_CANCELLATION);
     /** Calls whose path has the number of a step between these two words. */
     private static final Map<String, Operation> ON_STEP = Map.of("disputes/close", Operation.CLOSE_DISPUTE,
         "refunds/fail", Operation.FAIL_REFUND, "captures/fail", Operation.FAIL_CAPTURE);

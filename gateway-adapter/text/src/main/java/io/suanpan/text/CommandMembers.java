@@ -217,7 +217,7 @@ final class CommandMembers {
             throw fault("must not be null; leave it out instead");
         }
         switch (member.type()) {
-            case OP, TEXT, NAME, REFERENCE, RULE, SCOPE -> readText(member, string(json, token, member));
+            case OP, TEXT, NAME, REFERENCE, RULE, SCOPE, CHANNEL_NUMBER -> readText(member, string(json, token, member));
             case FEES -> readFees(json, token);
             case FLAGS -> readFlags(json, token);
             case IF_TRUE, IF_FALSE, TRUE_OR_FALSE, PAGE_SIDE -> readBoolean(token, member);
@@ -250,6 +250,7 @@ final class CommandMembers {
             case REFERENCE -> ReferenceFrames.isValid(text);
             case NAME -> NameFrames.isValid(text);
             case SCOPE -> OrderFrames.isScope(text);
+            case CHANNEL_NUMBER -> OrderFrames.isChannelNumber(text);
             default -> true;
         };
         if (!isValid) {
@@ -313,7 +314,8 @@ final class CommandMembers {
     private String string(final JsonParser json, final JsonToken token, final Field member)
         throws IOException, TextFault {
         if (token != JsonToken.VALUE_STRING) {
-            final boolean isKey = member == Field.NUMBER || member == Field.ORDER_NUMBER || member == Field.SCOPE;
+            final boolean isKey = member == Field.NUMBER || member == Field.ORDER_NUMBER || member == Field.SCOPE
+                || member == Field.CHANNEL_NUMBER;
             throw fault(isKey ? "must be a string; put it in quotes" : member.type().rule());
         }
         return json.getText();

@@ -105,7 +105,7 @@ final class MemberRules {
         }
         final String rule = members.text(Field.RULE);
         final boolean mayBeKey = operation.layout() != Operation.Layout.RULE; // as the dump of a journal has it
-        if (rule != null && !RuleNames.isValid(rule) && !(mayBeKey && rule.matches("#[1-9a-f][0-9a-f]{0,15}"))) {
+        if (rule != null && !(mayBeKey ? isRuleOrKey(rule) : RuleNames.isValid(rule))) {
             throw members.judged(Field.RULE, RuleNames.RULE);
         }
         final Field part = members.has(Field.AMOUNT) ? Field.AMOUNT : rule != null ? Field.RULE
@@ -113,6 +113,10 @@ final class MemberRules {
         if (members.lo(Field.WHOLE) != 0 && part != null) {
             throw members.judged(Field.WHOLE, "cannot be combined with " + part.text() + "; it takes all of every hold, as it is");
         }
+    }
+
+    static boolean isRuleOrKey(final String rule) {
+        return RuleNames.isValid(rule) || rule.matches("#[1-9a-f][0-9a-f]{0,15}");
     }
 
     private static void requireLeg(final CommandMembers members, final Operation operation) throws TextFault {

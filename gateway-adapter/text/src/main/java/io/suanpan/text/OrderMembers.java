@@ -2,6 +2,7 @@ package io.suanpan.text;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.suanpan.engine.command.ChannelNumber;
 import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.FieldType;
 import io.suanpan.engine.command.Operation;
@@ -9,6 +10,7 @@ import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.OrderCodec;
 import io.suanpan.engine.command.OrderTerms;
 import io.suanpan.engine.command.Party;
+import io.suanpan.engine.command.RuleNames;
 import io.suanpan.engine.wire.OrderFrames;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -38,7 +40,8 @@ final class OrderMembers {
     void readParties(final JsonParser json, final Field side) throws IOException, TextFault {
         require(json.currentToken() == JsonToken.START_ARRAY, side, side.type().rule());
         final List<Party> parties = new ArrayList<>();
-        while (json.nextToken() == JsonToken.START_OBJECT && parties.size() < OrderFrames.MOST_PARTIES) {
+        final int most = side == Field.PAYERS ? OrderFrames.MOST_PAYERS : OrderFrames.MOST_PAYEES;
+        while (json.nextToken() == JsonToken.START_OBJECT && parties.size() < most) {
             parties.add(readParty(json, side, "party " + (parties.size() + 1) + ": "));
         }
         require(json.currentToken() == JsonToken.END_ARRAY && !parties.isEmpty(), side, side.type().rule());
@@ -72,6 +75,11 @@ final class OrderMembers {
         requireRange(Field.CODE, FieldType.U16.most());
         requireRange(Field.PAYER, Long.MAX_VALUE);
         requireRange(Field.PAYEE, Long.MAX_VALUE);
+        requireRange(Field.CHANNEL, Long.MAX_VALUE);
+        require(members.has(Field.CHANNEL) || !members.has(Field.CHANNEL_NUMBER), Field.CHANNEL,
+            "is missing; it is the account of the channel that has given the channel_number");
+        require(members.has(Field.CHANNEL_NUMBER) || !members.has(Field.CHANNEL), Field.CHANNEL_NUMBER,
+            "is missing; add it, or leave the channel out");
         if (Operations.takesBack(operation)) {
             require(!isZero(Field.AMOUNT), Field.AMOUNT, "must be at least 1; leave it out for all that is left");
         }
@@ -87,13 +95,17 @@ final class OrderMembers {
             "only an authorization can expire; add \"capture\":false, or leave it out");
         require(!members.has(Field.PAYEES) || members.has(Field.AMOUNT), Field.AMOUNT, "is missing; it is the sum of payees");
         final boolean isPayment = operation == Operation.PAY_ORDER;
-        final String number = members.text(Field.NUMBER);
+        require(isPayment || !members.has(Field.PAYEES) || payees.stream().allMatch(payee -> payee.rule().isEmpty()), Field.PAYEES,
+            "only the payees of pay_order have a rule; leave it out");
+        final String number = Objects.requireNonNullElse(members.text(Field.NUMBER), "");
         final String ofOrder = members.text(Field.ORDER_NUMBER);
         return new OrderTerms(Objects.requireNonNullElse(members.text(Field.SCOPE), ""), ofOrder == null ? number : ofOrder,
             ofOrder == null ? "" : number, (int) (members.lo(Field.ATTEMPT) | members.lo(Field.ROUND)),
             isPayment ? concludeSide(Field.PAYER, Field.PAYERS, payers) : List.of(),
             isPayment || members.has(Field.PAYEES) ? concludeSide(Field.PAYEE, Field.PAYEES, payees) : List.of(),
-            members.lo(Field.FEE), members.has(Field.METADATA) ? metadata : Map.of(), isPayment ? 0 : members.lo(Field.PAYEE));
+            members.lo(Field.FEE), members.has(Field.METADATA) ? metadata : Map.of(), isPayment ? 0 : members.lo(Field.PAYEE),
+            members.has(Field.CHANNEL) ? new ChannelNumber(members.lo(Field.CHANNEL), members.text(Field.CHANNEL_NUMBER))
+                : ChannelNumber.NONE);
     }
 
     /** No other amount than that of a fact has the surcharge, so there {@code false} is the same as no value. */
@@ -112,11 +124,20 @@ final class OrderMembers {
     private Party readParty(final JsonParser json, final Field side, final String place) throws IOException, TextFault {
         final UnsignedText number = new UnsignedText();
         final Map<String, Long> values = new HashMap<>();
+        String rule = "";
         while (json.nextToken() == JsonToken.FIELD_NAME) {
             final String name = json.currentName();
             json.nextToken();
+            if (side == Field.PAYEES && name.equals(Field.RULE.text())) {
+                require(rule.isEmpty(), side, place + name + ": appears twice");
+                rule = json.getText();
+                require(json.currentToken() == JsonToken.VALUE_STRING && MemberRules.isRuleOrKey(rule), side,
+                    place + name + ": " + RuleNames.RULE);
+                continue;
+            }
             if (!name.equals(ACCOUNT) && !name.equals(AMOUNT)) {
-                throw members.judged(side, place + CommandMembers.shown(name) + ": unknown field; a party has account and amount");
+                throw members.judged(side, place + CommandMembers.shown(name) + ": unknown field; a party has account and amount"
+                    + (side == Field.PAYEES ? ", and a payee can have a rule" : ""));
             }
             if (!number.decimal(json.getTextCharacters(), json.getTextOffset(), json.getTextLength()) || number.hi() != 0
                 || number.lo() < 1) {
@@ -130,7 +151,7 @@ final class OrderMembers {
         if (values.size() < 2) {
             throw members.judged(side, place + (values.containsKey(ACCOUNT) ? AMOUNT : ACCOUNT) + ": is missing");
         }
-        return new Party(values.get(ACCOUNT), values.get(AMOUNT));
+        return new Party(values.get(ACCOUNT), values.get(AMOUNT), rule);
     }
 
     private List<Party> concludeSide(final Field single, final Field several, final List<Party> parties) throws TextFault {

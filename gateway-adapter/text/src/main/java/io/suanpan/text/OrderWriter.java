@@ -8,6 +8,7 @@ import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.OrderRecord;
 import io.suanpan.engine.command.OrderTerms;
 import io.suanpan.engine.command.Party;
+import io.suanpan.engine.command.PayeeRecord;
 import io.suanpan.engine.command.Result;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,9 @@ final class OrderWriter {
         final JsonBytes out = new JsonBytes(KEY_BYTES);
         unlessEmpty(Field.SCOPE, terms.scope(), out);
         writeNumbers(terms, out);
+        if (terms.number().isEmpty()) {
+            writeChannel(terms.channel().channel(), terms.channel().number(), out);
+        }
         return out.toString();
     }
 
@@ -38,6 +42,14 @@ final class OrderWriter {
         if (!terms.metadata().isEmpty()) {
             writeMetadata(terms.metadata(), out);
         }
+        unlessEmpty(Field.CHANNEL_NUMBER, terms.channel().number(), out);
+    }
+
+    /** Writes the members of the answer to {@code find_order}. */
+    static void writeFound(final Result result, final JsonBytes out) {
+        out.name("result").text(result.code().text()).name("sequence").plain(result.sequence()).name("timestamp").plain(result.timestamp());
+        unlessEmpty(Field.SCOPE, result.found().scope(), out);
+        unlessEmpty(Field.NUMBER, result.found().number(), out);
     }
 
     /** Writes the members of a result that has an order. */
@@ -66,6 +78,8 @@ final class OrderWriter {
         writeId(result.id(), out);
         if (isLookup) {
             writeLookup(order, out);
+        } else if (!order.payeeFigures().isEmpty()) {
+            writePayees(order.payeeFigures(), out);
         }
     }
 
@@ -91,7 +105,7 @@ final class OrderWriter {
         out.name("kept").plain(order.kept());
         unlessEmpty(Field.RULE, order.rule(), out);
         writeParties(Field.PAYERS, order.payers(), out);
-        writeParties(Field.PAYEES, order.payees(), out);
+        writePayees(order.payeeFigures(), out);
         writeMetadata(order.metadata(), out);
         FeeMembers.unlessZero("events_omitted", order.eventsOmitted(), out);
         out.name("timeline").startArray();
@@ -114,6 +128,7 @@ final class OrderWriter {
         if (event.byChannel()) {
             out.name("by_channel").bool(true);
         }
+        writeChannel(event.channel(), event.channelNumber(), out);
         if (!event.metadata().isEmpty()) {
             writeMetadata(event.metadata(), out);
         }
@@ -130,10 +145,35 @@ final class OrderWriter {
     private static void writeParties(final Field side, final List<Party> parties, final JsonBytes out) {
         out.name(side.text()).startArray();
         for (final Party party : parties) {
-            out.startObject().name(OrderMembers.ACCOUNT).unsigned(party.account()).name(OrderMembers.AMOUNT).plain(party.amount())
-                .endObject();
+            out.startObject().name(OrderMembers.ACCOUNT).unsigned(party.account()).name(OrderMembers.AMOUNT).plain(party.amount());
+            unlessEmpty(Field.RULE, party.rule(), out);
+            out.endObject();
         }
         out.endArray();
+    }
+
+    private static void writePayees(final List<PayeeRecord> payees, final JsonBytes out) {
+        out.name(Field.PAYEES.text()).startArray();
+        for (final PayeeRecord payee : payees) {
+            out.startObject().name(OrderMembers.ACCOUNT).unsigned(payee.account()).name(OrderMembers.AMOUNT).plain(payee.amount())
+                .name("reserved").plain(payee.reserved())
+                .name("captured").plain(payee.captured())
+                .name("fee").plain(payee.fee())
+                .name("refunded").plain(payee.refunded())
+                .name("fee_refunded").plain(payee.feeRefunded())
+                .name("disputed").plain(payee.disputed())
+                .name("charged_back").plain(payee.chargedBack())
+                .name("kept").plain(payee.kept());
+            unlessEmpty(Field.RULE, payee.rule(), out);
+            FeeMembers.unlessZero("rule_version", payee.ruleVersion(), out);
+            out.endObject();
+        }
+        out.endArray();
+    }
+
+    private static void writeChannel(final long channel, final String number, final JsonBytes out) {
+        FeeMembers.unlessZero(Field.CHANNEL.text(), channel, out);
+        unlessEmpty(Field.CHANNEL_NUMBER, number, out);
     }
 
     private static void writeMetadata(final Map<String, String> metadata, final JsonBytes out) {

@@ -1,6 +1,5 @@
 package io.suanpan.text;
 
-import io.suanpan.engine.keys.Bound;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.Field;
@@ -12,10 +11,12 @@ import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.Reversed;
+import io.suanpan.engine.keys.Bound;
 import io.suanpan.engine.sbe.AccountResultDecoder;
 import io.suanpan.engine.sbe.ClosingResultDecoder;
 import io.suanpan.engine.sbe.DeclineResultDecoder;
 import io.suanpan.engine.sbe.NameResultDecoder;
+import io.suanpan.engine.sbe.OrderNameResultDecoder;
 import io.suanpan.engine.sbe.OrderResultDecoder;
 import io.suanpan.engine.sbe.PageResultDecoder;
 import io.suanpan.engine.sbe.PostingResultDecoder;
@@ -125,6 +126,7 @@ public final class ResultFormatter {
             case ClosingResultDecoder.TEMPLATE_ID -> writeClosing(results.closing(index), out);
             case PageResultDecoder.TEMPLATE_ID -> writePage(operation, results, texts, index, out);
             case OrderResultDecoder.TEMPLATE_ID -> OrderWriter.writeResult(results.result(index), out);
+            case OrderNameResultDecoder.TEMPLATE_ID -> OrderWriter.writeFound(results.result(index), out);
             default -> writePosting(results.posting(index), operation, out);
         }
         writeFigures(results, index, out);

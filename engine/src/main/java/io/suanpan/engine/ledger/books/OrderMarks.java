@@ -33,6 +33,11 @@ public final class OrderMarks {
         return records.overcaptureBps(at) != 0 ? 0 : (int) (records.words[at + RecordTable.KIND] >>> STEP_SHIFT);
     }
 
+    /** Place from 1 of the payee that a posting or a hold belongs to, in an order whose payees have their own rules; otherwise 0. */
+    public static int payee(final RecordTable records, final int at) {
+        return step(records, at) == 0 ? 0 : records.userData32(at);
+    }
+
     /** Returns false if the word {@link RecordTable#KIND} is of no posting of a dispute. The over-capture of a hold has the same bits. */
     public static boolean mayBeOfDispute(final long kind) {
         return kind >>> STEP_SHIFT == DISPUTE;

@@ -15,6 +15,10 @@ public final class OrderNotes {
     public static final int KEY = 259;
     /** A refund has taken from a posting. Its id follows from that posting and the refund's number, so {@code refund} finds it. */
     public static final int GUARD = 260;
+    /** An event has a number of its channel. The place of the event's note stands where an event has its attempt; 0 = it has none. */
+    public static final int CHANNEL_NUMBER = 261;
+    /** Part of the name of the order that has a number of a channel. Its id follows from that number. */
+    public static final int ORDER_NAME = 262;
 
     /** First word of the text in a note, and the number of its words. */
     public static final int TEXT_AT = RecordTable.AMOUNT;
@@ -37,6 +41,13 @@ public final class OrderNotes {
     public static final int CODE = RecordTable.USER_DATA_64;
     public static final int SHARES = RecordTable.USER_DATA_32_TIMEOUT;
 
+    /** Word of a channel's number with the account of the channel. */
+    public static final int CHANNEL = RecordTable.AMOUNT;
+    /** Word of a name with the ordinals of the first payer and the first payee. */
+    public static final int PARTIES = RecordTable.AMOUNT;
+    /** First word of the text in these two notes, and the number of its words. */
+    public static final int SHORT_TEXT_AT = TEXT_AT + 1;
+    public static final int SHORT_TEXT_WORDS = TEXT_WORDS - 1;
     /** Word of a repeat with the timestamp of its event. */
     public static final int REPEATED_NS = RecordTable.AMOUNT;
 

@@ -23,6 +23,8 @@ final class Call {
     final OrderIds ids = new OrderIds();
     final Side payers = new Side();
     final Side payees = new Side();
+    /** Key of each payee's own rule; 0 = it has none. */
+    final long[] ownRules = new long[OrderFrames.MOST_PAYEES];
     /** Scope of a payment. */
     final long[] scope = new long[OrderMarks.SCOPE_WORDS];
     /** The event that the call asks for. The rules complete it. */
@@ -44,6 +46,10 @@ final class Call {
     /** Attempt that a failure or a cancellation names; 0 = it is left out. */
     int namedAttempt;
     boolean hasAccountTwice;
+    /** True if a payee of a payment has its own rule. */
+    boolean hasOwnRules;
+    /** Index in the entry of its number of the channel, if its step has one. */
+    int channelNumber;
     private FrameWindow source;
 
     /** Code of the postings of a payment that names one, or 0. */
@@ -71,6 +77,10 @@ final class Call {
         step.flags = CommandFrame.flags(buffer, offset) & ~TransferFlags.DRY_RUN;
         step.attempt = OrderFrames.attempt(buffer, offset);
         step.asked = CommandFrame.amount(buffer, offset);
+        if (operation == Operation.RELEASE_ORDER) {
+            step.flags |= OrderFrames.AUTHORIZE;
+            step.asked = CommandFrame.ALL;
+        }
         step.amount = Math.max(0, step.asked);
         if (operation == Operation.PAY_ORDER) {
             readPayment(frames, index);
@@ -82,6 +92,16 @@ final class Call {
     /** Writes the number of its order into empty words. */
     void readOrderNumber(final long[] words) {
         readText(source.buffer(), source.offset(number), words, 0);
+    }
+
+    /** Key of the rule that applies to a payee, by its place from 0; 0 = none. */
+    long ruleKeyOf(final int payee) {
+        return hasOwnRules && ownRules[payee] != 0 ? ownRules[payee] : ruleKey;
+    }
+
+    /** Frames that it was read from. */
+    FrameWindow frames() {
+        return source;
     }
 
     /** Attempt that it asks for, from 1. */
@@ -128,6 +148,8 @@ final class Call {
             } else if (Extension.PARTY.isAt(buffer, frames.offset(i))) {
                 payees.add(FrameMemory.getLong(buffer, frames.offset(i), OrderFrames.ACCOUNT),
                     FrameMemory.getLong(buffer, frames.offset(i), OrderFrames.SHARE));
+            } else if (Extension.CHANNEL_NUMBER.isAt(buffer, frames.offset(i))) {
+                readChannelNumber(i);
             } else {
                 readText(buffer, frames.offset(i), step.number, 0);
             }
@@ -144,6 +166,7 @@ final class Call {
             scope[word] = FrameMemory.getLong(buffer, offset, OrderFrames.SCOPE + word * Long.BYTES);
         }
         hasAccountTwice = false;
+        hasOwnRules = false;
         payers.count = 0;
         payees.count = 0;
 
@@ -156,10 +179,29 @@ final class Call {
             final int at = frames.offset(i);
             if (Extension.METADATA.isAt(buffer, at)) {
                 bytes += readText(buffer, at, step.metadata, bytes);
+            } else if (Extension.CHANNEL_NUMBER.isAt(buffer, at)) {
+                readChannelNumber(i);
             } else {
-                add(FrameMemory.getInt(buffer, at, OrderFrames.SIDE) == OrderFrames.PAYER ? payers : payees,
-                    FrameMemory.getLong(buffer, at, OrderFrames.ACCOUNT), FrameMemory.getLong(buffer, at, OrderFrames.SHARE));
+                readParty(buffer, at);
             }
+        }
+    }
+
+    private void readParty(final UnsafeBuffer buffer, final int at) {
+        final boolean isPayee = FrameMemory.getInt(buffer, at, OrderFrames.SIDE) == OrderFrames.PAYEE;
+        add(isPayee ? payees : payers, FrameMemory.getLong(buffer, at, OrderFrames.ACCOUNT),
+            FrameMemory.getLong(buffer, at, OrderFrames.SHARE));
+        if (isPayee) {
+            ownRules[payees.count - 1] = FrameMemory.getLong(buffer, at, OrderFrames.OWN_RULE);
+            hasOwnRules |= ownRules[payees.count - 1] != 0;
+        }
+    }
+
+    private void readChannelNumber(final int index) {
+        channelNumber = index;
+        step.channel = OrderFrames.channel(source.buffer(), offset);
+        for (int word = 0; word < step.channelNumber.length; word++) {
+            step.channelNumber[word] = FrameMemory.getLong(source.buffer(), source.offset(index), ReferenceFrames.TEXT + word * Long.BYTES);
         }
     }
 

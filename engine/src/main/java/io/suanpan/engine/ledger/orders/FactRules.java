@@ -1,8 +1,10 @@
 package io.suanpan.engine.ledger.orders;
 
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.OrderState;
+import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.ledger.books.AccountTable;
@@ -69,7 +71,7 @@ final class FactRules {
     /** Refuses a new fact that could mean the money of several payers, or an amount with or without the surcharge. */
     ResultCode judgeMeaning() {
         final boolean isDispute = step.kind == OrderEvent.Kind.DISPUTE;
-        final boolean hasAmount = isDispute || step.kind == OrderEvent.Kind.REVERSAL || step.isTakenByChannel()
+        final boolean hasAmount = isDispute || call.operation == Operation.REVERSE_ORDER || step.isTakenByChannel()
             || (step.kind == OrderEvent.Kind.REFUND && call.has(OrderFrames.BY_CHANNEL));
         if (!hasAmount || !books.rules().has(RuleChange.FACTS_HAVE_ONE_MEANING)) {
             return ResultCode.OK;
@@ -159,7 +161,7 @@ final class FactRules {
             step.fee = fees.overpaid((refund.flags & OrderFrames.KEEP_FEES) == 0 ? step.amount : 0);
         }
         if (books.rules().has(RuleChange.FEES_FOLLOW_SUMS) && (refund.flags & OrderFrames.KEEP_FEES) == 0
-            && (order.countStanding(OrderEvent.Kind.CAPTURE, refund.timestamp) > 0 || order.undone > 0
+            && (order.countStanding(OrderEvent.Kind.CAPTURE, refund.timestamp) > 0 || order.undone > 0 || order.hasOwnRules
                 || (order.countStanding(OrderEvent.Kind.CAPTURE, 0) > 1 && fees.areByPayee()))
             && order.countStanding(OrderEvent.Kind.CANCELLATION, 0) == 0) {
             fees.failRefund(step.amount);
@@ -311,17 +313,20 @@ final class FactRules {
             return ResultCode.ACCOUNT_NOT_FOUND;
         }
         long whole = findSharers(receiver);
+        if (order.legs.count() + sharers.count > Payment.MAX_LEGS && books.rules().has(RuleChange.CARTS)) {
+            return ResultCode.STEPS_EXHAUSTED;
+        }
         if (whole == 0 && receiver == payee) {
             return ResultCode.ACCOUNTS_MUST_BE_DIFFERENT;
         }
         if (whole == 0) {
-            plan.add(Move.Kind.TRANSFER, payee, receiver, step.fee, Roles.DISPUTE_FEE, fees.firstCode());
+            chargeFee(payee, receiver, step.fee);
         }
         long rest = step.fee;
         for (int i = 0; i < sharers.count && whole > 0; i++) {
             final long share = FeeAmounts.proportion(rest, sharers.amounts[i], whole);
             if (share > 0) {
-                plan.add(Move.Kind.TRANSFER, (int) sharers.accounts[i], receiver, share, Roles.DISPUTE_FEE, fees.firstCode());
+                chargeFee((int) sharers.accounts[i], receiver, share);
             }
             rest -= share;
             whole -= sharers.amounts[i];
@@ -329,7 +334,12 @@ final class FactRules {
         return books.ledger(receiver) == order.ledger ? ResultCode.OK : ResultCode.ACCOUNTS_MUST_HAVE_THE_SAME_LEDGER;
     }
 
-    /** Fills {@link #sharers} from the plan. Returns their sum; 0 = the first payee pays alone, as the order has no room for more. */
+    private void chargeFee(final int row, final int receiver, final long amount) {
+        final int payee = order.hasOwnRules ? order.payees.indexOf(books.accounts.rows[row]) + 1 : 0;
+        plan.add(Move.Kind.TRANSFER, row, receiver, amount, Roles.DISPUTE_FEE, fees.firstCode(payee)).payee = payee;
+    }
+
+    /** Fills {@link #sharers} from the plan. Returns their sum; 0 = the first payee pays alone, as older rules have no room for more. */
     private long findSharers(final int receiver) {
         sharers.count = 0;
         long sum = 0;
@@ -339,7 +349,8 @@ final class FactRules {
                 sum += plan.get(i).amount;
             }
         }
-        final boolean hasRoom = sharers.count == 1 || order.holds.count() + order.legs.count() + sharers.count <= Order.MOST_LEGS;
+        final boolean hasRoom = sharers.count == 1 || books.rules().has(RuleChange.CARTS)
+            || order.holds.count() + order.legs.count() + sharers.count <= Order.MOST_LEGS;
         return hasRoom && books.rules().has(RuleChange.PAYEES_SHARE_DISPUTE_FEE) ? sum : 0;
     }
 

@@ -19,6 +19,7 @@ final class FeePlanner {
     private final Plan plan;
     private final FeeAmounts fees;
     private final PayeeFees ofPayees;
+    private final OwnFees own;
     private final Surcharges surcharges;
     /** Part of what each payee receives now that no fee has taken yet, by the rows of their accounts. */
     private final Side arriving = new Side();
@@ -39,7 +40,8 @@ final class FeePlanner {
     private boolean isByPayee;
 
     FeePlanner(final Books books, final Order order, final Plan plan, final FeeAmounts fees, final PayeeFees ofPayees,
-        final Surcharges surcharges) {
+        final OwnFees own, final Surcharges surcharges) {
+        this.own = own;
         this.surcharges = surcharges;
         this.ofPayees = ofPayees;
         this.books = books;
@@ -111,6 +113,15 @@ final class FeePlanner {
         }
     }
 
+    /** Most postings of the calculated fees for one payment to some payees. */
+    int mostPostings(final int payees) {
+        int sum = 0;
+        for (int fee = 1; fee <= count; fee++) {
+            sum += isOfPayees(Roles.SALE + fee) ? payees : 1;
+        }
+        return sum;
+    }
+
     /** Reserves the fees on top, so that no capture can fail for them. */
     void reserve() {
         for (int fee = 1; fee <= count; fee++) {
@@ -124,6 +135,10 @@ final class FeePlanner {
      * @param onTop what the channel has taken for the fees on top, or {@link #BY_RULE}
      */
     void capture(final Move.Kind kind, final long amount, final boolean isByChannel, final long onTop) {
+        if (order.hasOwnRules) {
+            own.follow();
+            return;
+        }
         if (!books.rules().has(RuleChange.CAPTURES_PAY_SAME_FEE)) {
             captureByOlderRules(kind, amount);
             return;
@@ -151,6 +166,10 @@ final class FeePlanner {
 
     /** Brings the fees to those of an order whose sale has become smaller. */
     void followSale() {
+        if (order.hasOwnRules) {
+            own.follow();
+            return;
+        }
         findDues(0, 0, false, BY_RULE);
         planDues();
     }
@@ -184,7 +203,7 @@ final class FeePlanner {
 
     /** Returns true if a later call can need the sums of each payee. */
     boolean mayBeByPayee() {
-        return ofPayees.mayApply();
+        return order.hasOwnRules || ofPayees.mayApply();
     }
 
     /** Returns true if the fees of each payee follow from its own sums. */
@@ -244,6 +263,10 @@ final class FeePlanner {
             if (Roles.isFee(plan.get(i).role)) {
                 plan.get(i).leg.left += plan.get(i).amount;
             }
+        }
+        if (order.hasOwnRules) {
+            own.follow();
+            return;
         }
         findDues(0, -amount, false, BY_RULE);
         for (int fee = 1; fee <= count; fee++) {
@@ -512,6 +535,10 @@ final class FeePlanner {
 
     /** Lets covers give the receivers of fees what they lack to return them. Shares come first, because their cover can have one too. */
     void cover() {
+        if (order.hasOwnRules) {
+            own.cover();
+            return;
+        }
         calculate(0);
         for (int fee = count; fee >= 1; fee--) {
             long returned = 0;
@@ -527,12 +554,18 @@ final class FeePlanner {
 
     /** Account of the first fee of the order's rule; 0 = there is none. */
     long firstReceiver() {
+        if (order.hasOwnRules) {
+            return own.firstReceiver();
+        }
         calculate(0);
         return count == 0 ? 0 : fees.receiver(1);
     }
 
-    /** Code of that fee, or else of the order. */
-    int firstCode() {
+    /** Code of that fee for a {@linkplain Leg#payee payee}, or else of the order. */
+    int firstCode(final int payee) {
+        if (order.hasOwnRules) {
+            return own.firstCode(payee);
+        }
         return firstReceiver() == 0 ? order.code : fees.code(1);
     }
 

@@ -40,6 +40,8 @@ final class Move {
     long amount;
     int role;
     int code;
+    /** See {@link Leg#payee}. */
+    int payee;
     /** Hold or posting that it changes; null = none. */
     Leg leg;
     /** Id that its record refers to. */

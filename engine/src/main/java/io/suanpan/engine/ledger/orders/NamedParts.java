@@ -38,16 +38,17 @@ final class NamedParts {
     }
 
     /**
-     * Hash of all that decides how a capture of the present authorization is booked: its accounts and its fee rule. Its amounts count
+     * Hash of all that decides how a capture of the present authorization is booked: its accounts and its fee rules. Its amounts count
      * only if the capture names none, or if they divide the capture. 0 = it has no part of the named parties.
      */
     long termsOfHolds() {
         final boolean hasAmounts = step.asked == CommandFrame.ALL || order.holds.count() > 1;
         boolean isNamed = false;
-        long terms = Mixing.mix(order.rule);
+        long terms = 0;
         for (int i = 0; i < order.holds.count(); i++) {
             final Leg hold = order.holds.get(i);
             isNamed |= has(hold);
+            terms = Mixing.mix(terms, (long) hold.payee << Integer.SIZE | order.ruleOf(hold.payee));
             terms = Mixing.mix(terms, (long) hold.debit << Integer.SIZE | hold.credit);
             terms = Mixing.mix(terms, hasAmounts ? hold.amount + hold.raised : 0);
         }

@@ -9,6 +9,7 @@ import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.OrderRecord;
 import io.suanpan.engine.command.OrderState;
 import io.suanpan.engine.command.OrderTerms;
+import io.suanpan.engine.command.PayeeRecord;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.TransferFlags;
@@ -132,7 +133,8 @@ final class NewOrders {
         final OrderRecord order = new OrderRecord(OrderState.PAID, 1, accounts.rows[sale.debit + AccountTable.ID],
             accounts.rows[sale.credit + AccountTable.ID], ledger, sale.code, sale.amount, 0, sale.amount, deducted + onTop,
             sale.amount - deducted, 0, 0, 0, 0, rule == FeeRules.NONE ? 0 : books.feeRules.version(rule), "", List.of(), List.of(),
-            Map.of(), List.of(), 0, sale.amount - deducted, 0);
+            Map.of(), List.of(), 0, sale.amount - deducted, 0, List.of(new PayeeRecord(accounts.rows[sale.credit + AccountTable.ID],
+                sale.amount, 0, sale.amount, deducted, 0, 0, 0, 0, sale.amount - deducted, "", 0)));
         return new OrderView(call.scope(), call.number(), sequence, order, null, new Id128(sale.idHi, sale.idLo),
             Set.of(Arrays.copyOf(ids, found)), Set.of(Arrays.copyOf(roles, found)));
     }

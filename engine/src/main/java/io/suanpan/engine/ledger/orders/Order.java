@@ -44,6 +44,9 @@ final class Order {
     final int[] openDeclines = new int[MOST_DECLINES];
     /** Refund with the call's number that {@code refund} has made, if {@link #hasPlainRefund}. */
     final Step plainRefund = new Step();
+    /** Rule of each payee, if it {@link #hasOwnRules}. */
+    final int[] ownRules = new int[OrderFrames.MOST_PAYEES];
+    final DisputedParts disputedParts = new DisputedParts();
 
     int stepCount;
     int expiryCount;
@@ -57,6 +60,8 @@ final class Order {
     int ledger;
     int code;
     int rule;
+    /** True if each payee pays the fees of its own part, by its own rule. The order has no {@link #rule} then. */
+    boolean hasOwnRules;
     int timeoutS;
     /** Time at which its holds expire, if a raise has set one; otherwise 0. */
     long raisedDueNs;
@@ -140,6 +145,7 @@ final class Order {
     void clear() {
         clearAttempt();
         legs.clear();
+        disputedParts.clear();
         stepCount = 0;
         expiryCount = 0;
         notes = 0;
@@ -190,6 +196,7 @@ final class Order {
         ledger = 0;
         code = 0;
         rule = FeeRules.NONE;
+        hasOwnRules = false;
         timeoutS = 0;
         raisedDueNs = 0;
         hasOpenHold = false;
@@ -237,6 +244,11 @@ final class Order {
         for (; i < stepCount; i++) {
             tally(steps[i]);
         }
+    }
+
+    /** Rule of the legs of a {@linkplain Leg#payee payee}. */
+    int ruleOf(final int payee) {
+        return payee == 0 ? rule : ownRules[payee - 1];
     }
 
     /** Row of the account that pays the surcharges. An attempt must be made. */

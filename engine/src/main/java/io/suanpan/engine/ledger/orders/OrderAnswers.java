@@ -9,14 +9,15 @@ import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.FeeRules;
 import io.suanpan.engine.ledger.books.Roles;
-import io.suanpan.engine.ledger.rules.FeeAmounts;
 import io.suanpan.engine.ledger.rules.Leg;
 import io.suanpan.engine.sbe.MessageHeaderEncoder;
+import io.suanpan.engine.sbe.OrderChannelRowEncoder;
 import io.suanpan.engine.sbe.OrderEventRowEncoder;
 import io.suanpan.engine.sbe.OrderPartyRowEncoder;
 import io.suanpan.engine.sbe.OrderResultEncoder;
 import io.suanpan.engine.sbe.OrderStepRowEncoder;
 import io.suanpan.engine.sbe.OrderTermsRowEncoder;
+import io.suanpan.engine.wire.FrameMemory;
 import io.suanpan.engine.wire.OrderFrames;
 import io.suanpan.engine.wire.ReferenceFrames;
 import io.suanpan.engine.wire.Zeros;
@@ -26,15 +27,16 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Writes the state of an order as a result, and its timeline as rows. Writes every byte, because the memory is reused. */
 final class OrderAnswers {
     private static final int MOST_EVENTS = 200;
+    /** Rows of parties that take no room from the events. A result counts its rows in one byte. */
+    private static final int FREE_PARTIES = 20;
     /** A result has only 40 bits for them. */
     private static final long MOST_OTHER_FEES = (1L << 40) - 1;
-    private static final int MOST_PARTIES = 2 * OrderFrames.MOST_PARTIES;
     private static final int PART = ReferenceFrames.MAX_BYTES;
 
     private final Books books;
     private final Call call;
     private final Order order;
-    private final FeeAmounts fees;
+    private final PayeeRows payees;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final OrderResultEncoder answer = new OrderResultEncoder();
     private final OrderEventRowEncoder event = new OrderEventRowEncoder();
@@ -43,15 +45,17 @@ final class OrderAnswers {
 
     private final OrderStepRowEncoder more = new OrderStepRowEncoder();
 
+    private final OrderChannelRowEncoder channel = new OrderChannelRowEncoder();
     /** Channels know the refund of a cancellation by the number of its order. */
     private final long[] orderNumber = new long[Step.NUMBER_WORDS];
     private int rowCount;
+    private long otherFees;
 
-    OrderAnswers(final Books books, final Call call, final Order order, final FeeAmounts fees) {
+    OrderAnswers(final Books books, final Call call, final Order order) {
         this.books = books;
         this.call = call;
         this.order = order;
-        this.fees = fees;
+        this.payees = new PayeeRows(books, order);
     }
 
     /**
@@ -76,14 +80,14 @@ final class OrderAnswers {
         long fee = 0;
         long onTop = 0;
         long kept = 0;
-        long otherFees = 0;
+        otherFees = 0;
         for (int i = 0; i < order.legs.count(); i++) {
             final Leg leg = order.legs.get(i);
             if (isFee(leg)) {
                 fee += leg.amount;
                 kept += leg.left;
-                onTop += isOnTop(leg) ? leg.amount : 0;
-                otherFees += isOnTop(leg) ? leg.amount - leg.left : 0;
+                onTop += leg.isOnTop ? leg.amount : 0;
+                otherFees += leg.isOnTop ? leg.amount - leg.left : 0;
             } else if (leg.role == Roles.DISPUTE_FEE) {
                 otherFees += leg.left;
             }
@@ -96,13 +100,25 @@ final class OrderAnswers {
 
     /** Returns true if a payer or a payee pays a leg as a fee. */
     boolean isFee(final Leg leg) {
-        return Roles.isFee(leg.role) ? fees.base(leg.role - Roles.SALE) == 0
+        return Roles.isFee(leg.role) ? leg.base == Roles.SALE
             : leg.role == Roles.PASSED_ON && order.payees.indexOf(books.accounts.rows[leg.debit]) >= 0;
     }
 
     /** Returns true if there is room for the rows of the order. */
     boolean fits(final RowMemory rows) {
-        return rows.free() > Math.min(MOST_EVENTS, eventRows()) + order.expiryCount + 2 * MOST_PARTIES + OrderFrames.METADATA_BYTES / PART;
+        return rows.free() > Math.min(MOST_EVENTS, eventRows()) + order.expiryCount + partyRows() + OrderFrames.METADATA_BYTES / PART;
+    }
+
+    /** Adds the figures of the payees to the answer that was written last, or marks that there is no room for them. */
+    void addPayees(final RowMemory rows) {
+        if (rows.free() <= payeeRows()) {
+            ResultFrame.mark((UnsafeBuffer) answer.buffer(), answer.offset() - FrameMemory.HEADER, ResultFrame.LEGS_OMITTED);
+            return;
+        }
+        rowCount = 0;
+        addTerms(rows);
+        addPayeeRows(rows);
+        take(rows);
     }
 
     /** Adds the rows of a lookup to the answer that was written last. */
@@ -111,33 +127,76 @@ final class OrderAnswers {
         Arrays.fill(orderNumber, 0);
         call.readOrderNumber(orderNumber);
         for (int at = 0; at == 0 || (at < OrderFrames.METADATA_BYTES && byteAt(order.metadata, at) != 0); at += PART) {
-            final int body = terms.wrapAndApplyHeader(rows.buffer(), nextRow(rows), header).kept(kept()).offset();
-            if (rule() != FeeRules.NONE) {
-                books.feeRules.name(rule(), rows.buffer(), body + OrderTermsRowEncoder.ruleEncodingOffset());
-            }
-            putText(order.metadata, at, rows.buffer(), body + OrderTermsRowEncoder.textEncodingOffset());
+            putText(order.metadata, at, rows.buffer(), addTerms(rows) + OrderTermsRowEncoder.textEncodingOffset());
         }
-        addParties(OrderFrames.PAYER, order.payers, rows);
-        addParties(OrderFrames.PAYEE, order.payees, rows);
+        for (int i = 0; i < partyRows() - payeeRows(); i++) {
+            party.wrapAndApplyHeader(rows.buffer(), nextRow(rows), header).side(OrderFrames.PAYER).accountId(order.payers.accounts[i])
+                .amount(order.payers.amounts[i] + raised(order.payers.accounts[i]));
+        }
+        addPayeeRows(rows);
         order.noteExpiry(books.rules().has(RuleChange.TRUE_FIGURES));
+        addTimeline(rows);
+        answer.events(order.stepCount + order.expiryCount);
+        take(rows);
+    }
+
+    /** Leaves out the oldest events. Outcomes go only if that is not enough, and disputes never. */
+    private void addTimeline(final RowMemory rows) {
         int expiries = 0;
-        int surplus = eventRows() - MOST_EVENTS;
-        for (int i = 0; i <= order.stepCount; i++) {
-            while (expiries < order.expiryCount
-                && (i == order.stepCount || order.steps[i].timestamp >= order.expiries[expiries].timestamp)) {
+        int surplus = eventRows() - MOST_EVENTS + Math.max(0, partyRows() - FREE_PARTIES);
+        int ofOutcomes = surplus;
+        for (int i = 0; i < order.stepCount; i++) {
+            ofOutcomes -= isOfDispute(order.steps[i]) ? 0 : rowsOf(order.steps[i]);
+        }
+        for (int i = 0; i < order.stepCount; i++) {
+            final Step step = order.steps[i];
+            while (expiries < order.expiryCount && step.timestamp >= order.expiries[expiries].timestamp) {
                 addEvent(order.expiries[expiries++], rows);
             }
-            if (surplus > 0 && !isOfDispute(order.steps[i])) {
-                surplus -= rowsOf(order.steps[i]);
-            } else if (i < order.stepCount) {
-                addEvent(order.steps[i], rows);
+            if (surplus > 0 && !isOfDispute(step)) {
+                surplus -= rowsOf(step);
+            } else if (ofOutcomes > 0 && step.isOutcome()) {
+                ofOutcomes -= rowsOf(step);
+            } else {
+                addEvent(step, rows);
             }
         }
-        answer.events(order.stepCount + order.expiryCount).legs((short) rowCount).legPosition((int) rows.next());
+        while (expiries < order.expiryCount) {
+            addEvent(order.expiries[expiries++], rows);
+        }
+    }
+
+    /** Returns the offset of the row's body. */
+    private int addTerms(final RowMemory rows) {
+        final int body = terms.wrapAndApplyHeader(rows.buffer(), nextRow(rows), header).kept(kept()).otherFees(otherFees).offset();
+        if (rule() != FeeRules.NONE) {
+            books.feeRules.name(rule(), rows.buffer(), body + OrderTermsRowEncoder.ruleEncodingOffset());
+        }
+        return body;
+    }
+
+    private void addPayeeRows(final RowMemory rows) {
+        payees.sum();
+        for (int i = 0; i < payeeRows(); i++) {
+            payees.write(i, party.wrapAndApplyHeader(rows.buffer(), nextRow(rows), header));
+        }
+    }
+
+    private void take(final RowMemory rows) {
+        answer.legs((short) rowCount).legPosition((int) rows.next());
         rows.take(rowCount);
     }
 
-    /** These are few, and only their numbers let a caller close a dispute. So a timeline has them all. */
+    /** An {@code entry} can have more parties than a call. */
+    private int partyRows() {
+        return Math.min(order.payers.count, FREE_PARTIES) + payeeRows();
+    }
+
+    private int payeeRows() {
+        return Math.min(order.payees.count, OrderFrames.MOST_PAYEES);
+    }
+
+    /** These are few, and only their numbers let a caller close a dispute. */
     private static boolean isOfDispute(final Step step) {
         return step.kind == OrderEvent.Kind.DISPUTE || step.isOutcome();
     }
@@ -153,17 +212,13 @@ final class OrderAnswers {
         return order.isTakenBack() ? ResultCode.CAPTURE_FAILED : ResultCode.AUTHORIZATION_FAILED;
     }
 
-    private boolean isOnTop(final Leg leg) {
-        return Roles.isFee(leg.role) && fees.isOnTop(leg.role - Roles.SALE);
-    }
-
     private long kept() {
         long kept = order.capturedByIds;
         for (int i = 0; i < order.legs.count(); i++) {
             final Leg leg = order.legs.get(i);
             if (leg.role == Roles.SALE) {
                 kept += leg.left;
-            } else if (leg.role == Roles.DISPUTE_FEE || (isFee(leg) && !isOnTop(leg))) {
+            } else if (leg.role == Roles.DISPUTE_FEE || (isFee(leg) && !leg.isOnTop)) {
                 kept -= leg.left;
             }
         }
@@ -179,26 +234,22 @@ final class OrderAnswers {
     }
 
     private static int rowsOf(final Step step) {
+        return 1 + furtherRows(step) + (step.channel == 0 ? 0 : 1);
+    }
+
+    private static int furtherRows(final Step step) {
         int parts = 0;
         while (parts * PART < OrderFrames.METADATA_BYTES && byteAt(step.metadata, parts * PART) != 0) {
             parts++;
         }
-        return 1 + Math.max(parts, step.timeoutS == 0 ? 0 : 1);
+        return Math.max(parts, step.timeoutS == 0 ? 0 : 1);
     }
 
-    private void addParties(final int number, final Side side, final RowMemory rows) {
-        for (int i = 0; i < Math.min(side.count, MOST_PARTIES); i++) {
-            party.wrapAndApplyHeader(rows.buffer(), nextRow(rows), header).side(number).accountId(side.accounts[i])
-                .amount(side.amounts[i] + raised(number, side.accounts[i]));
-        }
-    }
-
-    private long raised(final int side, final long account) {
+    private long raised(final long payer) {
         long sum = 0;
         for (int i = 0; i < order.holds.count(); i++) {
             final Leg hold = order.holds.get(i);
-            sum += hold.role == Roles.SALE && books.accounts.rows[side == OrderFrames.PAYER ? hold.debit : hold.credit] == account
-                ? hold.raised : 0;
+            sum += hold.role == Roles.SALE && books.accounts.rows[hold.debit] == payer ? hold.raised : 0;
         }
         return sum;
     }
@@ -213,9 +264,13 @@ final class OrderAnswers {
         } else if (!step.isAttemptToPay() || step.keptRule >= 0) {
             event.payer(step.payer).payee(step.payee);
         }
-        for (int part = 0; part < rowsOf(step) - 1; part++) {
+        for (int part = 0; part < furtherRows(step); part++) {
             more.wrapAndApplyHeader(rows.buffer(), nextRow(rows), header).timeoutS(Integer.toUnsignedLong(step.timeoutS));
             putText(step.metadata, part * PART, rows.buffer(), more.offset() + OrderStepRowEncoder.textEncodingOffset());
+        }
+        if (step.channel != 0) {
+            final int body = channel.wrapAndApplyHeader(rows.buffer(), nextRow(rows), header).channel(step.channel).offset();
+            putText(step.channelNumber, 0, rows.buffer(), body + OrderChannelRowEncoder.textEncodingOffset());
         }
     }
 
@@ -226,7 +281,7 @@ final class OrderAnswers {
     }
 
     private static void putText(final long[] words, final int first, final UnsafeBuffer buffer, final int at) {
-        for (int i = 0; i < PART && byteAt(words, first + i) != 0; i++) {
+        for (int i = 0; i < Math.min(PART, words.length * Long.BYTES - first) && byteAt(words, first + i) != 0; i++) {
             buffer.putByte(at + i, byteAt(words, first + i));
         }
     }

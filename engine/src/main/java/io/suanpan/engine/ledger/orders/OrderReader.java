@@ -232,6 +232,9 @@ final class OrderReader implements NamedRecords.Visitor {
         if (event.kind == OrderEvent.Kind.REFUND || event.shrinksSale()) {
             order.refundPostings++;
         }
+        if (event.kind == OrderEvent.Kind.DISPUTE && records.role(at) == Roles.SALE) {
+            order.disputedParts.add(event, books.accounts.rows[records.debitRow(at)], records.words[at + RecordTable.AMOUNT]);
+        }
         if ((records.isPosting(at) && records.role(at) != Roles.COVER) || records.kind(at) == HOLD) {
             return onLeg();
         }
@@ -319,8 +322,13 @@ final class OrderReader implements NamedRecords.Visitor {
     }
 
     private void takeTermsOfAttempt() {
-        order.rule = records.isHoldOfOrder(at) ? (int) records.words[at + RecordTable.HELD_RULE] : RecordRows.rule(records.words, at);
+        order.hasOwnRules = OrderMarks.payee(records, at) != 0;
+        order.rule = order.hasOwnRules ? FeeRules.NONE : ruleOfLeg();
         order.timeoutS = records.kind(at) == HOLD ? records.timeoutS(at) : 0;
+    }
+
+    private int ruleOfLeg() {
+        return records.isHoldOfOrder(at) ? (int) records.words[at + RecordTable.HELD_RULE] : RecordRows.rule(records.words, at);
     }
 
     private Step open() {
@@ -347,6 +355,9 @@ final class OrderReader implements NamedRecords.Visitor {
         }
         if (role == Roles.SALE) {
             order.notePayer(books.accounts.rows[records.debitRow(at)]);
+        }
+        if (role == Roles.SALE && OrderMarks.payee(records, at) != 0) {
+            order.ownRules[OrderMarks.payee(records, at) - 1] = ruleOfLeg();
         }
         if (records.ledger(at) != order.ledger || order.legs.isFull()) {
             onOtherMoney();
@@ -464,6 +475,7 @@ final class OrderReader implements NamedRecords.Visitor {
             case OrderNotes.METADATA -> onMetadata();
             case OrderNotes.TERMS -> onTerms();
             case OrderNotes.REPEAT -> onRepeat();
+            case OrderNotes.CHANNEL_NUMBER -> onChannelNumber();
             default -> onEvent();
         }
         return RecordRows.link(records.words, at);
@@ -487,6 +499,7 @@ final class OrderReader implements NamedRecords.Visitor {
     private void onEvent() {
         event = order.steps[order.stepCount++];
         event.read(records, at);
+        event.note = order.notes;
         order.hasEventOfCall |= event.kind != OrderEvent.Kind.CANCELLATION || (event.idLo | event.idHi) != 0;
         event.opening = order.opening == null ? event : order.opening; // a ledger without a history can have forgotten it
         text = event.number;
@@ -522,6 +535,16 @@ final class OrderReader implements NamedRecords.Visitor {
         for (int i = 0; i < order.stepCount; i++) {
             if (order.steps[i].timestamp == records.words[at + OrderNotes.REPEATED_NS]) {
                 order.steps[i].repeatedAs = records.ledger(at);
+            }
+        }
+    }
+
+    private void onChannelNumber() {
+        for (int i = 0; i < order.stepCount; i++) {
+            final Step step = order.steps[i];
+            if (step.note == records.ledger(at) && step.isDone()) {
+                step.channel = records.words[at + OrderNotes.CHANNEL];
+                System.arraycopy(records.words, at + OrderNotes.SHORT_TEXT_AT, step.channelNumber, 0, OrderNotes.SHORT_TEXT_WORDS);
             }
         }
     }
@@ -579,6 +602,12 @@ final class OrderReader implements NamedRecords.Visitor {
         }
         order.legs.takeTerms(fees);
         order.holds.takeTerms(fees);
+        for (int payee = 1; order.hasOwnRules && payee <= order.payees.count; payee++) {
+            if (order.ruleOf(payee) != FeeRules.NONE) {
+                fees.calculate(order.ruleOf(payee), 0, 0, 0);
+                order.legs.takeTerms(fees, payee);
+            }
+        }
     }
 
     /** A leg of an {@code entry} is passed on if another leg credits its payer. At least one is the sale. */

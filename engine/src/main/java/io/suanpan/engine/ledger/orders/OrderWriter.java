@@ -76,7 +76,8 @@ final class OrderWriter {
     boolean areNotesFree() {
         final Step step = call.step;
         final boolean mayHaveTerms = step.isAttemptToPay() || step.hasTerms() || step.kind == OrderEvent.Kind.RAISE;
-        final int ofEvent = order.isFirstAttempt(step) ? 0 : 1 + Step.NUMBER_WORDS / OrderNotes.TEXT_WORDS + (mayHaveTerms ? 1 : 0);
+        final int ofEvent = (order.isFirstAttempt(step) ? 0 : 1 + Step.NUMBER_WORDS / OrderNotes.TEXT_WORDS + (mayHaveTerms ? 1 : 0))
+            + (step.channel == 0 ? 0 : 1);
         boolean areFree = true;
         for (int note = order.notes + ofEvent + (step.metadata[0] == 0 ? 0 : Step.METADATA_WORDS / OrderNotes.TEXT_WORDS); note
             > order.notes; note--) {
@@ -123,7 +124,7 @@ final class OrderWriter {
     /** Returns true if the record of a decline can tell all that a later fact of the channel needs. */
     private boolean keepsTerms() {
         return call.step.result == ResultCode.CREDIT_ACCOUNT_FROZEN && call.payers.count == 1 && call.payees.count == 1
-            && books.rules().has(RuleChange.DECLINE_KEEPS_TERMS);
+            && !call.hasOwnRules && books.rules().has(RuleChange.DECLINE_KEEPS_TERMS);
     }
 
     /** Writes a later event, with its postings if it was done. */
@@ -410,10 +411,10 @@ final class OrderWriter {
         final long[] words = records.words;
         words[at + RecordTable.ACCOUNTS] = RecordTable.pair(AccountTable.ordinal(move.debit), AccountTable.ordinal(move.credit));
         words[at + RecordTable.AMOUNT] = move.amount;
-        words[at + RecordTable.REFERENCE_LO] = isHold ? order.rule : move.referenceLo;
+        words[at + RecordTable.REFERENCE_LO] = isHold ? order.ruleOf(move.payee) : move.referenceLo;
         words[at + RecordTable.REFERENCE_HI] = move.referenceHi;
-        words[at + RecordTable.USER_DATA_32_TIMEOUT] = RecordTable.pair(0,
-            isHold || move.kind == Move.Kind.INCREMENT ? call.timeoutS : leg == 1 && records.isPosting(at) ? order.rule : FeeRules.NONE);
+        words[at + RecordTable.USER_DATA_32_TIMEOUT] = RecordTable.pair(move.payee,
+            isHold || move.kind == Move.Kind.INCREMENT ? call.timeoutS : records.isPosting(at) ? ruleOf(move, leg) : FeeRules.NONE);
         words[at + RecordTable.TERMS] = RecordTable.terms(order.ledger, move.code, TransferFlags.HAS_REFERENCE
             | (leg < plan.count() ? TransferFlags.MORE_LEGS : 0) | (move.leavesHoldOpen() ? TransferFlags.NOT_FINAL : 0)
             | (call.step.isTakenByChannel() && move.kind != Move.Kind.REFUND ? OrderFrames.BY_CHANNEL : 0));
@@ -437,12 +438,19 @@ final class OrderWriter {
         }
     }
 
-    private int beginNote(final long timestamp) {
+    /** The first posting of a call has the order's rule, and each part of a sale its payee's own. */
+    private int ruleOf(final Move move, final int leg) {
+        final boolean hasRule = order.hasOwnRules ? move.role == Roles.SALE : leg == 1;
+        return hasRule ? order.ruleOf(move.payee) : FeeRules.NONE;
+    }
+
+    /** Begins the next note of the order. Returns the index of its first word. */
+    int beginNote(final long timestamp) {
         order.notes++;
         return beginNote(call.ids.noteLo(order.notes), call.ids.noteHi(order.notes), timestamp);
     }
 
-    private int beginNote(final long idLo, final long idHi, final long timestamp) {
+    int beginNote(final long idLo, final long idHi, final long timestamp) {
         return begin(idLo, idHi, RecordTable.kindWord(books.bookDate(), RecordTable.NOTE, 0, RecordTable.TOMBSTONE, 0), timestamp);
     }
 
@@ -469,7 +477,7 @@ final class OrderWriter {
         return at;
     }
 
-    private void enter(final int at) {
+    void enter(final int at) {
         RecordKeys.sign(records, at, call.sequence, call.author);
         books.recordFilled(records.rowAt(at), records.hash(at));
     }

@@ -4,6 +4,7 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderCodec;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.OrderState;
 import io.suanpan.engine.command.Payment;
@@ -58,6 +59,7 @@ public final class Orders {
     private final Confinement confinement;
     private final OrderWriter writer;
     private final OrderAnswers answers;
+    private final ChannelNumbers channelNumbers;
     private final NumberRules numbers;
     private final SharedFees sharedFees;
     private final NewOrders newOrders;
@@ -66,6 +68,8 @@ public final class Orders {
     private Step repeated;
     /** True if the call is refused because it can be a late copy. */
     private boolean mayBeCopy;
+    /** True if the call is a repeat that gives its event a number of the channel. */
+    private boolean addsChannelNumber;
     private boolean isAnswered;
     private long paidQuickly;
 
@@ -83,16 +87,18 @@ public final class Orders {
         final LegWalk walk = new LegWalk(books, idempotency);
         plan = new Plan(books, checks, velocities, confinement);
         final Surcharges surcharges = new Surcharges(books, order, plan, fees);
-        final FeePlanner planner = new FeePlanner(books, order, plan, fees, new PayeeFees(books, walk, call, order, plan, fees),
-            surcharges);
+        final PayeeFees payeeFees = new PayeeFees(books, walk, call, order, plan, fees);
+        final OwnFees ownFees = new OwnFees(books, order, plan, fees, payeeFees);
+        final FeePlanner planner = new FeePlanner(books, order, plan, fees, payeeFees, ownFees, surcharges);
         reader = new OrderReader(books, walk, confinement, call, order, fees, recalls);
         facts = new FactRules(books, walk, ruling, call, order, plan, planner, surcharges);
-        payments = new PaymentRules(books, confinement, call, order, plan, planner, facts);
-        steps = new StepRules(books, ruling, call, order, plan, planner, facts, surcharges);
+        payments = new PaymentRules(books, confinement, call, order, plan, planner, ownFees, facts);
+        steps = new StepRules(books, ruling, call, order, plan, planner, ownFees, facts, surcharges);
         reversals = new ReversalRules(books, walk, ruling, call, order, plan, planner, surcharges);
         search = new AmountSearch(call, plan, ruling, this::judge);
         writer = new OrderWriter(books, idempotency, releases, velocities, call, order, plan);
-        answers = new OrderAnswers(books, call, order, fees);
+        answers = new OrderAnswers(books, call, order);
+        channelNumbers = new ChannelNumbers(books, idempotency, recalls, confinement, call, order, writer);
         numbers = new NumberRules(books, idempotency, batch, recalls, call, order, plan, reader, writer);
         sharedFees = new CaptureFees(books, idempotency, call, order, plan, reader, steps);
         newOrders = new NewOrders(books, lookahead, batch, confinement, checks, velocities);
@@ -125,17 +131,18 @@ public final class Orders {
             || !newOrders.plan(commands, command, number)) {
             return false;
         }
-        final boolean hasMetadata = number + 1 < batch.entry().count()
-            && Extension.METADATA.isAt(commands, batch.entry().offset(number + 1));
-        if (hasMetadata) {
+        final boolean hasNotes = OrderCodec.extendsSame(batch.entry(), number + 1, batch.index(command));
+        if (hasNotes) {
             read(number);
             order.clear();
         }
-        if ((hasMetadata && !writer.areNotesFree()) || !newOrders.pay(commands, command, number, results, result)) {
+        if ((hasNotes && !(writer.areNotesFree() && channelNumbers.judge() == ResultCode.OK))
+            || !newOrders.pay(commands, command, number, results, result)) {
             return false;
         }
-        if (hasMetadata) {
+        if (hasNotes) {
             writer.metadata();
+            channelNumbers.write(0);
         }
         paidQuickly++;
         return true;
@@ -147,7 +154,8 @@ public final class Orders {
     }
 
     /** Judges a call of the open batch that changes an order, and applies it if no rule forbids it. */
-    public ResultCode apply(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
+    public ResultCode apply(
+        final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result, final RowMemory rows) {
         isAnswered = false;
         final boolean endsChain = batch.linkedTo(command) != OpenBatch.NONE;
         if ((CommandFrame.flags(commands, command) & TransferFlags.LINKED) != 0
@@ -165,6 +173,7 @@ public final class Orders {
         ruling.begin();
         plan.clear();
         repeated = null;
+        addsChannelNumber = false;
         ResultCode code = judgeKnown();
         mayBeCopy = code == null && isLikeOldStep();
         if (mayBeCopy) {
@@ -178,13 +187,20 @@ public final class Orders {
             repeated = null;
             code = ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED;
         }
+        final boolean addsNumber = addsChannelNumber && !endsChain;
         isAnswered = order.state() != null && !isGuessed();
         if (isAnswered) {
-            final int ofRepeat = ResultFrame.REPLAYED | (usesAttempt ? ResultFrame.USES_ATTEMPT : 0);
+            final int ofRepeat = ResultFrame.REPLAYED | (usesAttempt || addsNumber ? ResultFrame.NOTED : 0);
             answers.write(results, result, code, repeated == null ? call.step : repeated)
                 .marks((short) (repeated == null ? 0 : ofRepeat)).postings((short) plan.count())
                 .nextAttempt(mayBeCopy ? 0 : nextAttempt(code))
                 .bound((short) (code == ResultCode.OUT_OF_BOUNDS ? confinement.passed() : 0));
+        }
+        if (isAnswered && isCart() && (!endsChain || code == ResultCode.OK)) { // a broken chain gives its rows back
+            answers.addPayees(rows);
+        }
+        if (addsNumber) {
+            channelNumbers.write(repeated.note);
         }
         if (usesAttempt && repeated != null) {
             writer.repeat(repeated, call.attempt());
@@ -192,7 +208,7 @@ public final class Orders {
         return code;
     }
 
-    /** Answers {@code lookup_order} of the open batch. Writes a result only if that is ok. */
+    /** Answers {@code lookup_order} or {@code find_order} of the open batch. Writes a result only if that is ok. */
     public ResultCode lookup(final int command, final UnsafeBuffer results, final int result, final RowMemory rows) {
         return recalls.areLegsMissing() ? ResultCode.LEGS_EXHAUSTED
             : lookup(batch.entry(), batch.orderNumber(command), results, result, rows, null);
@@ -201,12 +217,15 @@ public final class Orders {
     /**
      * The same for any frames.
      *
-     * @param number  index of the order's number
+     * @param number  index of the read's extension
      * @param history finds records of any age; null for commands
      */
     public ResultCode lookup(
         final FrameWindow frames, final int number, final UnsafeBuffer results, final int result, final RowMemory rows,
         final RecordHistory history) {
+        if (Extension.CHANNEL_NUMBER.isAt(frames.buffer(), frames.offset(number))) {
+            return channelNumbers.find(frames, number, results, result, history);
+        }
         call.read(frames, number);
         reader.read(history, history == null ? 0 : NumberFloors.ofNumber(history, frames, number));
         if (order.state() == null) {
@@ -229,12 +248,12 @@ public final class Orders {
     }
 
     /**
-     * Answers a lone {@code lookup_order} from memory, without rows and bounds, for a replay. Allocates.
+     * Answers a lone {@code lookup_order} from memory, without bounds and with only the rows of its payees, for a replay. Allocates.
      *
      * @param fees receives the ids of the postings that count as its fee, and of the holds for fees
      * @return false = the order is unknown, has holds of commands with ids, or has a dispute that has left the memory
      */
-    public boolean show(final FrameWindow lookup, final UnsafeBuffer result, final Map<Id128, Integer> fees) {
+    public boolean show(final FrameWindow lookup, final UnsafeBuffer result, final RowMemory rows, final Map<Id128, Integer> fees) {
         call.read(lookup, 1);
         reader.read(NumberUse.NONE, null);
         final Leg sale = order.legs.first(Roles.SALE);
@@ -243,6 +262,7 @@ public final class Orders {
             return false;
         }
         answers.write(result, 0, ResultCode.OK, order.opening == null ? call.step : order.opening);
+        answers.addPayees(rows);
         for (final Legs legs : List.of(order.legs, order.holds)) {
             for (int i = 0; i < legs.count(); i++) {
                 if (answers.isFee(legs.get(i))) {
@@ -251,6 +271,10 @@ public final class Orders {
             }
         }
         return true;
+    }
+
+    private boolean isCart() {
+        return (order.payees.count > 1 || order.hasOwnRules) && books.rules().has(RuleChange.CARTS);
     }
 
     private void read(final int number) {
@@ -276,7 +300,7 @@ public final class Orders {
             return ResultCode.ORDER_NEEDS_IDS;
         }
         if (isFailure() ? facts.isAmbiguous()
-            : call.step.kind == OrderEvent.Kind.REVERSAL && call.namedAttempt == 0 && order.attempt() > 1) {
+            : call.operation == Operation.REVERSE_ORDER && call.namedAttempt == 0 && order.attempt() > 1) {
             return ResultCode.ATTEMPT_MUST_BE_NAMED;
         }
         final Step last = last();
@@ -412,7 +436,20 @@ public final class Orders {
         if (lapse == null && repeated != null && asksForReturnedMoney(last)) {
             return ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED;
         }
-        return lapse == null ? code : lapse;
+        if (lapse != null) {
+            return lapse;
+        }
+        return repeated == null ? code : judgeChannelNumber();
+    }
+
+    private ResultCode judgeChannelNumber() {
+        final ResultCode code = channelNumbers.judgeRepeat(repeated);
+        addsChannelNumber = code == ResultCode.OK;
+        if (addsChannelNumber || code == ResultCode.EXISTS) {
+            return ResultCode.EXISTS;
+        }
+        repeated = null;
+        return code;
     }
 
     /** Returns true if the call is a higher attempt of an event whose money is no longer all in place. Its sender would act on a yes. */
@@ -536,7 +573,8 @@ public final class Orders {
         if (isCaptureByChannel() && order.hidesAuthorization()) {
             reader.resumeAuthorization();
         }
-        step.result = judge();
+        final ResultCode ofNumber = channelNumbers.judge();
+        step.result = ofNumber == ResultCode.OK ? judge() : ofNumber;
         if (books.rules().has(RuleChange.TRUE_FIGURES)) {
             search.correct(step.result);
         }
@@ -551,6 +589,7 @@ public final class Orders {
         if (endsChain && !step.isDone()) {
             return step.result;
         }
+        final int note = isFirstAttempt ? 0 : order.notes + 1;
         if (isFirstAttempt && step.isDone()) {
             writer.pay();
             if (call.has(OrderFrames.HAS_PARTIES)) {
@@ -560,6 +599,9 @@ public final class Orders {
             writer.decline(ruling);
         } else if (step.isDone() || (step.result.isTransient() && hasAttempts() && !isCancelled)) {
             writer.step();
+        }
+        if (step.isDone()) {
+            channelNumbers.write(note);
         }
         return step.result;
     }
@@ -582,7 +624,7 @@ public final class Orders {
             case REVERSAL -> reversals.reverse();
             default -> steps.cancel(confinement.returnsDisputeFees());
         };
-        return planned == ResultCode.OK ? plan.judge(call.step.kind, order.rule) : planned;
+        return planned == ResultCode.OK ? plan.judge(call.step.kind, order) : planned;
     }
 
     /** The note of a declined attempt has the terms that no posting shows. */
@@ -604,6 +646,9 @@ public final class Orders {
     }
 
     private ResultCode judgeRoom(final Step step) {
+        if (plan.count() > Payment.MAX_LEGS && books.rules().has(RuleChange.CARTS)) {
+            return ResultCode.STEPS_EXHAUSTED;
+        }
         if (plan.count() > Payment.MAX_LEGS || !writer.giveIds(step.idLo, step.idHi)) {
             return ResultCode.ORDER_NEEDS_IDS;
         }

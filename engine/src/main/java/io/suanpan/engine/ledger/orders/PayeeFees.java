@@ -22,15 +22,15 @@ final class PayeeFees {
     private final Plan plan;
     private final FeeAmounts fees;
     private final Takings takings;
-    private final int[] rows = new int[OrderFrames.MOST_PARTIES];
-    private final long[] captured = new long[OrderFrames.MOST_PARTIES];
+    private final int[] rows = new int[OrderFrames.MOST_PAYEES];
+    private final long[] captured = new long[OrderFrames.MOST_PAYEES];
     /** Part of that which has gone back with its fees. */
-    private final long[] refunded = new long[OrderFrames.MOST_PARTIES];
+    private final long[] refunded = new long[OrderFrames.MOST_PAYEES];
     /** Part of the captures that the earlier fees leave, without and with the refunds. */
-    private final long[] gross = new long[OrderFrames.MOST_PARTIES];
-    private final long[] net = new long[OrderFrames.MOST_PARTIES];
+    private final long[] gross = new long[OrderFrames.MOST_PAYEES];
+    private final long[] net = new long[OrderFrames.MOST_PAYEES];
     /** For each fee and payee, what the call must add; negative = the fee falls. */
-    private final long[][] dues = new long[Fee.MAX_FEES + 1][OrderFrames.MOST_PARTIES];
+    private final long[][] dues = new long[Fee.MAX_FEES + 1][OrderFrames.MOST_PAYEES];
 
     PayeeFees(final Books books, final LegWalk walk, final Call call, final Order order, final Plan plan, final FeeAmounts fees) {
         this.books = books;
@@ -128,6 +128,15 @@ final class PayeeFees {
     boolean staysReturned(final int fee) {
         return fees.isKept(fee) && books.rules().has(RuleChange.FEES_HEED_COMMANDS)
             && (FeeAmounts.hasOnlyRates(books.feeRules, order.rule) || order.countStanding(OrderEvent.Kind.CANCELLATION, 0) > 0);
+    }
+
+    long captured(final int payee) {
+        return captured[payee];
+    }
+
+    /** Part of what is captured that has gone back with its fees. */
+    long refunded(final int payee) {
+        return refunded[payee];
     }
 
     int row(final int payee) {

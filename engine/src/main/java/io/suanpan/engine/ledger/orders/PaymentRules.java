@@ -20,12 +20,14 @@ final class PaymentRules {
     private final Order order;
     private final Plan plan;
     private final FeePlanner fees;
+    private final OwnFees ownFees;
     private final FactRules facts;
-    private final int[] payers = new int[OrderFrames.MOST_PARTIES];
-    private final int[] payees = new int[OrderFrames.MOST_PARTIES];
+    private final int[] payers = new int[OrderFrames.MOST_PAYERS];
+    private final int[] payees = new int[OrderFrames.MOST_PAYEES];
 
     PaymentRules(final Books books, final Confinement confinement, final Call call, final Order order, final Plan plan,
-        final FeePlanner fees, final FactRules facts) {
+        final FeePlanner fees, final OwnFees ownFees, final FactRules facts) {
+        this.ownFees = ownFees;
         this.facts = facts;
         this.books = books;
         this.confinement = confinement;
@@ -50,7 +52,7 @@ final class PaymentRules {
             : !call.payers.matches(order.payers, true) || !call.payees.matches(order.payees, true)) {
             return ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT;
         }
-        if (call.ruleKey != (order.rule == FeeRules.NONE ? 0 : books.feeRules.key(order.rule))) {
+        if (!hasSameRules()) {
             return ResultCode.EXISTS_WITH_DIFFERENT_RULE;
         }
         if (call.timeoutS != order.timeoutS) {
@@ -60,6 +62,21 @@ final class PaymentRules {
             return ResultCode.EXISTS_WITH_DIFFERENT_CODE;
         }
         return Arrays.equals(call.step.metadata, order.metadata) ? ResultCode.EXISTS : ResultCode.EXISTS_WITH_DIFFERENT_METADATA;
+    }
+
+    private boolean hasSameRules() {
+        if (!call.hasOwnRules || !order.hasOwnRules) {
+            return call.hasOwnRules == order.hasOwnRules && call.ruleKey == keyOf(order.rule);
+        }
+        boolean areSame = true;
+        for (int i = 0; i < call.payees.count; i++) {
+            areSame &= call.ruleKeyOf(i) == keyOf(order.ownRules[order.payees.indexOf(call.payees.accounts[i])]);
+        }
+        return areSame;
+    }
+
+    private long keyOf(final int rule) {
+        return rule == FeeRules.NONE ? 0 : books.feeRules.key(rule);
     }
 
     /** Judges the next attempt. Gives the order its ledger and its rule. */
@@ -78,12 +95,9 @@ final class PaymentRules {
         if (!find(call.payees, payees)) {
             return ResultCode.CREDIT_ACCOUNT_NOT_FOUND;
         }
-        order.rule = call.ruleKey == 0 ? FeeRules.NONE : books.feeRules.newest(call.ruleKey);
-        if (call.ruleKey != 0 && order.rule == FeeRules.NONE) {
-            return ResultCode.RULE_NOT_FOUND;
-        }
-        if (!isOfLedger(payers, call.payers.count) || !isOfLedger(payees, call.payees.count) || !fees.calculate(call.step.amount)) {
-            return ResultCode.ACCOUNTS_MUST_HAVE_THE_SAME_LEDGER;
+        final ResultCode terms = takeRules();
+        if (terms != ResultCode.OK) {
+            return terms;
         }
         if (Order.dueNs(call.now, call.timeoutS) < 0) {
             return ResultCode.OVERFLOWS_TIMEOUT;
@@ -96,14 +110,37 @@ final class PaymentRules {
             plan.recordFact();
         }
         fixAmounts();
-        if (!call.has(OrderFrames.AUTHORIZE)) {
-            planSale(Move.Kind.TRANSFER);
-            fees.pay(call.step.amount);
-            return plan.judge(call.step.kind, order.rule);
+        final boolean isPaid = !call.has(OrderFrames.AUTHORIZE);
+        planSale(isPaid ? Move.Kind.TRANSFER : Move.Kind.HOLD);
+        final int parts = plan.count();
+        if (!isPaid) {
+            fees.reserve();
         }
-        planSale(Move.Kind.HOLD);
-        fees.reserve();
-        return plan.judge(call.step.kind, order.rule);
+        final int feePostings = order.hasOwnRules ? ownFees.mostPostings(call.payees.count) : fees.mostPostings(call.payees.count);
+        if ((isPaid ? 0 : plan.count()) + parts + feePostings > Order.MOST_LEGS) { // no capture of all would fit
+            return ResultCode.STEPS_EXHAUSTED;
+        }
+        if (isPaid && order.hasOwnRules) {
+            ownFees.pay(call.payees);
+        } else if (isPaid) {
+            fees.pay(call.step.amount);
+        }
+        return plan.judge(call.step.kind, order);
+    }
+
+    private ResultCode takeRules() {
+        final int ofOrder = call.ruleKey == 0 ? FeeRules.NONE : books.feeRules.newest(call.ruleKey);
+        order.hasOwnRules = call.hasOwnRules;
+        order.rule = call.hasOwnRules ? FeeRules.NONE : ofOrder;
+        if (call.ruleKey != 0 && ofOrder == FeeRules.NONE) {
+            return ResultCode.RULE_NOT_FOUND;
+        }
+        final ResultCode ofPayees = call.hasOwnRules ? ownFees.takeRules(call) : ResultCode.OK;
+        if (ofPayees != ResultCode.OK) {
+            return ofPayees;
+        }
+        return isOfLedger(payers, call.payers.count) && isOfLedger(payees, call.payees.count) && fees.calculate(call.step.amount)
+            ? ResultCode.OK : ResultCode.ACCOUNTS_MUST_HAVE_THE_SAME_LEDGER;
     }
 
     private void fixAmounts() {
@@ -133,7 +170,7 @@ final class PaymentRules {
         long received = 0;
         while (payer < call.payers.count) {
             final long amount = Math.min(call.payers.amounts[payer] - paid, call.payees.amounts[payee] - received);
-            plan.add(kind, payers[payer], payees[payee], amount, Roles.SALE, call.code());
+            plan.add(kind, payers[payer], payees[payee], amount, Roles.SALE, call.code()).payee = call.hasOwnRules ? payee + 1 : 0;
             paid += amount;
             received += amount;
             if (paid == call.payers.amounts[payer]) {

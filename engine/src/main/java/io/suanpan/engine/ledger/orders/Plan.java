@@ -137,6 +137,7 @@ final class Plan {
         move.amount = amount;
         move.role = role;
         move.code = code;
+        move.payee = 0;
         move.leg = null;
         move.referenceLo = 0;
         move.referenceHi = 0;
@@ -157,6 +158,7 @@ final class Plan {
         }
         final boolean isBack = kind == Move.Kind.REFUND || kind == Move.Kind.REVERSAL;
         final Move move = add(kind, isBack ? leg.credit : leg.debit, isBack ? leg.debit : leg.credit, amount, leg.role, leg.code);
+        move.payee = leg.payee;
         move.leg = leg;
         move.referenceLo = leg.idLo;
         move.referenceHi = leg.idHi;
@@ -224,9 +226,9 @@ final class Plan {
     /**
      * Judges the moves of an event. Only payments and raises count for velocity limits. A capture debits only what is reserved, and fees.
      */
-    ResultCode judge(final OrderEvent.Kind event, final int rule) {
+    ResultCode judge(final OrderEvent.Kind event, final Order order) {
         final boolean mayDebit = event == OrderEvent.Kind.CAPTURE;
-        ResultCode code = judgeMoves(confinement.namesRule(rule));
+        ResultCode code = judgeMoves(order);
         for (int i = 0; i < accountCount && code == ResultCode.OK && !isForced; i++) {
             code = judgeFreezes(changes[i], mayDebit);
         }
@@ -274,10 +276,10 @@ final class Plan {
         return code == ResultCode.OK ? velocities.judge(unreservedRow, unreserved, 0) : code;
     }
 
-    private ResultCode judgeMoves(final boolean areFeesFree) {
+    private ResultCode judgeMoves(final Order order) {
         for (int i = 0; i < count; i++) {
             final Move move = moves[i];
-            final boolean isFree = areFeesFree && (Roles.isFee(move.role) || move.role == Roles.COVER);
+            final boolean isFree = (Roles.isFee(move.role) || move.role == Roles.COVER) && confinement.namesRule(order.ruleOf(move.payee));
             if (!isFree && !isInside(move)) {
                 return ResultCode.OUT_OF_BOUNDS;
             }

@@ -13,8 +13,8 @@ import io.suanpan.engine.ledger.rules.Ruling;
 import io.suanpan.engine.wire.OrderFrames;
 
 /**
- * Rules of the facts that make a sale smaller: a failed capture, and a reversal. What they take back counts as never paid. They fill the
- * plan, and change no record. The order of the guard clauses is the precedence of the results.
+ * Rules of the facts that make a sale smaller: a failed capture, and a reversal, which a release is too. What they take back counts as
+ * never paid. They fill the plan, and change no record. The order of the guard clauses is the precedence of the results.
  */
 final class ReversalRules {
     private final RecordTable records;
@@ -81,7 +81,7 @@ final class ReversalRules {
         if (step.amount > most || step.amount == 0) {
             return ruling.declined(frees ? ResultCode.EXCEEDS_HOLD_AMOUNT : ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, most, 0);
         }
-        final long byRule = paysOnTop ? weighOnTop(legs, sale, frees) : 0;
+        final long byRule = paysOnTop ? weighOnTop(legs, ofFirstPayer(legs), frees) : 0;
         final long share = Surcharges.part(byRule, step.amount, sale + counted(byRule));
         final long missing = Math.max(0, step.amount - counted(share) - sale);
         legs.divide(share);
@@ -115,6 +115,15 @@ final class ReversalRules {
             return ResultCode.ORDER_NEEDS_IDS;
         }
         return parts.exist() ? ResultCode.OK : ResultCode.PARTY_NOT_FOUND;
+    }
+
+    /** Part of the weighed sale that the payer of the surcharges has. */
+    private long ofFirstPayer(final Legs legs) {
+        long sum = 0;
+        for (int i = 0; i < legs.count(); i++) {
+            sum += legs.get(i).debit == order.firstPayer() ? legs.get(i).weight : 0;
+        }
+        return sum;
     }
 
     /** Part of a surcharge that the amount of the call includes. */

@@ -19,6 +19,12 @@ final class Step {
     /** Its number, in little-endian words. */
     final long[] number = new long[NUMBER_WORDS];
     final long[] metadata = new long[METADATA_WORDS];
+    /** Number that its channel has given to it, if {@link #channel} is not 0. */
+    final long[] channelNumber = new long[OrderNotes.SHORT_TEXT_WORDS];
+    /** Account of that channel; 0 = it has no such number. */
+    long channel;
+    /** Place of its note among those of the order, from 1; 0 = it has none. */
+    int note;
 
     OrderEvent.Kind kind;
     ResultCode result;
@@ -74,6 +80,8 @@ final class Step {
         Arrays.fill(number, 0);
         kind = of;
         result = ResultCode.OK;
+        channel = 0;
+        note = 0;
         attempt = 1;
         repeatedAs = 0;
         usedBefore = 0;
@@ -158,6 +166,10 @@ final class Step {
     /** Part of a dispute that this outcome gives to the payees. */
     long won() {
         return kind == OrderEvent.Kind.DISPUTE_WON ? amount : 0;
+    }
+
+    boolean hasChannelNumberOf(final Step other) {
+        return channel == other.channel && Arrays.equals(channelNumber, other.channelNumber);
     }
 
     boolean namesParty() {

@@ -26,15 +26,17 @@ final class StepRules {
     private final Order order;
     private final Plan plan;
     private final FeePlanner fees;
+    private final OwnFees ownFees;
     private final FactRules facts;
     private final Surcharges surcharges;
     private final NamedParts parts;
     private final long[] orderNumber = new long[Step.NUMBER_WORDS];
     /** Part of each share of a refund that its payee does not have. */
-    private final long[] missing = new long[OrderFrames.MOST_PARTIES];
+    private final long[] missing = new long[OrderFrames.MOST_PAYEES];
 
     StepRules(final Books books, final Ruling ruling, final Call call, final Order order, final Plan plan, final FeePlanner fees,
-        final FactRules facts, final Surcharges surcharges) {
+        final OwnFees ownFees, final FactRules facts, final Surcharges surcharges) {
+        this.ownFees = ownFees;
         this.surcharges = surcharges;
         this.books = books;
         this.ruling = ruling;
@@ -404,6 +406,8 @@ final class StepRules {
         final boolean isByPayee = returnsFees && hasChangedSale() && fees.areByPayee();
         if (isByPayee) {
             fees.refundByPayee(step.amount);
+        } else if (returnsFees && order.hasOwnRules) {
+            ownFees.refund();
         } else if (returnsFees) {
             returnFees();
         }

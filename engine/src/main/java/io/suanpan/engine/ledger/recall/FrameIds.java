@@ -1,6 +1,7 @@
 package io.suanpan.engine.ledger.recall;
 
 import io.suanpan.engine.ids.AttemptIds;
+import io.suanpan.engine.ids.ChannelIds;
 import io.suanpan.engine.ids.OrderIds;
 import java.util.Arrays;
 
@@ -76,6 +77,11 @@ public final class FrameIds {
             order.know(OrderIds.Form.TRANSFER, lo(place, TRANSFER), hi(place, TRANSFER));
             order.know(OrderIds.Form.HOLD, lo(place, HOLD), hi(place, HOLD));
         }
+    }
+
+    /** Gives the id at a number of a channel to a calculator. The place must {@linkplain #hasKey have} it. */
+    public ChannelIds giveTo(final int place, final ChannelIds channel) {
+        return channel.know(lo(place, KEY), hi(place, KEY));
     }
 
     /** Low half of one of a place's ids. */

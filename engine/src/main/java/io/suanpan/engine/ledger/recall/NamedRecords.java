@@ -9,6 +9,7 @@ import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ids.AttemptIds;
+import io.suanpan.engine.ids.ChannelIds;
 import io.suanpan.engine.ids.OrderIds;
 import io.suanpan.engine.ledger.books.BookSizes;
 import io.suanpan.engine.ledger.books.OrderMarks;
@@ -44,6 +45,7 @@ public final class NamedRecords {
     private final NumberFloors floors;
     private final AttemptIds attempts = new AttemptIds();
     private final OrderIds orderIds = new OrderIds();
+    private final ChannelIds channelIds = new ChannelIds();
     private final OrderWalk walk = new OrderWalk(orderIds, this::visitWalked, this::visitedWord);
 
     private Visitor visitor;
@@ -117,6 +119,8 @@ public final class NamedRecords {
             final int call = index - ReferenceFrames.distance(commands.buffer(), commands.offset(index));
             frameIds.giveTo(place, orderIds.of(commands, call, index));
             visitCall(commands, commands.offset(call), index);
+        } else if (Extension.CHANNEL_NUMBER.isAt(commands.buffer(), commands.offset(index))) {
+            visitChannelNumber(frameIds.giveTo(place, channelIds));
         } else if (hasOrders) {
             visitOne(frameIds.lo(place, AttemptIds.OTHER_FORM), frameIds.hi(place, AttemptIds.OTHER_FORM), floors.of(index));
             visitOne(frameIds.lo(place, AttemptIds.NEXT), frameIds.hi(place, AttemptIds.NEXT), floors.of(index));
@@ -188,6 +192,8 @@ public final class NamedRecords {
         } else if (type == Extension.ORDER_NUMBER && command >= 0) {
             orderIds.of(commands, command, index);
             visitCall(commands, commands.offset(command), index);
+        } else if (type == Extension.CHANNEL_NUMBER && command >= 0) {
+            visitChannelNumber(channelIds.of(commands, index));
         } else if (type == Extension.REFERENCE && command >= 0) { // the batch may not be checked yet
             if (heedsOrders) {
                 visitOrder(commands, command, index);
@@ -200,6 +206,13 @@ public final class NamedRecords {
                 attempts.earlier(i);
                 visit(attempts.lo(AttemptIds.EARLIER), attempts.hi(AttemptIds.EARLIER), floors.of(index), Integer.MAX_VALUE);
             }
+        }
+    }
+
+    private void visitChannelNumber(final ChannelIds ids) {
+        int lead = RecordRows.MADE;
+        for (int note = 0; lead == RecordRows.MADE && note < ChannelIds.MOST_NOTES; note++) {
+            lead = visitCounted(ids.lo(note), ids.hi(), 0);
         }
     }
 
@@ -240,7 +253,7 @@ public final class NamedRecords {
     /** Returns true if a frame can lead to the records of an order. Its batch need not be checked yet. */
     public static boolean mayNameOrder(final UnsafeBuffer buffer, final int offset) {
         final int command = offset - ReferenceFrames.distance(buffer, offset) * CommandFrame.BYTES;
-        return Extension.ORDER_NUMBER.isAt(buffer, offset)
+        return Extension.ORDER_NUMBER.isAt(buffer, offset) || Extension.CHANNEL_NUMBER.isAt(buffer, offset)
             || (Extension.REFERENCE.isAt(buffer, offset) && command >= 0 && NumberUse.of(buffer, command) != NumberUse.NONE);
     }
 

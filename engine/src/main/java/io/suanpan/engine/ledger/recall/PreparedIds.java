@@ -4,6 +4,7 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.ids.AttemptIds;
+import io.suanpan.engine.ids.ChannelIds;
 import io.suanpan.engine.ids.OrderIds;
 import io.suanpan.engine.wire.Extension;
 import io.suanpan.engine.wire.OrderFrames;
@@ -14,6 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class PreparedIds {
     private final AttemptIds ids = new AttemptIds();
     private final OrderIds orderIds = new OrderIds();
+    private final ChannelIds channelIds = new ChannelIds();
 
     /** Gives each of some frames its place, from the first one on. The frames need not be checked yet. */
     public void prepare(final FrameWindow commands, final int from, final int to, final boolean hasOlderRecords, final FrameIds target) {
@@ -35,6 +37,11 @@ public final class PreparedIds {
             final boolean isFirst = CommandFrame.operation(buffer, commands.offset(command)) == Operation.PAY_ORDER.number()
                 && OrderFrames.attempt(buffer, commands.offset(command)) == 1;
             prepareOrder(orderIds.of(commands, command, index), isFirst, hasOlderRecords, target, place);
+        } else if (type == Extension.CHANNEL_NUMBER && command >= 0) {
+            channelIds.of(commands, index);
+            for (int which = 0; which < FrameIds.IDS; which++) {
+                target.put(place, which, channelIds.lo(0), channelIds.hi());
+            }
         } else if (type == Extension.REFERENCE && command >= 0 && AttemptIds.isGuessed(buffer, commands.offset(command))) {
             ids.guess(buffer, commands.offset(command), offset);
             for (int which = 0; which <= AttemptIds.NEXT; which++) {

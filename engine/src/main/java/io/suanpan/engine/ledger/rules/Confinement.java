@@ -2,11 +2,13 @@ package io.suanpan.engine.ledger.rules;
 
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.CommandFrame;
+import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.NameFrames;
 import io.suanpan.engine.command.Names;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Operations;
+import io.suanpan.engine.command.OrderCodec;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RuleNames;
@@ -22,10 +24,11 @@ import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.Roles;
 import io.suanpan.engine.ledger.cache.Lookahead;
 import io.suanpan.engine.ledger.cache.OpenBatch;
+import io.suanpan.engine.wire.Extension;
 import io.suanpan.engine.wire.FeeLines;
+import io.suanpan.engine.wire.FrameMemory;
 import io.suanpan.engine.wire.KeyFrames;
 import io.suanpan.engine.wire.OrderFrames;
-import io.suanpan.engine.command.Field;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -272,10 +275,34 @@ public final class Confinement {
 
     private boolean allowsCall(final UnsafeBuffer buffer, final int offset) {
         final Operation call = Operation.ofNumber(CommandFrame.operation(buffer, offset));
-        return passes(Bound.SCOPES, RuleNames.key(buffer, offset + OrderFrames.SCOPE)) && allowsRule(buffer, offset)
-            && (buffer.getByte(offset + OrderFrames.SCOPE) != 0 || lacks(Bound.NEEDS_SCOPE))
-            && (call != Operation.PAY_ORDER || CommandFrame.ruleKey(buffer, offset) != 0 || lacks(Bound.NEEDS_RULE))
-            && allowsFact(call, buffer, offset);
+        if (call == Operation.FIND_ORDER) {
+            return hasId(OrderFrames.channel(buffer, offset));
+        }
+        return allowsScope(buffer, offset + OrderFrames.SCOPE) && allowsRule(buffer, offset)
+            && (call != Operation.PAY_ORDER || allowsRulesOfPayees(buffer, offset)) && allowsFact(call, buffer, offset);
+    }
+
+    /** Returns true if the key may use the scope at an offset. */
+    public boolean allowsScope(final UnsafeBuffer buffer, final int at) {
+        return key == 0 || (passes(Bound.SCOPES, RuleNames.key(buffer, at)) && (buffer.getByte(at) != 0 || lacks(Bound.NEEDS_SCOPE)));
+    }
+
+    /** A payee without its own rule has that of the order. */
+    private boolean allowsRulesOfPayees(final UnsafeBuffer buffer, final int call) {
+        final boolean hasRule = CommandFrame.ruleKey(buffer, call) != 0;
+        if ((CommandFrame.flags(buffer, call) & OrderFrames.HAS_PARTIES) == 0) {
+            return hasRule || lacks(Bound.NEEDS_RULE);
+        }
+        final FrameWindow frames = batch.entry();
+        boolean isAllowed = true;
+        for (int i = batch.orderNumber(call); isAllowed && OrderCodec.extendsSame(frames, i, batch.index(call)); i++) {
+            final int at = frames.offset(i);
+            if (Extension.PARTY.isAt(buffer, at) && FrameMemory.getInt(buffer, at, OrderFrames.SIDE) == OrderFrames.PAYEE) {
+                final long rule = FrameMemory.getLong(buffer, at, OrderFrames.OWN_RULE);
+                isAllowed = rule == 0 ? hasRule || lacks(Bound.NEEDS_RULE) : passes(Bound.RULES, rule);
+            }
+        }
+        return isAllowed;
     }
 
     /** A fact can overdraw any account. */

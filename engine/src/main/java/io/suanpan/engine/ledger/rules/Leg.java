@@ -19,7 +19,9 @@ public final class Leg {
     /** See {@code Roles}. */
     public int role;
     /** Role of the legs out of which a fee of a rule is paid; otherwise none. */
-    int base;
+    public int base;
+    /** See {@code OrderMarks.payee}. */
+    public int payee;
     public long amount;
     /** Amount that raises have added to a hold, less what reversals have freed. */
     public long raised;

@@ -3,6 +3,7 @@ package io.suanpan.engine.ledger.rules;
 import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.AccountTable;
+import io.suanpan.engine.ledger.books.OrderMarks;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.Roles;
 import java.util.Arrays;
@@ -48,6 +49,7 @@ public final class Legs {
         leg.bookDate = records.bookDate(at);
         leg.role = role;
         leg.base = Roles.NONE;
+        leg.payee = OrderMarks.payee(records, at);
         leg.amount = records.words[at + RecordTable.AMOUNT];
         leg.left = leg.amount - records.words[at + RecordTable.REFUNDED];
         leg.raised = 0;
@@ -63,9 +65,14 @@ public final class Legs {
 
     /** Gives the fees the terms of their rule, which was calculated last. */
     public void takeTerms(final FeeAmounts fees) {
+        takeTerms(fees, 0);
+    }
+
+    /** The same for the legs of one {@linkplain Leg#payee payee}. */
+    public void takeTerms(final FeeAmounts fees, final int payee) {
         for (int i = 0; i < count; i++) {
             final Leg leg = legs[i];
-            if (Roles.isFee(leg.role)) {
+            if (Roles.isFee(leg.role) && leg.payee == payee) {
                 leg.isKept = fees.isKept(leg.role - Roles.SALE);
                 leg.isOnTop = fees.isOnTop(leg.role - Roles.SALE);
                 leg.base = Roles.SALE + fees.base(leg.role - Roles.SALE);

@@ -114,7 +114,7 @@ public final class References {
         final int call = index - ReferenceFrames.distance(buffer, number);
         final int result = results.offset(call);
         if (ResultFrame.templateId(results.buffer(), result) != OrderResultDecoder.TEMPLATE_ID
-            || ResultFrame.marks(results.buffer(), result) != 0) {
+            || (ResultFrame.marks(results.buffer(), result) & ~ResultFrame.LEGS_OMITTED) != 0) {
             return;
         }
         answer.wrap(results.buffer(), result + FrameMemory.HEADER, OrderResultDecoder.BLOCK_LENGTH, OrderResultDecoder.SCHEMA_VERSION);

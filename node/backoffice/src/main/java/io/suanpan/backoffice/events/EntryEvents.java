@@ -115,7 +115,7 @@ final class EntryEvents {
         final ResultCode code = ResultCode.ofNumber(results.resultCode(at));
         final int marks = ResultFrame.marks(results.frames().buffer(), results.frames().offset(at));
         final long sequence = sequence(at);
-        if ((marks & ResultFrame.USES_ATTEMPT) != 0) {
+        if ((marks & ResultFrame.NOTED) != 0) {
             events.add(new AttemptEvent(sequence, nextIndex(sequence), timestamp(at), bookDate, operation, new EventRequest(copy, at, 1)));
         }
         if ((marks & ResultFrame.REPLAYED) != 0 || code == ResultCode.RECALL_NEEDED) {

@@ -86,7 +86,7 @@ final class LostDeclines {
     private static Command attempt(final Command call, final int number) {
         final OrderTerms terms = call.order();
         return call.toBuilder().order(new OrderTerms(terms.scope(), terms.number(), terms.stepNumber(), number, terms.payers(),
-            terms.payees(), terms.fee(), terms.metadata(), terms.stepPayee())).build();
+            terms.payees(), terms.fee(), terms.metadata(), terms.stepPayee(), terms.channel())).build();
     }
 
     private static Command dry(final Command call) {
