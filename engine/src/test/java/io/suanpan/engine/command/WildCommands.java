@@ -42,7 +42,7 @@ public final class WildCommands {
     public Command next(final Operation operation) {
         return switch (operation) {
             case PAY_ORDER, CAPTURE_ORDER, REFUND_ORDER, CANCEL_ORDER, DISPUTE_ORDER, CLOSE_DISPUTE, LOOKUP_ORDER, FAIL_ORDER, FAIL_REFUND,
-                RAISE_ORDER, FAIL_CAPTURE, FAIL_CANCELLATION, REVERSE_ORDER ->
+                RAISE_ORDER, FAIL_CAPTURE, FAIL_CANCELLATION, REVERSE_ORDER, RELEASE_ORDER, FIND_ORDER ->
                 throw new IllegalArgumentException("a call on an order is more than one frame");
             case OPEN_ACCOUNT -> common(operation).id(word()).flags(random.nextInt(256)).creditLimit(word() >>> 1).build();
             case TRANSFER -> transferLike(operation).flags(random.nextInt(256) & POSTING_FLAGS)

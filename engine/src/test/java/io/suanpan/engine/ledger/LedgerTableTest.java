@@ -19,6 +19,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,7 +36,10 @@ class LedgerTableTest {
         return files().map(file -> DynamicContainer.dynamicContainer(name(file), tables(file).stream().map(this::onBoth)));
     }
 
-    /** All but those that need a key or thousands of rows; see {@link PagesExhaustedTest} and {@link OrderLimitsTest}. */
+    /**
+     * All but those that need a key, thousands of rows, a payee's rule or a channel's number; see {@link PagesExhaustedTest},
+     * {@link OrderLimitsTest}, {@link OwnRulesTest} and {@link ChannelNumbersTest}.
+     */
     @Test
     void shouldShowEveryResultOfEveryOperation() {
         final Map<Operation, Set<ResultCode>> shown = new EnumMap<>(Operation.class);
@@ -44,8 +48,10 @@ class LedgerTableTest {
         shown.remove(Operation.UPGRADE); // no client can send it
         final Set<ResultCode> ofOrders = RulesPage.read().resultsOfOrders();
         Stream.of(Operation.values()).filter(operation -> operation.layout() == Operation.Layout.ORDER).map(shown::remove)
+            .filter(Objects::nonNull)
             .forEach(ofOrders::removeAll);
-        assertEquals(Set.of(ResultCode.LEGS_EXHAUSTED, ResultCode.OUT_OF_BOUNDS), ofOrders);
+        assertEquals(Set.of(ResultCode.LEGS_EXHAUSTED, ResultCode.OUT_OF_BOUNDS, ResultCode.RULE_HAS_SURCHARGE,
+            ResultCode.CHANNEL_NUMBER_TAKEN), ofOrders);
         final Map<Operation, Set<ResultCode>> told = RulesPage.read().results();
         told.values().forEach(codes -> codes.removeAll(
             Set.of(ResultCode.PAGES_EXHAUSTED, ResultCode.LEGS_EXHAUSTED, ResultCode.RULES_EXHAUSTED)));

@@ -46,7 +46,7 @@ record ModelNote(OrderEvent event, Command call, Figures figures, int ledger, lo
         return new ModelNote(new OrderEvent(kind, isBurnt ? record.reason() : ResultCode.OK, "", attempt, amount, 0, record.id(),
             record.timestamp(), record.bookDate(), record.keptTerms() == 0 ? 0 : record.content().debitAccountId(),
             record.keptTerms() == 0 ? 0 : record.content().creditAccountId(), 0, false, 0, Map.of(),
-            record.role() != 0 && record.hasFlag(OrderFrames.BY_CHANNEL)),
+            record.role() != 0 && record.hasFlag(OrderFrames.BY_CHANNEL), 0, ""),
             null, isBurnt ? record.declined().figures() : null);
     }
 
@@ -58,7 +58,7 @@ record ModelNote(OrderEvent event, Command call, Figures figures, int ledger, lo
     /** The same cancellation, as an attempt of the refund with a number. */
     ModelNote asAttempt(final String number, final int attempt) {
         return new ModelNote(new OrderEvent(event.kind(), event.result(), number, attempt, event.amount(), event.fee(), event.id(),
-            event.timestamp(), event.bookDate(), 0, 0, 0, false, 0, Map.of(), false), call, null);
+            event.timestamp(), event.bookDate(), 0, 0, 0, false, 0, Map.of(), false, 0, ""), call, null);
     }
 
     boolean isDone() {
@@ -121,12 +121,12 @@ record ModelNote(OrderEvent event, Command call, Figures figures, int ledger, lo
         if (isAttemptToPay()) {
             return new OrderEvent(event.kind(), event.result(), event.number(), event.attempt(), event.amount(), event.fee(), event.id(),
                 event.timestamp(), event.bookDate(), call == null ? event.payer() : 0, call == null ? event.payee() : 0, 0, false, 0,
-                Map.of(), isByChannel);
+                Map.of(), isByChannel, 0, "");
         }
         return new OrderEvent(event.kind(), event.result(), event.number(), isOutcome() ? 1 : event.attempt(), event.amount(), event.fee(),
             event.id(), event.timestamp(), event.bookDate(), call.debitAccountId(), call.order().stepPayee(),
             isOutcome() && hasRounds ? event.attempt() : 0, isOutcome() && has(OrderFrames.RETURN_FEE), call.timeoutS(),
-            call.order().metadata(), isByChannel);
+            call.order().metadata(), isByChannel, 0, "");
     }
 
     /** Content of its record, as docs/reference/state-digest.md describes it. */

@@ -550,7 +550,7 @@ final class ModelOrder {
         return Stream.concat(expiries.stream(), Stream.of(new OrderEvent(Kind.EXPIRY, ResultCode.OK, "",
             state.rules() < 5 ? 1 : opening.event().attempt(), amount, 0, Id128.ZERO, dueNs,
             holds.stream().mapToInt(hold -> state.expiryDate(hold.target())).max().orElseThrow(),
-            0, 0, 0, false, 0, Map.of(), false))).toList();
+            0, 0, 0, false, 0, Map.of(), false, 0, ""))).toList();
     }
 
     int ledger() {

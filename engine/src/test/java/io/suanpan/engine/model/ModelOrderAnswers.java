@@ -10,6 +10,7 @@ import io.suanpan.engine.command.OrderEvent.Kind;
 import io.suanpan.engine.command.OrderRecord;
 import io.suanpan.engine.command.OrderState;
 import io.suanpan.engine.command.Party;
+import io.suanpan.engine.command.PayeeRecord;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultDetails;
@@ -44,7 +45,7 @@ final class ModelOrderAnswers {
             null, null,
             about == null || about.figures() == null ? null : new Figures(about.figures().available(), 0), null,
             new ResultDetails(0, List.of(), false, "", 0, List.of(), false,
-                record(order, call.isRead(), namesAttempt ? nextAttempt(call.command(), order, code) : 0)));
+                record(order, call.isRead(), call.isRead(), namesAttempt ? nextAttempt(call.command(), order, code) : 0)));
     }
 
     private static int nextAttempt(final Command call, final ModelOrder order, final ResultCode code) {
@@ -78,7 +79,7 @@ final class ModelOrderAnswers {
         return order.hasEnded(last) && order.lastAttempt(last) < ModelNumber.MOST_ATTEMPTS ? order.lastAttempt(last) + 1 : 0;
     }
 
-    private static OrderRecord record(final ModelOrder order, final boolean isRead, final int nextAttempt) {
+    private static OrderRecord record(final ModelOrder order, final boolean isRead, final boolean hasPayees, final int nextAttempt) {
         final ModelFeeRules.Version rule = order.shownRule();
         final List<Party> payers = order.parties(ModelMove::debit, true);
         final List<Party> payees = order.parties(ModelMove::credit, true);
@@ -102,10 +103,52 @@ final class ModelOrderAnswers {
             payees.isEmpty() ? 0 : payees.get(0).account(), order.ledger(), order.code(), order.amount(), order.reserved(),
             order.captured(), fees, net, order.refunded(), returned,
             order.disputed(), order.takenByDisputes() - order.disputed(), rule == null ? 0 : rule.number(),
-            isRead && rule != null ? rule.name() : "", isRead ? payers : List.of(), isRead ? payees : List.of(),
+            hasPayees && rule != null ? rule.name() : "", isRead ? payers : List.of(), hasPayees ? payees : List.of(),
             isRead ? order.metadata() : Map.of(), timeline,
             isRead ? order.events().size() + order.expiries().size() - timeline.size() : 0,
-            isRead ? kept : Math.max(kept, net - order.refunded() - order.takenByDisputes() + returned - (1L << 40) + 1), nextAttempt);
+            hasPayees ? kept : Math.max(kept, net - order.refunded() - order.takenByDisputes() + returned - (1L << 40) + 1), nextAttempt,
+            hasPayees ? payees.stream().map(payee -> figures(order, payee, payee.equals(payees.get(0)))).toList() : List.of());
+    }
+
+    /** The answer of a call on a cart has its payees. */
+    static Result withPayees(final Result answer, final ModelOrder order) {
+        return order.parties(ModelMove::credit, true).size() < 2 ? answer : answer.with(
+            new ResultDetails(0, List.of(), false, "", 0, List.of(), false, record(order, false, true, answer.order().nextAttempt())));
+    }
+
+    private static PayeeRecord figures(final ModelOrder order, final Party payee, final boolean isFirst) {
+        final List<ModelMove> sales = order.postings().stream().filter(leg -> leg.isSale() && leg.credit() == payee.account()).toList();
+        final List<ModelMove> paid = order.postings().stream().filter(leg -> leg.debit() == payee.account()).toList();
+        final List<ModelMove> fees = paid.stream().filter(leg -> leg.isFee() && isDeducted(order, leg)).toList();
+        final long byIds = !isFirst ? 0
+            : order.captured() - order.postings().stream().filter(ModelMove::isSale).mapToLong(ModelMove::amount).sum();
+        final long captured = byIds + sales.stream().mapToLong(ModelMove::amount).sum();
+        final long left = byIds + sales.stream().mapToLong(ModelMove::left).sum();
+        final long disputed = disputed(order, payee.account(), true);
+        final long chargedBack = disputed(order, payee.account(), false);
+        return new PayeeRecord(payee.account(), payee.amount(),
+            order.holds().stream().filter(hold -> hold.isSale() && hold.credit() == payee.account()).mapToLong(order::left).sum(), captured,
+            fees.stream().mapToLong(ModelMove::amount).sum(), captured - left - disputed - chargedBack,
+            fees.stream().mapToLong(ModelMove::given).sum(), disputed, chargedBack, left - paid.stream()
+                .filter(leg -> fees.contains(leg) || leg.role() == ModelMove.DISPUTE_FEE).mapToLong(ModelMove::left).sum(),
+            "", 0);
+    }
+
+    private static boolean isDeducted(final ModelOrder order, final ModelMove leg) {
+        final Fee fee = order.shownRule() == null ? null : order.shownRule().fees().get(leg.role() - ModelMove.SALE - 1);
+        return fee == null || (fee.of() == 0 && !fee.onTop());
+    }
+
+    private static long disputed(final ModelOrder order, final long payee, final boolean isOpen) {
+        long sum = 0;
+        for (final ModelNote dispute : order.disputes().filter(one -> (order.end(one) == null) == isOpen).toList()) {
+            final List<ModelMove> taken = order.postingsOf(dispute).stream().filter(ModelMove::isSale).toList();
+            final List<Long> won = ModelMove.divide(order.won(dispute), taken.stream().map(ModelMove::amount).toList());
+            for (int i = 0; i < taken.size(); i++) {
+                sum += taken.get(i).debit() == payee ? taken.get(i).amount() - won.get(i) : 0;
+            }
+        }
+        return sum;
     }
 
     private static List<OrderEvent> timeline(final ModelOrder order) {

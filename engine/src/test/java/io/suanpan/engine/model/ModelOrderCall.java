@@ -14,6 +14,7 @@ import io.suanpan.engine.command.OrderEvent.Kind;
 import io.suanpan.engine.command.OrderState;
 import io.suanpan.engine.command.OrderTerms;
 import io.suanpan.engine.command.Party;
+import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.TransferFlags;
@@ -73,7 +74,14 @@ final class ModelOrderCall {
         return ModelOrderAnswers.of(stamped, order, order.state() == null ? ResultCode.NOT_FOUND : ResultCode.OK, order.opening(), false);
     }
 
+    /** A chain that a call breaks has no figures of payees. */
     Result apply(final ModelLegs legs, final boolean endsChain) {
+        final Result answer = decide(legs, endsChain);
+        final boolean showsPayees = state.rules() >= 8 && answer.order() != null && (!endsChain || answer.code() == ResultCode.OK);
+        return showsPayees ? ModelOrderAnswers.withPayees(answer, new ModelOrder(order.number(), command.operation())) : answer;
+    }
+
+    private Result decide(final ModelLegs legs, final boolean endsChain) {
         final ResultCode ofState = ModelStateTable.refusal(command, order);
         final ModelNote last = last();
         if (state.rules() >= 8 && order.state() == null
@@ -515,8 +523,11 @@ final class ModelOrderCall {
         }
         final Map<Long, Long> taken = new LinkedHashMap<>();
         moves.stream().filter(move -> move.debit() != receiver.id()).forEach(move -> taken.merge(move.debit(), move.amount(), Long::sum));
+        if (state.rules() >= 8 && order.postings().size() + taken.size() > Payment.MAX_LEGS) {
+            return ResultCode.STEPS_EXHAUSTED;
+        }
         if (state.rules() < 7 || taken.isEmpty()
-            || (taken.size() > 1 && order.holds().size() + order.postings().size() + taken.size() > MOST_LEGS)) {
+            || (state.rules() == 7 && taken.size() > 1 && order.holds().size() + order.postings().size() + taken.size() > MOST_LEGS)) {
             taken.clear();
             taken.put(payee, 1L);
         }
@@ -634,7 +645,7 @@ final class ModelOrderCall {
             || (isRefund && stamped.has(OrderFrames.KEEP_FEES) && terms.stepPayee() == 0 && order.hasFeesByPayee());
         return new ModelNote(new OrderEvent(kind(), code, terms.stepNumber(), attempt, amount, fee, id,
             stamped.timestamp() - Math.max(0, moves.size() - 1), state.bookDate(),
-            0, 0, 0, false, 0, Map.of(), false), command, figures, ledger(),
+            0, 0, 0, false, 0, Map.of(), false, 0, ""), command, figures, ledger(),
             kind() == Kind.RAISE && code == ResultCode.OK && timeoutS != 0 ? ModelHold.dueNs(stamped.timestamp(), timeoutS) : 0,
             leads);
     }

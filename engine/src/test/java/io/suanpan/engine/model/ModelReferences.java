@@ -96,7 +96,7 @@ final class ModelReferences {
         final ModelOrder after = new ModelOrder(number);
         if (meansOrder && result.code() == ResultCode.OK && after.cancellation() == null && isUndone(after)) {
             final OrderEvent event = new OrderEvent(OrderEvent.Kind.CANCELLATION, ResultCode.OK, "", 1, amount, 0, Id128.ZERO,
-                stamped.timestamp(), number.state().bookDate(), 0, 0, 0, false, 0, Map.of(), false);
+                stamped.timestamp(), number.state().bookDate(), 0, 0, 0, false, 0, Map.of(), false, 0, "");
             new ModelOrderRecords(after, stamped, null).step(new ModelNote(event, OrderCall.cancel(number.text()).build(), null), List.of(),
                 0);
         }

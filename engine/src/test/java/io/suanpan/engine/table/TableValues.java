@@ -1,6 +1,7 @@
 package io.suanpan.engine.table;
 
 import io.suanpan.engine.command.AccountFlags;
+import io.suanpan.engine.command.ChannelNumber;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Fee;
 import io.suanpan.engine.command.FeeBand;
@@ -129,7 +130,7 @@ final class TableValues {
         }
         final String[] name = ((parts[0].contains(":") ? "" : ":") + parts[0] + "/").split("[:/]", -1);
         return new OrderTerms(name[0], name[1], name[2], Integer.parseInt(values.remove("attempt")), sides.get("payer"), sides.get("payee"),
-            number(values.remove("fee")), without(values, "to"), number(values.get("to")));
+            number(values.remove("fee")), without(values, "to"), number(values.get("to")), ChannelNumber.NONE);
     }
 
     /** Subject and number, then {@code name} or {@code owner} and the text: {@code account:1:owner:Li}. */

@@ -1,6 +1,5 @@
 package io.suanpan.text;
 
-import java.util.UUID;
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
@@ -21,6 +20,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Random commands that both the text format and a frame can hold, often with values at the ends of their ranges. */
@@ -74,6 +74,8 @@ final class RandomCommands {
             case FAIL_CANCELLATION -> OrderCall.failCancellation(text());
             case REVERSE_ORDER -> random.nextBoolean() ? OrderCall.reverse(text(), text()) : OrderCall.reverseAuthorization(text(), text());
             case RAISE_ORDER -> OrderCall.raise(text(), text(), amount() | 1);
+            case RELEASE_ORDER -> OrderCall.release(text(), text(), amount() | 1);
+            case FIND_ORDER -> OrderCall.find(amount() | 1, text());
             default -> OrderCall.read(text());
         };
         Fields.of(operation).list().stream().filter(field -> !Fields.of(operation).requires(field) && random.nextBoolean())
@@ -83,8 +85,8 @@ final class RandomCommands {
     }
 
     private OrderCall payment() {
-        final int payers = 1 + random.nextInt(OrderFrames.MOST_PARTIES);
-        final int payees = 1 + random.nextInt(OrderFrames.MOST_PARTIES);
+        final int payers = 1 + random.nextInt(OrderFrames.MOST_PAYERS);
+        final int payees = 1 + random.nextInt(OrderFrames.MOST_PAYEES);
         return random.nextBoolean() ? OrderCall.pay(text(), amount() | 1, amount() | 1, amount())
             : OrderCall.pay(text(), parties(payers, payees), parties(payees, payers));
     }
@@ -97,6 +99,7 @@ final class RandomCommands {
         switch (field) {
             case SCOPE -> call.scope(random.nextBoolean() ? text() : new UUID(number(), number()).toString());
             case AMOUNT -> call.amount(amount() | 1);
+            case CHANNEL, CHANNEL_NUMBER -> call.channel(amount() | 1, text());
             case STEP_PAYER -> call.payer(amount() | 1);
             case STEP_PAYEE -> call.payee(amount() | 1);
             case BY_CHANNEL -> call.byChannel();

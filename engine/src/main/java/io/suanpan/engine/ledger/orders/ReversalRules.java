@@ -117,11 +117,11 @@ final class ReversalRules {
         return parts.exist() ? ResultCode.OK : ResultCode.PARTY_NOT_FOUND;
     }
 
-    /** Part of the weighed sale that the payer of the surcharges has. */
+    /** Sum of what is left of the named parts of the payer who pays the surcharges. */
     private long ofFirstPayer(final Legs legs) {
         long sum = 0;
         for (int i = 0; i < legs.count(); i++) {
-            sum += legs.get(i).debit == order.firstPayer() ? legs.get(i).weight : 0;
+            sum += parts.has(legs.get(i)) && legs.get(i).debit == order.firstPayer() ? Math.max(0, legs.get(i).left) : 0;
         }
         return sum;
     }
