@@ -160,7 +160,8 @@ public final class Settlement {
      * @throws BadInputException if the list lacks the merchant, or has another bank account
      */
     public void confirmPayee(final long account, final String bankAccount) throws IOException {
-        final List<Merchant> rows = MerchantList.find(plan, row -> row.account() == account);
+        final List<Merchant> rows = new ArrayList<>();
+        MerchantList.forEach(plan, some -> some.stream().filter(row -> row.fault() == null && row.account() == account).forEach(rows::add));
         if (rows.isEmpty()) {
             throw new BadInputException("--confirm-payee: " + plan.merchants() + " has no valid row for account " + account);
         }

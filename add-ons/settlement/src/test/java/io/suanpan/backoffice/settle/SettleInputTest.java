@@ -104,7 +104,7 @@ class SettleInputTest {
         """)
     void shouldNameTheWrongMerchant(final String row, final String complaint) throws IOException {
         Files.writeString(home.resolve("merchants.csv"), HEADER + "7,Shop,1,,\n" + row + "\n");
-        final List<String> faults = faults(plan(PLAN), 10);
+        final List<String> faults = faults(plan(PLAN));
         assertEquals(complaint.contains("twice") ? 2 : 1, faults.size());
         assertTrue(faults.get(0).contains(complaint), faults::toString);
     }
@@ -120,13 +120,13 @@ class SettleInputTest {
             rows.append(i + 10).append(",Shop,").append(isOfAccount ? number + ",1" : "1," + number).append(",\n");
         }
         Files.writeString(home.resolve("merchants.csv"), rows);
-        final List<String> faults = faults(plan(PLAN + "bank.check-digits = [" + rule + "]"), 1_000);
+        final List<String> faults = faults(plan(PLAN + "bank.check-digits = [" + rule + "]"));
         assertEquals(right.length() * 9, faults.size());
         assertTrue(faults.stream().noneMatch(fault -> fault.contains(right)));
     }
 
-    private static List<String> faults(final Plan plan, final int accountsInMemory) throws IOException {
-        try (MerchantList list = MerchantList.read(plan, accountsInMemory)) {
+    private static List<String> faults(final Plan plan) throws IOException {
+        try (MerchantList list = MerchantList.read(plan)) {
             list.rewind();
             return list.next((int) list.count()).stream().map(Merchant::fault).filter(Objects::nonNull).toList();
         }
@@ -163,12 +163,12 @@ class SettleInputTest {
                 + merchant.party().account() + ",DEFAULT,\r\n";
             final String text = HEADER + merchants.stream().map(row).collect(Collectors.joining());
             Files.writeString(plan.merchants(), text);
-            try (MerchantList list = MerchantList.read(plan, most / 12)) {
+            try (MerchantList list = MerchantList.read(plan)) {
                 list.rewind();
                 assertEquals(merchants, list.next(most));
             }
             Files.writeString(plan.merchants(), text + row.apply(merchants.get(random.nextInt(merchants.size()))));
-            assertEquals(2, faults(plan, most / 12).size());
+            assertEquals(2, faults(plan).size());
         }
     }
 

@@ -19,29 +19,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
-import java.util.function.Predicate;
 import org.agrona.collections.LongHashSet;
 
 /**
  * Merchants of a plan. The whole file is checked and copied before the first command, so a change of the file does not reach the
- * run. A bad row holds back its merchant alone. Memory does not grow with it. Main thread.
+ * run. A bad row holds back its merchant alone. Only the ids of the accounts stay in memory. Main thread.
  */
 public final class MerchantList implements Closeable {
-    /** Accounts that the search for duplicates has in memory at a time. */
-    private static final int ACCOUNTS_IN_MEMORY = 1 << 20;
     private static final int BATCH = 2_048;
 
     private final Plan plan;
     private final List<Terms> terms;
     private final Spool rows = new Spool();
-    private final Spool accounts = new Spool();
+    private final LongHashSet accounts = new LongHashSet();
     /** Line of the second row of each account that the file has twice. */
     private final Map<Long, Long> twice = new HashMap<>();
     private final Map<String, Integer> addressColumns = new HashMap<>();
     private BadInputException firstFault;
     private long faults;
     private long count;
-    private long accountCount;
     private long fingerprint;
     private long left;
 
@@ -51,10 +47,6 @@ public final class MerchantList implements Closeable {
     }
 
     public static MerchantList read(final Plan plan) throws IOException {
-        return read(plan, ACCOUNTS_IN_MEMORY);
-    }
-
-    public static MerchantList read(final Plan plan, final int accountsInMemory) throws IOException {
         final MerchantList list = new MerchantList(plan);
         final StatedCharset charset = new StatedCharset(plan.charset(), "merchants-charset");
         InputFile.requireOneReading(plan.merchants(), charset); // these names go to the bank
@@ -67,7 +59,6 @@ public final class MerchantList implements Closeable {
             if (list.faults == list.count) {
                 throw list.firstFault;
             }
-            list.findDuplicates(accountsInMemory);
             list.fingerprint = list.rows.fingerprint(Sha256.start(), plan.essence());
             return list;
         } catch (final IOException | RuntimeException e) {
@@ -86,13 +77,6 @@ public final class MerchantList implements Closeable {
     /** Passes on the account of each row that names one. */
     public static void accounts(final Plan plan, final LongConsumer accounts) throws IOException {
         forEach(plan, rows -> rows.stream().mapToLong(Merchant::account).filter(account -> account != 0).forEach(accounts));
-    }
-
-    /** Reads the valid rows that meet a condition. */
-    public static List<Merchant> find(final Plan plan, final Predicate<Merchant> condition) throws IOException {
-        final List<Merchant> found = new ArrayList<>();
-        forEach(plan, rows -> rows.stream().filter(row -> row.fault() == null && condition.test(row)).forEach(found::add));
-        return found;
     }
 
     /** Passes on the rows from the first on, some thousand at a time. */
@@ -128,9 +112,7 @@ public final class MerchantList implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try (accounts) {
-            rows.close();
-        }
+        rows.close();
     }
 
     private Merchant readRow() throws IOException {
@@ -217,7 +199,7 @@ public final class MerchantList implements Closeable {
         }
     }
 
-    private long account(final Cells cells, final int column) throws IOException {
+    private long account(final Cells cells, final int column) {
         final Long id = Section.number(cells.requiredNumber(column), 1, Long.MAX_VALUE);
         if (id == null) {
             throw cells.bad(column, "must be the id of an account, from 1 to 2^63-1");
@@ -225,26 +207,10 @@ public final class MerchantList implements Closeable {
         if (id == plan.bankAccount() || id == plan.controlAccount()) {
             throw cells.bad(column, "is the plan's bank-account or control-account");
         }
-        accounts.add(id).add(cells.line());
-        accountCount++;
-        return id;
-    }
-
-    /** A second row of an account would put its one payout into the bank file twice. Each round looks at a share of the accounts. */
-    private void findDuplicates(final int accountsInMemory) throws IOException {
-        final long rounds = accountCount / accountsInMemory + 1;
-        final LongHashSet seen = new LongHashSet();
-        for (long round = 0; round < rounds; round++) {
-            seen.clear();
-            final Spool ids = accounts.rewind();
-            for (long i = 0; i < accountCount; i++) {
-                final long id = ids.number();
-                final long line = ids.number();
-                if (((id * 0x9E37_79B9_7F4A_7C15L) >>> Integer.SIZE) % rounds == round && !seen.add(id)) {
-                    twice.put(id, line);
-                }
-            }
+        if (!accounts.add(id)) { // a second row of an account would put its one payout into the bank file twice
+            twice.put(id, cells.line());
         }
+        return id;
     }
 
     private static String text(final Cells cells, final int column) {

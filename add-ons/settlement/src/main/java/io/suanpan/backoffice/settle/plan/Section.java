@@ -5,7 +5,11 @@ import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.input.InputFile;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -13,16 +17,14 @@ import java.util.stream.Collectors;
 
 /** Block of a plan's file. Reads its settings strictly, and names file, line and setting in each complaint. */
 public final class Section {
-    private final String file;
+    private static final int MOST_CODE = 0xFFFF;
+    private static final String PATH = "must be the name of a file or directory";
+
+    private final Path file;
     private final String path;
     private final ConfigObject settings;
 
-    /**
-     * Opens a block.
-     *
-     * @param known names of its settings; none = any
-     */
-    public Section(final String file, final String path, final ConfigObject settings, final String... known) {
+    private Section(final Path file, final String path, final ConfigObject settings, final String... known) {
         this.file = file;
         this.path = path;
         this.settings = settings;
@@ -30,6 +32,15 @@ public final class Section {
             require(known.length == 0 || List.of(known).contains(name), name,
                 "unknown setting; the known ones are " + String.join(", ", known));
         }
+    }
+
+    /** Reads the top block of a file, given the names of its settings. */
+    public static Section read(final Path file, final String... known) {
+        return new Section(file, "", InputFile.settings(file).root(), known);
+    }
+
+    public Path file() {
+        return file;
     }
 
     public SortedSet<String> names() {
@@ -40,7 +51,7 @@ public final class Section {
         return settings.containsKey(name);
     }
 
-    /** A block that is left out is empty. */
+    /** A block that is left out is empty. Without known names, it can have any. */
     public Section section(final String name, final String... known) {
         final ConfigValue value = settings.getOrDefault(name, ConfigFactory.empty().root());
         require(value instanceof ConfigObject, name, "must be a block in { }");
@@ -64,6 +75,48 @@ public final class Section {
 
     public long number(final String name, final String otherwise, final long least, final long most) {
         return value(name, otherwise, text -> number(text, least, most), "must be a whole number from " + least + " to " + most);
+    }
+
+    /** Reads the id of an account; 0 = the setting is left out. */
+    public long accountOrNone(final String name) {
+        return has(name) ? account(name) : 0;
+    }
+
+    public long account(final String name) {
+        return number(name, null, 1, Long.MAX_VALUE);
+    }
+
+    /** Returns true if a setting has the second of its two words. The first is the default. */
+    public boolean is(final String name, final String usual, final String other) {
+        return value(name, usual, Map.of(usual, false, other, true)::get, "must be " + usual + " or " + other);
+    }
+
+    public boolean flag(final String name) {
+        return value(name, "false", Map.of("true", true, "false", false)::get, "must be true or false");
+    }
+
+    /** Reads a path, which is relative to the file. */
+    public Path path(final String name, final String otherwise) {
+        return value(name, otherwise, this::beside, PATH);
+    }
+
+    /** Null = the setting is left out. */
+    public Path pathOrNone(final String name) {
+        return has(name) ? path(name, null) : null;
+    }
+
+    public SortedSet<Path> paths(final String name) {
+        return list(name, List.of(), this::beside, PATH);
+    }
+
+    /** Reads an account code or a transfer code. */
+    public int code(final String name, final String otherwise) {
+        return (int) number(name, otherwise, 1, MOST_CODE);
+    }
+
+    public SortedSet<Integer> codes(final String name, final List<Integer> otherwise) {
+        return list(name, otherwise, text -> number(text, 1, MOST_CODE) == null ? null : Integer.valueOf(text),
+            "must be codes from 1 to " + MOST_CODE);
     }
 
     public <T> SortedSet<T> list(final String name, final List<T> otherwise, final Function<String, T> parser, final String rule) {
@@ -97,6 +150,14 @@ public final class Section {
         }
     }
 
+    private Path beside(final String name) {
+        try {
+            return name.isEmpty() ? null : file.resolveSibling(name);
+        } catch (final InvalidPathException e) {
+            return null;
+        }
+    }
+
     /** The library would round a fraction, so numbers are read from their text. */
     private <T> T parse(final String name, final ConfigValue value, final Function<String, T> parser, final String rule) {
         if (value instanceof ConfigObject || value instanceof ConfigList || value.unwrapped() == null) {
@@ -112,6 +173,6 @@ public final class Section {
 
     private BadInputException bad(final ConfigValue value, final String name, final String rule) {
         return value == null || value.origin().lineNumber() < 1 ? new BadInputException(file + ": " + path + name + ": " + rule)
-            : new BadInputException(file, value.origin().lineNumber(), path + name + ": " + rule);
+            : new BadInputException(file.toString(), value.origin().lineNumber(), path + name + ": " + rule);
     }
 }
