@@ -11,7 +11,6 @@ import java.time.LocalDate;
  * @param amount        signed minor units; positive = money came in
  * @param hasAmount     false = a transaction of a batch without an amount of its own; a later movement has the rest of the batch
  * @param booked        false = pending, or only for information
- * @param reversal      whether it reverses or returns an earlier movement
  * @param date          booking date; null = none
  * @param endToEndId    the payer's number of the payment
  * @param reference     the creditor's structured reference, or else the free text
@@ -21,9 +20,8 @@ import java.time.LocalDate;
  * @param mark          what the bank calls it
  * @param reason        codes and texts that can say why a payment has come back
  */
-public record BankEntry(String account, String currency, long amount, boolean hasAmount, boolean booked, boolean reversal, LocalDate date,
-    String endToEndId, String reference, String bankReference, String batchId, long line, Mark mark, String reason) {
-
+public record BankEntry(String account, String currency, long amount, boolean hasAmount, boolean booked, LocalDate date, String endToEndId,
+    String reference, String bankReference, String batchId, long line, Mark mark, String reason) {
     /** Kind of a movement, by the bank's code. */
     public enum Mark {
         NONE,
@@ -42,7 +40,7 @@ public record BankEntry(String account, String currency, long amount, boolean ha
     }
 
     public BankEntry withoutMark() {
-        return new BankEntry(account, currency, amount, hasAmount, booked, reversal, date, endToEndId, reference, bankReference, batchId,
-            line, Mark.NONE, reason);
+        return new BankEntry(account, currency, amount, hasAmount, booked, date, endToEndId, reference, bankReference, batchId, line,
+            Mark.NONE, reason);
     }
 }

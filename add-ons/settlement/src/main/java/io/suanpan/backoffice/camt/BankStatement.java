@@ -8,14 +8,11 @@ import java.time.LocalDate;
  * @param id       the bank's number of the statement
  * @param account  IBAN or other number of the account
  * @param currency letters of ISO 4217
- * @param firstDay first day that it covers
  * @param date     day of the closing balance
  * @param opening  booked balance at the start
  * @param closing  booked balance at the end
- * @param entries  number of its entries, each of which can have many transactions
  * @param line     line in which it begins
  * @param hasBalances false = this is a notification, whose balances are 0
  */
-public record BankStatement(
-    String id, String account, String currency, LocalDate firstDay, LocalDate date, long opening, long closing, long entries, long line,
+public record BankStatement(String id, String account, String currency, LocalDate date, long opening, long closing, long line,
     boolean hasBalances) {}

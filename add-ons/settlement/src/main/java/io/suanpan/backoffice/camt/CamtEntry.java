@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 final class CamtEntry {
     private static final String NOT_PROVIDED = "NOTPROVIDED";
     private static final List<String> AMOUNTS = List.of("Amt", "AmtDtls/TxAmt/Amt", "AmtDtls/CntrValAmt/Amt", "AmtDtls/InstdAmt/Amt");
-    private static final Set<String> FIELDS = Set.of("Amt", "CdtDbtInd", "RvslInd", "Sts", "BookgDt", "AcctSvcrRef", "NtryRef", "Chrgs",
-        "BkTxCd", "AddtlNtryInf");
+    private static final Set<String> FIELDS = Set.of("Amt", "CdtDbtInd", "Sts", "BookgDt", "AcctSvcrRef", "NtryRef", "Chrgs", "BkTxCd",
+        "AddtlNtryInf");
     private static final Set<String> REPEATED = Set.of("Chrgs", "BkTxCd", "AddtlNtryInf");
     /** Families and subfamilies of ISO 20022 for charges, commissions and fees, and SWIFT's type among a bank's own codes. */
     private static final Pattern CHARGE = Pattern.compile("CHRG|COMM|FEES|[NF]?CHG(\\W.*)?");
@@ -130,8 +130,8 @@ final class CamtEntry {
     private void pass(final XmlElement transaction, final String batch, final long amount, final boolean hasAmount) {
         final XmlElement date = fields.get("BookgDt");
         final String endToEndId = text(transaction, "Refs/EndToEndId");
-        final boolean reversal = CamtAccount.isTrue(text("RvslInd")) || (transaction != null && transaction.child("RtrInf") != null);
-        listener.accept(new BankEntry(money().id(), money().currency(), amount, hasAmount, isBooked(), reversal,
+        
+        listener.accept(new BankEntry(money().id(), money().currency(), amount, hasAmount, isBooked(),
             date == null ? null : CamtAccount.date(date), endToEndId.equalsIgnoreCase(NOT_PROVIDED) ? "" : endToEndId,
             either(text(transaction, "RmtInf/Strd/CdtrRefInf/Ref"), text(transaction, "RmtInf/Ustrd")),
             either(text(transaction, "Refs/AcctSvcrRef"), either(text("AcctSvcrRef"), text("NtryRef"))),

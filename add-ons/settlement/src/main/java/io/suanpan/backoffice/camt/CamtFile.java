@@ -38,7 +38,6 @@ public final class CamtFile {
     private final Tally booked = new Tally();
     private String id = "";
     private XmlElement account;
-    private XmlElement period;
     private XmlElement summary;
     private CamtAccount money;
     private LocalDate newest;
@@ -90,7 +89,7 @@ public final class CamtFile {
             money(account.child("Ccy"));
         }
         requireSummary();
-        return new BankStatement(id, money.id(), money.currency(), newest, newest, 0, 0, all.credits + all.debits, line, false);
+        return new BankStatement(id, money.id(), money.currency(), newest, 0, 0, line, false);
     }
 
     private BankStatement statement() {
@@ -109,10 +108,7 @@ public final class CamtFile {
                 + ", so the statement is incomplete or was changed. Download it again");
         }
         requireSummary();
-        final LocalDate date = CamtAccount.date(last.required("Dt"));
-        final LocalDate firstDay = period != null ? CamtAccount.date(period.required("FrDtTm")) : CamtAccount.date(first.required("Dt"));
-        return new BankStatement(id, money.id(), money.currency(), firstDay.isAfter(date) ? date : firstDay, date, opening, closing,
-            all.credits + all.debits, line, true);
+        return new BankStatement(id, money.id(), money.currency(), CamtAccount.date(last.required("Dt")), opening, closing, line, true);
     }
 
     private void readParts(final Function<XmlElement, CamtAccount> accountOf) {
@@ -120,7 +116,6 @@ public final class CamtFile {
             switch (xml.name()) {
                 case "Id" -> id = xml.element().text();
                 case "StmtPgntn", "NtfctnPgntn" -> requireOnePage(xml.element());
-                case "FrToDt" -> period = xml.element();
                 case "Acct" -> account = xml.element();
                 case "Bal" -> onBalance(xml.element());
                 case "TxsSummry" -> summary = xml.element();

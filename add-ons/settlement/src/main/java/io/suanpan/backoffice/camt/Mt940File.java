@@ -61,7 +61,6 @@ final class Mt940File {
     /** True if blanks fill its lines, as that of its balance shows. Otherwise a blank at the end of a line is a part of the text. */
     private boolean isPadded;
     private long balance;
-    private long entries;
     /** Line that waits for its details; null = none. */
     private Matcher entry;
     private long entryLine;
@@ -139,7 +138,6 @@ final class Mt940File {
         if (opening == null) {
             opening = stated;
             balance = stated.amount();
-            entries = 0;
         }
         isOnPage = true;
     }
@@ -163,9 +161,7 @@ final class Mt940File {
         }
         isOnPage = false;
         if (isLast) {
-            statements
-                .add(new BankStatement(id, account, stated.currency(), opening.date(), stated.date(), opening.amount(), balance, entries,
-                    opening.line(), true));
+            statements.add(new BankStatement(id, account, stated.currency(), stated.date(), opening.amount(), balance, opening.line(), true));
             opening = null;
             account = null;
         }
@@ -188,16 +184,13 @@ final class Mt940File {
         } catch (final ArithmeticException e) {
             throw bad("the lines add up to more than 2^63-1 minor units");
         }
-        entries++;
-        listener.accept(
-            new BankEntry(account, opening.currency(), amount, true, true, side.length() > 1, bookingDay(),
-                find(END_TO_END, all, ownReference()),
-                find(REMITTANCE, all, text), Objects.toString(entry.group("bank"), "").strip(), find(BATCH, all, ""), line,
-                switch (entry.group("type")) {
-                    case "CHG", "COM" -> BankEntry.Mark.CHARGE;
-                    case "INT" -> BankEntry.Mark.INTEREST;
-                    default -> BankEntry.Mark.NONE;
-                }, all));
+        final BankEntry.Mark mark = switch (entry.group("type")) {
+            case "CHG", "COM" -> BankEntry.Mark.CHARGE;
+            case "INT" -> BankEntry.Mark.INTEREST;
+            default -> BankEntry.Mark.NONE;
+        };
+        listener.accept(new BankEntry(account, opening.currency(), amount, true, true, bookingDay(), find(END_TO_END, all, ownReference()),
+            find(REMITTANCE, all, text), Objects.toString(entry.group("bank"), "").strip(), find(BATCH, all, ""), line, mark, all));
         entry = null;
         line = next;
     }

@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.parts.Receiver;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.PastBalances;
@@ -14,15 +15,8 @@ import java.util.function.Consumer;
 
 /** Statement of one account by book dates, from a running node. Its cost depends on these dates, not on the age of the books. */
 final class AccountRows {
-
     private final Books books;
     private final long account;
-
-    /** Receiver of rows. */
-    @FunctionalInterface
-    interface Listener {
-        void onRow(StatementRow row) throws IOException;
-    }
 
     AccountRows(final Books books, final long account) {
         this.books = books;
@@ -30,13 +24,13 @@ final class AccountRows {
     }
 
     /** Passes on the rows of the dates from {@code first} to {@code last}, oldest first. */
-    void read(final LocalDate first, final LocalDate last, final Listener listener) throws IOException {
+    void read(final LocalDate first, final LocalDate last, final Receiver<StatementRow> listener) throws IOException {
         read(beginNs(first), first, last, rows -> {
         }, listener);
     }
 
     private void read(final long beginNs, final LocalDate first, final LocalDate last, final Consumer<List<StatementRow>> beforePage,
-        final Listener listener) throws IOException {
+        final Receiver<StatementRow> listener) throws IOException {
         for (Statement next = Statement.of(account).fromNs(beginNs); next != null;) {
             final Statement.Page page = page(next);
             if (page.truncatedAtNs() != 0 && !books.hasRested(account, first, page.truncatedAtNs())) {
@@ -48,7 +42,7 @@ final class AccountRows {
                 if (row.bookDate().isAfter(last)) {
                     return;
                 }
-                listener.onRow(row);
+                listener.take(row);
             }
             next = page.next();
         }
@@ -56,7 +50,7 @@ final class AccountRows {
 
     /** The same for one date, with each page before its rows. The progress estimates their number from their times. */
     void read(final LocalDate date, final ReconcileProgress progress, final Consumer<List<StatementRow>> beforePage,
-        final Listener listener)
+        final Receiver<StatementRow> listener)
         throws IOException {
         final long endNs = beginNs(date.plusDays(1));
         final long[] rows = new long[1];
@@ -66,7 +60,7 @@ final class AccountRows {
             final double share = (row.timestampNs() + 1 - firstNs[0]) / (double) (endNs - firstNs[0]);
             rows[0]++;
             progress.onProgress("reading the channel's statement", rows[0], rows[0], (long) (rows[0] / share));
-            listener.onRow(row);
+            listener.take(row);
         });
     }
 

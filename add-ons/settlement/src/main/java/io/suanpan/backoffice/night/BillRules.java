@@ -30,16 +30,9 @@ record BillRules(LocalDate from, Map<Kind, Long> accounts, SortedMap<Integer, Ki
     /** Amount with which the transfers of a series have credited an account, and the id for another one. */
     record Booked(long sum, UUID next) {
         static Booked read(final Books books, final String series, final long account) {
-            long sum = 0;
-            for (int attempt = 0;; attempt++) {
-                final Transfer earlier = books.record(id(series + ' ' + attempt));
-                if (earlier.result() == Reason.NOT_FOUND) {
-                    return new Booked(sum, id(series + ' ' + attempt));
-                }
-                if (earlier.result() == Reason.OK) {
-                    sum += earlier.creditAccountId() == account ? earlier.amount() : -earlier.amount();
-                }
-            }
+            final List<Transfer> all = books.series(attempt -> id(series + ' ' + attempt));
+            return new Booked(all.stream().filter(each -> each.result() == Reason.OK)
+                .mapToLong(each -> each.creditAccountId() == account ? each.amount() : -each.amount()).sum(), id(series + ' ' + all.size()));
         }
     }
 

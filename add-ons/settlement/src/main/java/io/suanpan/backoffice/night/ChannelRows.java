@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.day.DayPostings;
+import io.suanpan.backoffice.parts.Receiver;
 import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.reconcile.Movement;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
@@ -54,7 +55,7 @@ final class ChannelRows implements Movement.Source {
     private final Map<Integer, Unbilled> unbilled = new ConcurrentHashMap<>();
     /** References of the newest holds. */
     private final Map<UUID, String> holds = new HashMap<>();
-    private Movement.Listener listener;
+    private Receiver<Movement> listener;
 
     /** Postings of one transfer code that no row can confirm. Any thread. */
     private static final class Unbilled {
@@ -86,7 +87,7 @@ final class ChannelRows implements Movement.Source {
     }
 
     @Override
-    public void read(final Movement.Listener target) throws IOException {
+    public void read(final Receiver<Movement> target) throws IOException {
         listener = target;
         final DayPostings.Range range = days == null ? null : DayPostings.range(books, date, date);
         if (range != null && range.lastClosedDate() == range.firstDate() && DayPostings.isWorthReading(books, range, id -> id == account)) {
@@ -159,7 +160,7 @@ final class ChannelRows implements Movement.Source {
         } else if (!PastBalances.isPosting(row)) {
             return; // the reversal of a hold in the channel's favour is no refund
         }
-        listener.onMovement(movement);
+        listener.take(movement);
     }
 
     private String step(final StatementRow row, final OrderName order, final boolean mayBeByChannel) {

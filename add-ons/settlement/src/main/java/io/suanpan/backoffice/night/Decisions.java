@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.IntStream;
+import java.util.function.IntFunction;
 
 /**
  * Decisions on the breaks of one channel. The ledger alone has them: a decision that ends an item is one chain of its
@@ -122,9 +122,8 @@ final class Decisions {
 
     /** A declined transfer has used up its id. */
     private UUID unusedId(final UUID id, final long account) {
-        return IntStream.iterate(0, attempt -> attempt + 1)
-            .mapToObj(attempt -> BillRules.id("suanpan decision " + id + ' ' + account + ' ' + attempt))
-            .filter(each -> books.record(each).result() == Reason.NOT_FOUND).findFirst().orElseThrow();
+        final IntFunction<UUID> ids = attempt -> BillRules.id("suanpan decision " + id + ' ' + account + ' ' + attempt);
+        return ids.apply(books.series(ids).size());
     }
 
     private void note(final UUID id, final long value) {
@@ -134,16 +133,10 @@ final class Decisions {
 
     /** The ledger has a note of each, so a changed plan hides no decision. */
     private void findSuspenseAccounts() {
-        for (int count = 0;; count++) {
-            final UUID id = BillRules.id("suanpan suspense " + channel.account() + ' ' + channel.codes() + ' ' + count);
-            final Transfer note = books.record(id);
-            if (note.result() == Reason.OK) {
-                suspenses.add(note.userData64());
-            } else if (note.result() == Reason.NOT_FOUND) {
-                unnoted = channel.suspense() != 0 && suspenses.add(channel.suspense()) ? id : null;
-                return;
-            }
-        }
+        final IntFunction<UUID> ids = count -> BillRules.id("suanpan suspense " + channel.account() + ' ' + channel.codes() + ' ' + count);
+        final List<Transfer> notes = books.series(ids);
+        notes.stream().filter(note -> note.result() == Reason.OK).forEach(note -> suspenses.add(note.userData64()));
+        unnoted = channel.suspense() != 0 && suspenses.add(channel.suspense()) ? ids.apply(notes.size()) : null;
     }
 
     private void read(final long suspense, final LocalDate first) {

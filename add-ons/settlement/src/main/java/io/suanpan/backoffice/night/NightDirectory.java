@@ -2,7 +2,7 @@ package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.export.WholeFile;
 import io.suanpan.backoffice.input.BadInputException;
-import io.suanpan.backoffice.parts.Workers;
+import io.suanpan.backoffice.parts.Receiver;
 import io.suanpan.backoffice.sheet.Sheet;
 import io.suanpan.backoffice.sheet.SheetFormat;
 import io.suanpan.engine.file.DurableFiles;
@@ -99,7 +99,7 @@ final class NightDirectory implements Closeable {
     }
 
     /** Replaces a table for people. */
-    static void write(final Path path, final List<String> columns, final Workers.Taker<Sheet> rows) throws IOException {
+    static void write(final Path path, final List<String> columns, final Receiver<Sheet> rows) throws IOException {
         try (WholeFile file = new WholeFile(path)) {
             final Sheet sheet = SheetFormat.CSV.open(file.stream(), "", columns);
             rows.take(sheet);

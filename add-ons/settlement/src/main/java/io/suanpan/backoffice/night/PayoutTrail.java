@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.night;
 
+import io.suanpan.backoffice.parts.Receiver;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.StatementLineId;
 import io.suanpan.backoffice.sort.SortedLines;
@@ -16,7 +17,6 @@ import java.util.stream.Stream;
  * History of one payout in the books and in the bank's statements, up to the end of a book date. A positive amount raises the bank balance.
  */
 final class PayoutTrail {
-
     private static final String TAB = "\t";
 
     final PayoutNumber number;
@@ -47,7 +47,7 @@ final class PayoutTrail {
     }
 
     /** Passes on the trails in sorted records. */
-    static void read(final SortedLines records, final Reader reader) throws IOException {
+    static void read(final SortedLines records, final Receiver<PayoutTrail> reader) throws IOException {
         records.rewind();
         PayoutTrail trail = null;
         String name = null;
@@ -55,7 +55,7 @@ final class PayoutTrail {
             final String[] cells = record.split(TAB, -1);
             if (!cells[0].equals(name)) {
                 if (trail != null) {
-                    reader.onTrail(trail);
+                    reader.take(trail);
                 }
                 name = cells[0];
                 trail = new PayoutTrail(PayoutNumber.parse(name));
@@ -63,15 +63,8 @@ final class PayoutTrail {
             trail.take(Fact.values()[Integer.parseInt(cells[1])], Stream.of(cells).skip(2).mapToLong(Long::parseLong).toArray());
         }
         if (trail != null) {
-            reader.onTrail(trail);
+            reader.take(trail);
         }
-    }
-
-    /** Receiver of trails. */
-    @FunctionalInterface
-    interface Reader {
-
-        void onTrail(PayoutTrail trail) throws IOException;
     }
 
     boolean isHeld() {

@@ -24,20 +24,19 @@ public final class Workers {
         T run(int part) throws IOException;
     }
 
-    /** Receiver of results, on the calling thread. */
-    @FunctionalInterface
-    public interface Taker<T> {
-        void take(T result) throws IOException;
+    /** Runs the parts from 0 on. Throws the failure of the first part that has one, when no other runs any more. */
+    public static <T> void run(final int parts, final Work<T> work, final Receiver<T> taker) throws IOException {
+        run(COUNT, parts, _ -> work, taker);
     }
 
-    /** Runs the parts from 0 on. Throws the failure of the first part that has one, when no other runs any more. */
-    public static <T> void run(final int parts, final Work<T> work, final Taker<T> taker) throws IOException {
-        final ExecutorService threads = Executors.newFixedThreadPool(COUNT, task -> new Thread(task, "suanpan-worker"));
+    /** The same on a number of threads, for parts whose input the calling thread reads in their order. */
+    public static <T> void run(final int count, final int parts, final Work<Work<T>> prepare, final Receiver<T> taker) throws IOException {
+        final ExecutorService threads = Executors.newFixedThreadPool(count, task -> new Thread(task, "suanpan-worker"));
         final Queue<CompletableFuture<T>> open = new ArrayDeque<>();
         try {
             for (int done = 0; done < parts; done++) {
-                while (done + open.size() < parts && open.size() <= COUNT) {
-                    open.add(start(work, done + open.size(), parts == 1 ? Runnable::run : threads));
+                while (done + open.size() < parts && open.size() <= count) {
+                    open.add(start(prepare.run(done + open.size()), done + open.size(), parts == 1 ? Runnable::run : threads));
                 }
                 taker.take(result(open.remove()));
             }
@@ -62,8 +61,7 @@ public final class Workers {
         }
     }
 
-    /** Starts one part. */
-    public static <T> CompletableFuture<T> start(final Work<T> work, final int part, final Executor threads) {
+    private static <T> CompletableFuture<T> start(final Work<T> work, final int part, final Executor threads) {
         return CompletableFuture.supplyAsync(() -> {
             try {
                 return work.run(part);

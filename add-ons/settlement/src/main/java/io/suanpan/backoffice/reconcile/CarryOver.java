@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.reconcile;
 
+import io.suanpan.backoffice.parts.Receiver;
 import io.suanpan.backoffice.reconcile.bill.KeyParts;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
@@ -21,7 +22,7 @@ public final class CarryOver implements Match.Listener {
 
     private final ReconcileSettings context;
     private final Source earlier;
-    private final Listener open;
+    private final Receiver<OpenItem> open;
     private final List<OpenItem> items = new ArrayList<>();
     private final List<Match> matches = new ArrayList<>();
     private final Set<Kind> booked;
@@ -34,7 +35,7 @@ public final class CarryOver implements Match.Listener {
     private OpenItem next;
     private long arrived;
 
-    /** Items in the order in which a {@link Listener} has got them. */
+    /** Items in the order in which an earlier date has passed them on. */
     @FunctionalInterface
     public interface Source {
         /** Null = there are no more. */
@@ -47,13 +48,6 @@ public final class CarryOver implements Match.Listener {
         int standing(Kind kind, KeyParts parts, String number, Id128 key, long amount);
     }
 
-    /** Receiver of open items. */
-    @FunctionalInterface
-    public interface Listener {
-        /** Takes an item. */
-        void onItem(OpenItem item) throws IOException;
-    }
-
     /**
      * Begins with the items that were open before this book date.
      *
@@ -62,7 +56,7 @@ public final class CarryOver implements Match.Listener {
      * @param pending rows of earlier dates that those of the bill can end
      */
     public CarryOver(final ReconcileSettings context, final Set<Kind> booked, final Earlier books, final PendingRows pending,
-        final Source earlier, final Listener open) throws IOException {
+        final Source earlier, final Receiver<OpenItem> open) throws IOException {
         this.context = context;
         this.booked = booked;
         this.books = books;
@@ -112,7 +106,7 @@ public final class CarryOver implements Match.Listener {
         if (pending.hasEnded(item)) {
             arrived++;
         } else {
-            open.onItem(item);
+            open.take(item);
         }
     }
 
@@ -138,7 +132,7 @@ public final class CarryOver implements Match.Listener {
             left.add(new OpenItem(CorrectionFile.id(context, match), context.bookDate(), context.bookDate(), match));
         }
         for (final OpenItem item : left) {
-            open.onItem(item);
+            open.take(item);
         }
     }
 

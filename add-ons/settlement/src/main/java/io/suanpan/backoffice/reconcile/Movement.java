@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.reconcile;
 
+import io.suanpan.backoffice.parts.Receiver;
 import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.reconcile.bill.Bill;
 import io.suanpan.backoffice.reconcile.bill.KeyParts;
@@ -43,17 +44,10 @@ public record Movement(Id128 id, String kind, boolean isDebit, int code, long am
     /** All movements of a closed book date. */
     public interface Source {
         /** Passes on each movement once, in any order and on any threads. */
-        void read(Listener listener) throws IOException;
+        void read(Receiver<Movement> listener) throws IOException;
 
         /** Finds those of some holds that have ended without a capture, on any date. Any thread. */
         Set<Id128> failedHolds(List<Id128> ids);
-    }
-
-    /** Receiver of movements. */
-    @FunctionalInterface
-    public interface Listener {
-        /** Takes a movement. */
-        void onMovement(Movement movement) throws IOException;
     }
 
     /** Kind of a posting that an operation has made, in a step or in none (null). All postings of a failure are alike for a bill. */

@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.reconcile;
 
 import io.suanpan.backoffice.parts.Buckets;
+import io.suanpan.backoffice.parts.Receiver;
 import io.suanpan.backoffice.parts.Workers;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
@@ -192,7 +193,7 @@ final class Partitions implements Closeable {
         }
     }
 
-    private static Buckets.Reader asText(final Workers.Taker<String> lines) {
+    private static Buckets.Reader asText(final Receiver<String> lines) {
         return (bytes, start, length) -> lines.take(new String(bytes, start, length, StandardCharsets.UTF_8));
     }
 }

@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.settle;
 
+import io.suanpan.backoffice.parts.Receiver;
 import io.suanpan.backoffice.settle.bank.PayoutReview;
 import io.suanpan.backoffice.settle.confirm.MerchantRows;
 import io.suanpan.backoffice.settle.plan.Merchant;
@@ -56,7 +57,7 @@ public final class HeldBackMerchants {
     }
 
     /** Passes on those with some causes. */
-    public void list(final Predicate<UnpaidReason> isWanted, final UnpaidItems.Listener listener) throws IOException {
+    public void list(final Predicate<UnpaidReason> isWanted, final Receiver<UnpaidItems.Item> listener) throws IOException {
         final Map<Long, Transfer> notes = new LinkedHashMap<>();
         if (run != null && runs.hasUnpaidMerchants(run)) {
             books.forEach(Statement.of(plan.controlAccount()).debitsOnly().fromNs(run.begunNs()), row -> {
@@ -78,7 +79,7 @@ public final class HeldBackMerchants {
             final long amount = account == null ? 0 : Math.max(0, Books.free(account));
             final UnpaidReason cause = rows.containsKey(id) ? presentCause(UnpaidReason.of(note.getValue()), rows.get(id), account)
                 : amount > 0 && !isListed.test(id) ? UnpaidReason.UNLISTED : null;
-            listener.onItem(new UnpaidItems.Item(id, null, amount, UnpaidReason.since(note.getValue()), "held back",
+            listener.take(new UnpaidItems.Item(id, null, amount, UnpaidReason.since(note.getValue()), "held back",
                 cause == null ? "its cause has ended, and the next settlement pays it" : cause.meaning, cause != null, List.of(),
                 cause != null && cause.isOfPayee() ? " --confirm-payee " + id + " --bank-account NUMBER" : null));
         }

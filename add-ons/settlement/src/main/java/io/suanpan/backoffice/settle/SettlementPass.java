@@ -22,14 +22,10 @@ import io.suanpan.backoffice.settle.stored.Sources;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.agrona.collections.LongArrayList;
 
 /**
@@ -63,6 +59,7 @@ final class SettlementPass {
     private final MerchantChunk.Mode mode;
     /** Holds of the run after a pass that books. They are read while the bank file is written. */
     private CompletableFuture<Runs.Answers> held;
+    private long done;
 
     SettlementPass(final Books books, final DayPostings days, final Plan plan, final Runs runs, final LocalDate date,
         final MerchantChunk.Mode mode, final Sources sources) throws IOException {
@@ -111,37 +108,26 @@ final class SettlementPass {
         final SettleProgress progress)
         throws IOException {
         final Books local = run == null ? books : books.since(run.sequence());
-        final ExecutorService workers = Executors.newFixedThreadPool(WORKERS, task -> new Thread(task, "suanpan-settle"));
-        final Queue<CompletableFuture<List<MerchantSettlement>>> open = new ArrayDeque<>();
-        final MerchantRows recent = new MerchantRows(plan.ledger(), merchants.count(), schedule.untilNs, days.directory());
-        try {
+        try (MerchantRows recent = new MerchantRows(plan.ledger(), merchants.count(), schedule.untilNs, days.directory())) {
             place(merchants, recent);
             recent.load(local, days, run == null ? LocalDate.MAX : run.begin().bookDate(), schedule.previousNs == 0);
             merchants.rewind();
-            long started = 0;
-            for (long done = 0; done < merchants.count();) {
-                while (started < merchants.count() && open.size() <= WORKERS) {
-                    final List<Merchant> next = merchants.next(MerchantRows.CHUNK);
-                    open.add(Workers.start(number -> {
-                        final List<MerchantSettlement> settlements = new MerchantChunk(books, local, schedule, mode).settle(next, recent,
-                            number);
-                        if (statements != null) {
-                            statements.writeOwn(settlements.stream().filter(MerchantSettlement::isListed).toList(), recent, number);
-                        }
-                        return settlements;
-                    }, (int) (started / MerchantRows.CHUNK), workers));
-                    started += next.size();
-                }
-                for (final MerchantSettlement settlement : Workers.result(open.remove())) {
+            Workers.<List<MerchantSettlement>>run(WORKERS, (int) Math.ceilDiv(merchants.count(), MerchantRows.CHUNK), _ -> {
+                final List<Merchant> next = merchants.next(MerchantRows.CHUNK);
+                return number -> {
+                    final List<MerchantSettlement> all = new MerchantChunk(books, local, schedule, mode).settle(next, recent, number);
+                    if (statements != null) {
+                        statements.writeOwn(all.stream().filter(MerchantSettlement::isListed).toList(), recent, number);
+                    }
+                    return all;
+                };
+            }, chunk -> {
+                for (final MerchantSettlement settlement : chunk) {
                     onSettlement(settlement, statements, payouts);
-                    done++;
                 }
+                done += chunk.size();
                 progress.onProgress(done, merchants.count());
-            }
-        } finally {
-            workers.shutdown();
-            open.forEach(chunk -> chunk.exceptionally(failure -> null).join());
-            recent.close();
+            });
         }
     }
 

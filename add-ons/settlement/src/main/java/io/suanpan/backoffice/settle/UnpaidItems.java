@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.settle;
 
+import io.suanpan.backoffice.parts.Receiver;
 import io.suanpan.backoffice.settle.calculation.Cycle;
 import io.suanpan.backoffice.settle.calculation.Terms;
 import io.suanpan.backoffice.settle.plan.Merchant;
@@ -31,7 +32,7 @@ public final class UnpaidItems {
     private final Plan plan;
     private final Runs runs;
     private final LocalDate today;
-    private final Listener listener;
+    private final Receiver<Item> listener;
     private boolean needsReview;
     private long failed;
 
@@ -46,19 +47,12 @@ public final class UnpaidItems {
     public record Item(long account, PayoutNumber payout, long amount, LocalDate since, String state, String reason, boolean needsPerson,
         List<Decision> choices, String options) {}
 
-    /** Receiver of the items. */
-    @FunctionalInterface
-    public interface Listener {
-        /** Takes an item. */
-        void onItem(Item item) throws IOException;
-    }
-
     /**
      * Prepares the list.
      *
      * @param today current book date
      */
-    public UnpaidItems(final Books books, final Plan plan, final LocalDate today, final Listener listener) {
+    public UnpaidItems(final Books books, final Plan plan, final LocalDate today, final Receiver<Item> listener) {
         this.today = today;
         this.books = books;
         this.plan = plan;
@@ -116,7 +110,7 @@ public final class UnpaidItems {
         failed += state.isPlain() ? 0 : payout.hold.amount();
         if (problem != null || isOpen || (state.freesMoney() && !isSettledAgain(payout))) {
             needsReview = true;
-            listener.onItem(new Item(payout.number.account(), payout.number, payout.hold.amount() - payout.fee(), run.bookDate(),
+            listener.take(new Item(payout.number.account(), payout.number, payout.hold.amount() - payout.fee(), run.bookDate(),
                 state.text(), problem == null ? state.meaning : problem, problem != null, choices, null));
         }
     }
@@ -135,7 +129,7 @@ public final class UnpaidItems {
         for (final Account account : books.accounts(rows.stream().filter(row -> row.fault() == null && isPaused(row.terms()))
             .flatMapToLong(row -> LongStream.of(row.account(), row.reserveAccount())).filter(id -> id != 0).toArray())) {
             if (account != null && Books.free(account) > 0) {
-                listener.onItem(
+                listener.take(
                     new Item(account.id(), null, Books.free(account), null, "paused", "its terms are paused", false, List.of(), null));
             }
         }

@@ -38,10 +38,9 @@ class CamtFileTest {
 
     @Test
     void shouldReadEachTransactionOfABatch() throws IOException {
-        assertEquals(List.of(new BankStatement("S", "DE021203", "EUR", LocalDate.of(2026, 11, 23), LocalDate.of(2026, 11, 24), 100, -200, 3,
-            1, true)), read(STATEMENT));
-        assertEquals(List.of("A -300 true false", "B -400 true false", " 400 true true", " 900 false false"), entries.stream()
-            .map(entry -> entry.endToEndId() + ' ' + entry.amount() + ' ' + entry.booked() + ' ' + entry.reversal()).toList());
+        assertEquals(List.of(new BankStatement("S", "DE021203", "EUR", LocalDate.of(2026, 11, 24), 100, -200, 1, true)), read(STATEMENT));
+        assertEquals(List.of("A -300 true", "B -400 true", " 400 true", " 900 false"), entries.stream()
+            .map(entry -> entry.endToEndId() + ' ' + entry.amount() + ' ' + entry.booked()).toList());
     }
 
     @ParameterizedTest

@@ -64,8 +64,7 @@ class ProwideStatementTest {
             final List<String> read = new ArrayList<>();
             final BankStatement found = BankFiles.USUAL.read(file, entry -> read.add(entry.endToEndId() + ' ' + entry.amount())).get(0);
             assertEquals(written, read);
-            assertEquals(new BankStatement("S-1", "DE02120300000000202051", code, DAY, DAY, opening, closing, 50, found.line(), true),
-                found);
+            assertEquals(new BankStatement("S-1", "DE02120300000000202051", code, DAY, opening, closing, found.line(), true), found);
         }
     }
 

@@ -3,6 +3,7 @@ package io.suanpan.backoffice.reconcile;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
+import io.suanpan.backoffice.parts.Receiver;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.backoffice.sort.SortedLines;
@@ -32,7 +33,7 @@ class PartitionsTest {
         final Predicate<Kind> compared = kind -> kind != Kind.CHARGEBACK;
         final Movement.Source holds = new Movement.Source() {
             @Override
-            public void read(final Movement.Listener listener) {}
+            public void read(final Receiver<Movement> listener) {}
 
             @Override
             public Set<Id128> failedHolds(final List<Id128> ids) {

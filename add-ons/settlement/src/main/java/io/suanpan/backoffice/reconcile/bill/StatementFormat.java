@@ -69,8 +69,8 @@ public record StatementFormat(BankFiles files, ColumnMap table, String essence) 
                 }
             }
             footers.finish();
-            return count == 0 ? null : new BankStatement("", account, currency, day, day, table.isNewestFirst ? reached : first,
-                table.isNewestFirst ? first : reached, count, 1, true);
+            return count == 0 ? null : new BankStatement("", account, currency, day, table.isNewestFirst ? reached : first,
+                table.isNewestFirst ? first : reached, 1, true);
         }
     }
 
@@ -83,7 +83,7 @@ public record StatementFormat(BankFiles files, ColumnMap table, String essence) 
             throw cells.bad(columns.at(cells, ColumnMap.CURRENCY), "must be " + currency);
         }
         final String reference = IntStream.of(columns.all(ColumnMap.REFERENCE)).mapToObj(cells::label).collect(Collectors.joining(" "));
-        return new BankEntry(account, currency, columns.amount(cells, columns.amountColumn(cells)), true, true, false, day, "", reference,
+        return new BankEntry(account, currency, columns.amount(cells, columns.amountColumn(cells)), true, true, day, "", reference,
             "", "", cells.line(), mark(columns.text(cells, ColumnMap.CODE), reference), reference);
     }
 

@@ -2,7 +2,7 @@ package io.suanpan.backoffice.settle.bank;
 
 import io.suanpan.backoffice.camt.BankFiles;
 import io.suanpan.backoffice.input.BadInputException;
-import io.suanpan.backoffice.parts.Workers;
+import io.suanpan.backoffice.parts.Receiver;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Decision;
@@ -102,7 +102,7 @@ public final class BankAnswers {
         }
     }
 
-    private AnswerReport update(final Path source, final Workers.Taker<PayoutStatusUpdater> work) throws IOException {
+    private AnswerReport update(final Path source, final Receiver<PayoutStatusUpdater> work) throws IOException {
         try (PayoutStatusUpdater updater = new PayoutStatusUpdater(books, plan, source, progress)) {
             work.take(updater);
             return updater.finish();

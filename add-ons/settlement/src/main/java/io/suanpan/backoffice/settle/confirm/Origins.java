@@ -249,13 +249,8 @@ public final class Origins {
     /** Rows of a credit's account that can be of its chain, oldest first. */
     private static List<StatementRow> around(final Books books, final Transfer credit) {
         final List<StatementRow> rows = new ArrayList<>();
-        Statement next = Statement.of(credit.creditAccountId()).fromNs(Math.max(0, credit.timestampNs() - CHAIN_NS))
-            .toNs(credit.timestampNs() + CHAIN_NS);
-        while (next != null) {
-            final Statement.Page page = books.read(next);
-            rows.addAll(page.rows());
-            next = page.next();
-        }
+        books.forEach(Statement.of(credit.creditAccountId()).fromNs(Math.max(0, credit.timestampNs() - CHAIN_NS))
+            .toNs(credit.timestampNs() + CHAIN_NS), rows::add);
         return rows;
     }
 

@@ -7,7 +7,7 @@ import io.suanpan.backoffice.input.CsvTable;
 import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.input.StatedCharset;
 import io.suanpan.backoffice.input.TotalRows;
-import io.suanpan.backoffice.parts.Workers;
+import io.suanpan.backoffice.parts.Receiver;
 import io.suanpan.backoffice.settle.calculation.Terms;
 import io.suanpan.client.spool.Spool;
 import io.suanpan.engine.file.Sha256;
@@ -68,7 +68,7 @@ public final class MerchantList implements Closeable {
     }
 
     /** Reads a list, and passes on its rows, some thousand at a time. */
-    public static void forEach(final Plan plan, final Workers.Taker<List<Merchant>> reader) throws IOException {
+    public static void forEach(final Plan plan, final Receiver<List<Merchant>> reader) throws IOException {
         try (MerchantList list = read(plan)) {
             list.forEach(reader);
         }
@@ -80,7 +80,7 @@ public final class MerchantList implements Closeable {
     }
 
     /** Passes on the rows from the first on, some thousand at a time. */
-    public void forEach(final Workers.Taker<List<Merchant>> reader) throws IOException {
+    public void forEach(final Receiver<List<Merchant>> reader) throws IOException {
         rewind();
         while (left > 0) {
             reader.take(next(BATCH));

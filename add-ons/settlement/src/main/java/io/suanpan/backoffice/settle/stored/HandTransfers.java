@@ -43,8 +43,7 @@ final class HandTransfers {
     /** Those that 0.7.0 has found after it gave a payout back, and that nobody has decided or taken back. Its numbered notes name them. */
     static List<UUID> noted(final Records books, final Payout payout, final long returnedNs) {
         final Set<UUID> open = new LinkedHashSet<>();
-        int count = 0;
-        for (Transfer note = books.record(id(payout, 0)); note.result() != Reason.NOT_FOUND; note = books.record(id(payout, ++count))) {
+        for (final Transfer note : books.series(number -> id(payout, number))) {
             if (note.result() == Reason.OK && note.userData32() == 0) {
                 open.add(note.userData128());
             } else if (note.result() == Reason.OK) {

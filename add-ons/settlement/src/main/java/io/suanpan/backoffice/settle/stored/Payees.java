@@ -12,7 +12,6 @@ import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -63,7 +62,7 @@ public final class Payees {
 
     private static void add(final Books books, final int ledger, final IntFunction<UUID> ids, final UnaryOperator<Command> data,
         final Predicate<List<Transfer>> isNoted) {
-        for (List<Transfer> notes = notes(books, ids); !isNoted.test(notes); notes = notes(books, ids)) {
+        for (List<Transfer> notes = books.series(ids); !isNoted.test(notes); notes = books.series(ids)) {
             NoteAccount.open(books, ledger);
             final Outcome outcome = books.send(data.apply(NoteAccount.note(ledger, ids.apply(notes.size()))));
             if (!Books.isDone(outcome) && !outcome.text().startsWith("exists")) {
@@ -74,8 +73,8 @@ public final class Payees {
 
     private static Status status(final Books books, final Merchant merchant) {
         final int payee = merchant.party().fingerprint();
-        final long confirmedNs = newestNs(notes(books, confirmations(merchant)), payee);
-        if (newestNs(notes(books, closures(payee)), payee) > confirmedNs) {
+        final long confirmedNs = newestNs(books.series(confirmations(merchant)), payee);
+        if (newestNs(books.series(closures(payee)), payee) > confirmedNs) {
             return Status.CLOSED;
         }
         return confirmedNs == 0 ? Status.UNKNOWN : Status.CONFIRMED;
@@ -84,11 +83,6 @@ public final class Payees {
     private static long newestNs(final List<Transfer> notes, final int payee) {
         return notes.stream().filter(note -> note.result() == Reason.OK && note.userData32() == payee).mapToLong(Transfer::timestampNs)
             .max().orElse(0);
-    }
-
-    private static List<Transfer> notes(final Books books, final IntFunction<UUID> ids) {
-        return IntStream.iterate(0, number -> number + 1).mapToObj(ids).map(books::record)
-            .takeWhile(note -> note.result() != Reason.NOT_FOUND).toList();
     }
 
     private static IntFunction<UUID> confirmations(final Merchant merchant) {

@@ -1,6 +1,6 @@
 package io.suanpan.backoffice.settle.stored;
 
-import io.suanpan.backoffice.parts.Workers;
+import io.suanpan.backoffice.parts.Receiver;
 import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.client.Account;
 import io.suanpan.client.Chain;
@@ -37,7 +37,7 @@ public final class PayoutBook {
     }
 
     /** Passes on all payouts of a run. */
-    public void walk(final Runs runs, final Run run, final Workers.Taker<List<Payout>> reader) throws IOException {
+    public void walk(final Runs runs, final Run run, final Receiver<List<Payout>> reader) throws IOException {
         final List<Payout> batch = new ArrayList<>();
         runs.payouts(run, hold -> {
             batch.add(new Payout(new PayoutNumber(run.bookDate(), hold.debitAccountId(), false), hold));

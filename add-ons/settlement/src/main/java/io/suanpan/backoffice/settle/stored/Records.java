@@ -5,6 +5,8 @@ import io.suanpan.client.Transfer;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /** Records of a ledger, from a client or from within its node. */
 public interface Records {
@@ -16,6 +18,12 @@ public interface Records {
 
     default Transfer record(final UUID id) {
         return records(List.of(id)).get(0);
+    }
+
+    /** Records of numbered ids, from 0 to the first that is unused. Declined ones have used their ids too. */
+    default List<Transfer> series(final IntFunction<UUID> ids) {
+        return IntStream.iterate(0, number -> number + 1).mapToObj(ids).map(this::record)
+            .takeWhile(record -> record.result() != Reason.NOT_FOUND).toList();
     }
 
     /**
