@@ -161,7 +161,8 @@ final class Mt940File {
         }
         isOnPage = false;
         if (isLast) {
-            statements.add(new BankStatement(id, account, stated.currency(), stated.date(), opening.amount(), balance, opening.line(), true));
+            statements
+                .add(new BankStatement(id, account, stated.currency(), stated.date(), opening.amount(), balance, opening.line(), true));
             opening = null;
             account = null;
         }

@@ -100,10 +100,8 @@ final class AbsentItems {
     private void add(final ChannelReview review, final UUID item, final Corrections.History history, final Break.State state,
         final LocalDate since, final String subject, final long uncorrected, final Map<Long, Long> dues, final List<Claim> claims) {
         final Channel channel = review.reconciliation.channel();
-        review.findings.add(new Finding(new Break(history.next(), channel.name(), state, since, subject, channel.money().ledger(),
-            uncorrected, dues, Claim.sum(claims), review.decisions().has(Decisions.waiting(history.next(), uncorrected))), item,
-            null,
-            uncorrected, claims, false));
+        review.findings.add(new Break(history.next(), channel.name(), state, since, subject, channel.money().ledger(), uncorrected, dues,
+            review.decisions().has(Decisions.waiting(history.next(), uncorrected)), item, null, uncorrected, claims, false));
     }
 
     private boolean isCompared(final UUID item, final LocalDate since) throws IOException {

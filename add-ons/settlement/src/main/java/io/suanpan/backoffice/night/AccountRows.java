@@ -14,15 +14,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Statement of one account by book dates, from a running node. Its cost depends on these dates, not on the age of the books. */
-final class AccountRows {
-    private final Books books;
-    private final long account;
-
-    AccountRows(final Books books, final long account) {
-        this.books = books;
-        this.account = account;
-    }
-
+record AccountRows(Books books, long account) {
     /** Passes on the rows of the dates from {@code first} to {@code last}, oldest first. */
     void read(final LocalDate first, final LocalDate last, final Receiver<StatementRow> listener) throws IOException {
         read(beginNs(first), first, last, rows -> {

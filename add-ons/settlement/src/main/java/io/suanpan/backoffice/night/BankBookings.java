@@ -8,9 +8,7 @@ import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.client.Command;
 import io.suanpan.client.Reason;
 import io.suanpan.client.StatementRow;
-import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
@@ -59,9 +57,8 @@ final class BankBookings {
     static List<Credit> credits(final Bank bank, final NightDirectory directory, final LocalDate day) throws IOException {
         final Path file = file(bank, directory, day);
         try {
-            return !FileLookup.exists(file) ? List.of()
-                : Files.readAllLines(file).stream().map(line -> line.split(" ", -1)).map(words -> new Credit(Long.parseLong(words[0]),
-                    words[1], LocalDate.parse(words[2]), LocalDate.parse(words[3]), words[4])).toList();
+            return NightDirectory.read(file).lines().map(line -> line.split(" ", -1)).map(words -> new Credit(Long.parseLong(words[0]),
+                words[1], LocalDate.parse(words[2]), LocalDate.parse(words[3]), words[4])).toList();
         } catch (final RuntimeException e) {
             throw new BadInputException(file + ": is damaged. Delete it, and the files proof-*.txt from that date on");
         }

@@ -131,7 +131,7 @@ final class BankReconciliation {
         final BankDays days = new BankDays(bank, books);
         for (final LocalDate date : report.dates()) {
             final Path file = directory.file(date, "statements-" + bank.money().ledger() + ".txt");
-            final String known = FileLookup.exists(file) ? Files.readString(file).strip() : "";
+            final String known = NightDirectory.read(file).strip();
             if (days.missing(date) != null || known.startsWith(days.stamp(date) + ' ')) {
                 continue;
             }
@@ -277,7 +277,6 @@ final class BankReconciliation {
     /** Amounts at the end of one date, as {@link #lines} names them. */
     private record Figures(BigInteger closing, BigInteger payouts, BigInteger later, BigInteger mirror, BigInteger receivable,
         BigInteger customers, BigInteger overdrawn, List<BankReceivables.Item> open) {
-
         BigInteger unexplained() {
             return closing.add(payouts).subtract(mirror).subtract(later);
         }

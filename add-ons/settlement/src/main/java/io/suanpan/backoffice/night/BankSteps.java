@@ -16,34 +16,16 @@ import java.util.stream.Stream;
 
 /**
  * Steps of an end-of-day run that concern the banks: it books their answers and statements, and reconciles them. They come before the
- * settlement, so that it pays again what a bank has given back. For one use.
+ * settlement, so that it pays again what a bank has given back.
  */
-final class BankSteps {
-    private final Books books;
-    private final AccountLists accounts;
-    private final NightPlan plan;
-    private final NightDirectory directory;
-    private final NightReport report;
-    private final List<ChannelReconciliation> channels;
-    private final List<PayoutSteps> payouts;
-    private final Map<Long, LocalDate> overdue = new HashMap<>();
-
-    BankSteps(final Books books, final AccountLists accounts, final NightPlan plan, final NightDirectory directory,
-        final NightReport report, final List<ChannelReconciliation> channels, final List<PayoutSteps> payouts) {
-        this.books = books;
-        this.accounts = accounts;
-        this.plan = plan;
-        this.directory = directory;
-        this.report = report;
-        this.channels = channels;
-        this.payouts = payouts;
-    }
-
+record BankSteps(Books books, AccountLists accounts, NightPlan plan, NightDirectory directory, NightReport report,
+    List<ChannelReconciliation> channels, List<PayoutSteps> payouts) {
     /** Performs the steps up to a date. Returns for each channel whose remittance is overdue, by its account, the date of that bill. */
     Map<Long, LocalDate> run(final LocalDate last) {
         final Set<PayoutSteps> unread = bookAnswers();
+        final Map<Long, LocalDate> overdue = new HashMap<>();
         final Map<Integer, LocalDate> agreed = new HashMap<>();
-        plan.banks().forEach(bank -> agreed.put(bank.money().ledger(), reconcile(bank, last)));
+        plan.banks().forEach(bank -> agreed.put(bank.money().ledger(), reconcile(bank, last, overdue)));
         for (final PayoutSteps each : payouts) { // without statements, an answer that cannot be read may be the one that contradicts
             report.attempt("answers", Step.PAID_OUT, report::newest,
                 () -> each.confirm(agreed.getOrDefault(each.plan().ledger(), unread.contains(each) ? LocalDate.EPOCH : null)));
@@ -68,8 +50,8 @@ final class BankSteps {
         return unread;
     }
 
-    /** Returns the newest date up to which the statements show all that the bank has paid; 1970 = none. */
-    private LocalDate reconcile(final Bank bank, final LocalDate last) {
+    /** Adds the overdue channels. Returns the newest date up to which the statements show all that the bank has paid; 1970 = none. */
+    private LocalDate reconcile(final Bank bank, final LocalDate last, final Map<Long, LocalDate> overdue) {
         final int ledger = bank.money().ledger();
         final List<ChannelReconciliation> billing = channels.stream().filter(each -> each.channel().money().ledger() == ledger).toList();
         final List<PayoutSteps> paying = payouts.stream().filter(each -> each.plan().ledger() == ledger).toList();

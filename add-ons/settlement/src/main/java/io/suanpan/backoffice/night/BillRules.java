@@ -32,7 +32,8 @@ record BillRules(LocalDate from, Map<Kind, Long> accounts, SortedMap<Integer, Ki
         static Booked read(final Books books, final String series, final long account) {
             final List<Transfer> all = books.series(attempt -> id(series + ' ' + attempt));
             return new Booked(all.stream().filter(each -> each.result() == Reason.OK)
-                .mapToLong(each -> each.creditAccountId() == account ? each.amount() : -each.amount()).sum(), id(series + ' ' + all.size()));
+                .mapToLong(each -> each.creditAccountId() == account ? each.amount() : -each.amount()).sum(),
+                id(series + ' ' + all.size()));
         }
     }
 

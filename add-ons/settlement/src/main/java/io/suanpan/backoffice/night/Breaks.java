@@ -52,11 +52,11 @@ public final class Breaks {
     /** Lists the breaks of the bills that the end-of-day run has compared, oldest first. Changes nothing. */
     public List<Break> list() throws IOException {
         try (NightDirectory directory = NightDirectory.forReading(plan)) {
-            final NightReport report = new NightReport(plan.firstDate(), today);
+            final NightReport report = new NightReport(plan, today);
             final Channels channels = new Channels(books, plan, directory, report);
             channels.review(false);
             requireReviewed(channels, report);
-            return Stream.concat(channels.abandoned().stream(), channels.findings().stream().map(Finding::shown)).toList();
+            return Stream.concat(channels.abandoned().stream(), channels.findings().stream()).toList();
         }
     }
 
@@ -70,7 +70,7 @@ public final class Breaks {
         final UUID wanted = id.strip().matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}") ? UUID.fromString(id.strip())
             : Claim.NONE;
         try (NightDirectory directory = NightDirectory.open(plan)) {
-            final NightReport report = new NightReport(plan.firstDate(), today);
+            final NightReport report = new NightReport(plan, today);
             final Channels channels = new Channels(books, plan, directory, report);
             // A decision must rest on all bills that have come.
             channels.reconcile(report.newest(), days, progress);
@@ -91,9 +91,9 @@ public final class Breaks {
     /** Null = no break has had the id. */
     private String decide(final Channels channels, final UUID id, final Choice choice) throws IOException {
         for (final ChannelReview review : channels.reviews) {
-            for (final Finding each : review.findings) {
-                if (each.shown().id().equals(id)) {
-                    return each.shown().text() + System.lineSeparator() + decide(channels, review, each, choice);
+            for (final Break each : review.findings) {
+                if (each.id().equals(id)) {
+                    return each.text() + System.lineSeparator() + decide(channels, review, each, choice);
                 }
             }
         }
@@ -103,34 +103,33 @@ public final class Breaks {
         return hasEnded ? "this was decided or booked before; nothing is booked again" : null;
     }
 
-    private String decide(final Channels channels, final ChannelReview review, final Finding found, final Choice choice)
+    private String decide(final Channels channels, final ChannelReview review, final Break found, final Choice choice)
         throws IOException {
-        final Break shown = found.shown();
-        if (shown.state() == Break.State.EXCEPTION) {
-            require(choice == Choice.US, shown, "an exception has no amount. Check it, and accept it with --as us");
-            review.decisions().note(Decisions.accepted(shown.id()));
+        if (found.state() == Break.State.EXCEPTION) {
+            require(choice == Choice.US, found, "an exception has no amount. Check it, and accept it with --as us");
+            review.decisions().note(Decisions.accepted(found.id()));
             return "it is accepted. The next run confirms its money";
         }
         if (choice == Choice.WAIT) {
-            review.decisions().note(Decisions.waiting(shown.id(), shown.owed()));
+            review.decisions().note(Decisions.waiting(found.id(), found.owed()));
             return "it stays open, and needs no operator. What is withheld stays withheld";
         }
         if (choice == Choice.MERCHANT && review.book(found.item())) {
             return "it is booked on its order";
         }
         if (choice == Choice.MERCHANT) {
-            require(found.rows() == null || !found.rows().isPending(), shown, "one side is still pending");
-            require(!review.isGuess(found.item()), shown, "no merchant is known for each part of it, because it was mixed with other money "
+            require(found.rows() == null || !found.rows().isPending(), found, "one side is still pending");
+            require(!review.isGuess(found.item()), found, "no merchant is known for each part of it, because it was mixed with other money "
                 + "and passed on. Let it wait, or book the step on its order. Without an order, reverse the sale and what it has passed "
                 + "on, close the date, and decide both breaks --as us");
-            require(!shown.dues().isEmpty() || (shown.withheld() == 0 && !shown.id().equals(found.item())), shown,
+            require(!found.dues().isEmpty() || (found.withheld() == 0 && !found.id().equals(found.item())), found,
                 "no merchant is known for it. Book its counterpart yourself, or put back its bill, or decide it --as us");
             channels.withholdGains(review, found, days);
         }
-        review.decisions().book(shown.id(), found.item(), shown.since(), choice, found.uncorrected(),
-            choice == Choice.MERCHANT ? shown.dues() : Map.of());
+        review.decisions().book(found.id(), found.item(), found.since(), choice, found.uncorrected(),
+            choice == Choice.MERCHANT ? found.dues() : Map.of());
         return "it is booked through suspense account " + review.reconciliation.channel().suspense()
-            + (choice == Choice.US && shown.withheld() > 0 ? ". The next run releases what was withheld" : "");
+            + (choice == Choice.US && found.withheld() > 0 ? ". The next run releases what was withheld" : "");
     }
 
     private static void requireReviewed(final Channels channels, final NightReport report) {

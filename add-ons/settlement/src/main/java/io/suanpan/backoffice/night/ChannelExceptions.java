@@ -2,7 +2,6 @@ package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +44,7 @@ record ChannelExceptions(Channel channel, Books books, NightDirectory directory)
     /** Ids of the exceptions of a date, with their lines. */
     Map<UUID, String> read(final LocalDate date) throws IOException {
         final Map<UUID, String> lines = new LinkedHashMap<>();
-        for (final String line : FileLookup.exists(file(date)) ? Files.readAllLines(file(date)) : List.<String>of()) {
+        for (final String line : NightDirectory.read(file(date)).lines().toList()) {
             final String key = line.startsWith(UNBILLED) ? line.split(" ", 3)[1] : line;
             lines.put(BillRules.id("suanpan exception " + channel.account() + ' ' + date + ' ' + key), line);
         }
@@ -53,8 +52,8 @@ record ChannelExceptions(Channel channel, Books books, NightDirectory directory)
     }
 
     /** Finds those that remain of the dates before {@code next}, and adds the ids of all to a set. */
-    List<Finding> review(final Decisions decisions, final LocalDate next, final Set<UUID> judged) throws IOException {
-        final List<Finding> findings = new ArrayList<>();
+    List<Break> review(final Decisions decisions, final LocalDate next, final Set<UUID> judged) throws IOException {
+        final List<Break> findings = new ArrayList<>();
         for (LocalDate date = channel.firstDate(); date.isBefore(next); date = date.plusDays(1)) {
             for (final Map.Entry<UUID, String> line : read(date).entrySet()) {
                 judged.add(line.getKey());
@@ -68,7 +67,7 @@ record ChannelExceptions(Channel channel, Books books, NightDirectory directory)
     }
 
     /** An exception that knows its accounts withholds from those. Any other stops the channel, unless it concerns only our own fees. */
-    private Optional<Finding> finding(final UUID id, final LocalDate date, final String kind, final String subject) {
+    private Optional<Break> finding(final UUID id, final LocalDate date, final String kind, final String subject) {
         final Map<Long, Long> amounts = new LinkedHashMap<>();
         final String[] words = subject.split(" ", -1);
         if (kind.equals(UNBILLED)) {
@@ -92,10 +91,9 @@ record ChannelExceptions(Channel channel, Books books, NightDirectory directory)
             default -> subject.isEmpty() ? "not all references were searched for repeats. Read the SQL view repeated_references"
                 : "the reference " + subject + " was paid more than once. Refund the duplicates, or check it";
         };
-        return Optional.of(new Finding(new Break(id, channel.name(), Break.State.EXCEPTION, date,
+        return Optional.of(new Break(id, channel.name(), Break.State.EXCEPTION, date,
             text + ". If the answer is the same each day, add " + kind + " to channels." + channel.name() + ".ignore",
-            channel.money().ledger(), 0, Map.of(), Claim.sum(claims), false), id, null, 0, claims,
-            claims.isEmpty() && !kind.equals(FOREIGN_FEES)));
+            channel.money().ledger(), 0, Map.of(), false, id, null, 0, claims, claims.isEmpty() && !kind.equals(FOREIGN_FEES)));
     }
 
     private Path file(final LocalDate date) {

@@ -112,7 +112,7 @@ final class ChannelReconciliation {
     NavigableMap<LocalDate, Long> dues(final LocalDate first, final LocalDate last) throws IOException {
         final NavigableMap<LocalDate, Long> dues = new TreeMap<>();
         for (LocalDate date = first; !date.isAfter(last) && date.isBefore(next); date = date.plusDays(1)) {
-            final String text = FileLookup.exists(results.due(date)) ? Files.readString(results.due(date)).strip() : "";
+            final String text = NightDirectory.read(results.due(date)).strip();
             if (text.matches("-?[0-9]{1,17}")) {
                 dues.put(date, Long.valueOf(text));
             }

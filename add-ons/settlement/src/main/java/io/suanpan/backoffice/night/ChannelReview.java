@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Review of one channel's open items. It books those that are facts on their orders, and makes a {@link Finding} of each other one that is
+ * Review of one channel's open items. It books those that are facts on their orders, and makes a {@link Break} of each other one that is
  * not decided. Incoming money counts when both the books and a bill have it, and outgoing money as soon as either has it: so each item in
  * which the channel owes less than the books say is withheld. For one use.
  */
@@ -33,7 +33,7 @@ final class ChannelReview {
     private static final int MOST_ITEMS = 100_000;
 
     final ChannelReconciliation reconciliation;
-    final List<Finding> findings = new ArrayList<>();
+    final List<Break> findings = new ArrayList<>();
     /** Ids of all items and exceptions that it has judged, also of those that have no finding. */
     final Set<UUID> judged = new HashSet<>();
 
@@ -124,7 +124,7 @@ final class ChannelReview {
 
     /** First date that the channel must not confirm. */
     LocalDate next() {
-        return findings.stream().filter(Finding::stops).map(finding -> finding.shown().since()).min(LocalDate::compareTo)
+        return findings.stream().filter(Break::stops).map(Break::since).min(LocalDate::compareTo)
             .orElse(reconciliation.next());
     }
 
@@ -141,7 +141,7 @@ final class ChannelReview {
 
     /** Writes the list of open items for people, and shows the booked rows in the sheets of their bills. */
     void writeLists(final NightDirectory directory) throws IOException {
-        final Map<UUID, Break> breaks = findings.stream().collect(Collectors.toMap(Finding::item, Finding::shown));
+        final Map<UUID, Break> breaks = findings.stream().collect(Collectors.toMap(Break::item, shown -> shown));
         final Map<LocalDate, Map<Kind, Long>> booked = new TreeMap<>();
         NightDirectory.write(directory.file("open-" + channel.name() + ".csv"), OpenItem.COLUMNS, sheet -> {
             for (final Entry entry : entries.stream().filter(each -> !each.isDecided).toList()) {
@@ -241,17 +241,16 @@ final class ChannelReview {
         return !entry.hasOwner && entry.loss > 0 && !entry.item.kind().isSummed() && (!entry.isWaiting || entry.item.posting() != null);
     }
 
-    private Finding finding(final Entry entry, final boolean isInExcess, final LocalDate stop) {
+    private Break finding(final Entry entry, final boolean isInExcess, final LocalDate stop) {
         final OpenItem item = entry.item;
         final boolean stops = isInExcess && !item.since().isBefore(stop);
         final boolean isCarried = entry.history.records().isEmpty() && (entry.awaitsRule || (item.mayArrive() && isYoung(item)));
         final List<Claim> claims = claims(entry, isCarried);
         final String subject = item.describe() + (entry.history.records().isEmpty() ? "" : " after its correction")
             + (stops ? ", whose merchant is not known" : "");
-        return new Finding(new Break(entry.history.next(), channel.name(), isCarried ? Break.State.CARRIED : Break.State.DIFFERENCE,
-            item.since(), subject, channel.money().ledger(), shownAmount(entry), entry.knownDues(), Claim.sum(claims),
-            entry.isWaiting && !stops),
-            entry.id, item, item.owed() - entry.history.amount(), claims, stops);
+        return new Break(entry.history.next(), channel.name(), isCarried ? Break.State.CARRIED : Break.State.DIFFERENCE, item.since(),
+            subject, channel.money().ledger(), shownAmount(entry), entry.knownDues(), entry.isWaiting && !stops, entry.id, item,
+            item.owed() - entry.history.amount(), claims, stops);
     }
 
     /** Only the claims that a decision would move have the item's amount. The ledger so knows a break whose bill is lost. */

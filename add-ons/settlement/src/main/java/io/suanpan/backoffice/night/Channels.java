@@ -138,7 +138,7 @@ final class Channels {
             final boolean isUnreviewed = own.isEmpty()
                 && siblings.stream().anyMatch(each -> failed.contains(each) || each.next().isAfter(each.channel().firstDate()));
             final LocalDate doubted = isUnreviewed ? first
-                : own.stream().flatMap(each -> each.findings.stream()).filter(Finding::stops).map(each -> each.shown().since())
+                : own.stream().flatMap(each -> each.findings.stream()).filter(Break::stops).map(Break::since)
                     .min(LocalDate::compareTo).orElse(LocalDate.MAX);
             report.attempt(channel.name(), Step.RECONCILED, report::newest, () -> {
                 final Confirmations evidence = confirmations(channel.money().ledger());
@@ -152,24 +152,23 @@ final class Channels {
      * Withholds what a decision is about to give to merchants. The end of one break can raise what another withholds, so only a later
      * review may release it.
      */
-    void withholdGains(final ChannelReview review, final Finding found, final DayPostings days) throws IOException {
-        final Break shown = found.shown();
+    void withholdGains(final ChannelReview review, final Break found, final DayPostings days) throws IOException {
         final long account = review.reconciliation.channel().account();
         final List<Claim> claims = new ArrayList<>(found.claims());
-        shown.dues().entrySet().stream().filter(due -> due.getValue() < 0).forEach(due -> claims.add(new Claim(due.getKey(),
-            -due.getValue(), Claim.Cause.REFUND, shown.since(), Claim.NONE, account, found.item(), 0, shown.since())));
+        found.dues().entrySet().stream().filter(due -> due.getValue() < 0).forEach(due -> claims.add(new Claim(due.getKey(),
+            -due.getValue(), Claim.Cause.REFUND, found.since(), Claim.NONE, account, found.item(), 0, found.since())));
         if (claims.size() > found.claims().size()) {
             final LocalDate first = review.reconciliation.channel().firstDate();
             publish(_ -> true);
-            confirmations(shown.ledger()).report(account, first, first, claims, _ -> false);
-            Files.deleteIfExists(directory.confirmed(shown.ledger())); // this visits only the accounts with claims
-            confirmations(shown.ledger()).confirm(_ -> {}, days);
+            confirmations(found.ledger()).report(account, first, first, claims, _ -> false);
+            Files.deleteIfExists(directory.confirmed(found.ledger())); // this visits only the accounts with claims
+            confirmations(found.ledger()).confirm(_ -> {}, days);
         }
     }
 
     /** All that an operator can decide, oldest first. */
-    List<Finding> findings() {
-        return reviews.stream().flatMap(each -> each.findings.stream()).sorted(Comparator.comparing(each -> each.shown().since())).toList();
+    List<Break> findings() {
+        return reviews.stream().flatMap(each -> each.findings.stream()).sorted(Comparator.comparing(Break::since)).toList();
     }
 
     /** Breaks for which money waits, and whose channel no end-of-day run has had since the last closed date. Nothing would end them. */
@@ -185,8 +184,7 @@ final class Channels {
                 .forEach((item, claims) -> found.add(new Break(item, "account " + claims.getFirst().source(), Break.State.KEPT,
                     claims.getFirst().changed(),
                     "break of a channel that the plan lacks. Put the channel back until its breaks are decided",
-                    ledger, -claims.stream().mapToLong(Claim::amount).sum(), Map.of(),
-                    Claim.sum(claims), false)));
+                    ledger, -claims.stream().mapToLong(Claim::amount).sum(), Map.of(), false, item, null, 0, claims, false)));
         }
         return found;
     }
@@ -198,15 +196,14 @@ final class Channels {
             summarise(review);
         }
         final Set<List<?>> asked = new HashSet<>();
-        final List<Finding> tasks = findings().stream().filter(Finding::needsPerson).filter(each -> asked.add(question(each)))
+        final List<Break> tasks = findings().stream().filter(Break::needsPerson).filter(each -> asked.add(question(each)))
             .sorted(Comparator.comparing(each -> !each.stops())).toList();
         final String command = report.command("breaks");
-        for (final Finding each : tasks.subList(0, Math.min(tasks.size(), MOST_TASKS))) {
-            final Break shown = each.shown();
+        for (final Break each : tasks.subList(0, Math.min(tasks.size(), MOST_TASKS))) {
             final String rule = !isSummed(each) ? ""
-                : ". To book them from each bill, set channels." + shown.channel() + ".book." + each.rows().kind().text() + 's';
-            report.task(shown.text() + rule,
-                command + " --decide " + shown.id() + " --as " + (shown.state() == Break.State.EXCEPTION ? "us" : "CHOICE"));
+                : ". To book them from each bill, set channels." + each.channel() + ".book." + each.rows().kind().text() + 's';
+            report.task(each.text() + rule,
+                command + " --decide " + each.id() + " --as " + (each.state() == Break.State.EXCEPTION ? "us" : "CHOICE"));
         }
         if (tasks.size() > MOST_TASKS) {
             report.task("and " + (tasks.size() - MOST_TASKS) + " more", command);
@@ -221,15 +218,15 @@ final class Channels {
         final Channel channel = review.reconciliation.channel();
         long carried = 0;
         long withheld = 0;
-        for (final Finding each : review.findings) {
-            final boolean isCarried = each.shown().state() == Break.State.CARRIED;
-            final LocalDate date = Collections.max(List.of(each.shown().since(), plan.firstDate()));
+        for (final Break each : review.findings) {
+            final boolean isCarried = each.state() == Break.State.CARRIED;
+            final LocalDate date = Collections.max(List.of(each.since(), plan.firstDate()));
             report.note(date, isCarried ? Step.CARRIED : Step.DIFFERENCES, State.WAITING, 1);
             if (each.needsPerson()) {
                 report.stop(Step.DIFFERENCES, date);
             }
             carried += isCarried ? 1 : 0;
-            withheld += each.shown().withheld();
+            withheld += each.withheld();
         }
         if (!review.findings.isEmpty()) {
             report.add(NightReport.Outcome.DONE, String.format(Locale.ROOT, "%s: open breaks: %,d, carried over: %,d%s, withheld: %s",
@@ -252,15 +249,14 @@ final class Channels {
             .anyMatch(range -> range.source() == channel.account() && range.first().isBefore(channel.firstDate()));
     }
 
-    private static List<?> question(final Finding finding) {
-        final Break shown = finding.shown();
+    private static List<?> question(final Break finding) {
         if (isSummed(finding)) {
-            return List.of(shown.channel(), finding.rows().kind());
+            return List.of(finding.channel(), finding.rows().kind());
         }
-        return shown.state() == Break.State.EXCEPTION ? List.of(shown.channel(), shown.subject()) : List.of(shown.id());
+        return finding.state() == Break.State.EXCEPTION ? List.of(finding.channel(), finding.subject()) : List.of(finding.id());
     }
 
-    private static boolean isSummed(final Finding finding) {
+    private static boolean isSummed(final Break finding) {
         return finding.rows() != null && finding.rows().kind().isSummed();
     }
 }

@@ -80,7 +80,7 @@ record FormerDecisions(Books books, NightDirectory directory, NightReport report
     /** A line has a state, transfers and an item. An item and its late row were two items then, and are none now. */
     private static List<OpenItem> readEnded(final Path file) throws IOException {
         final List<OpenItem> items = new ArrayList<>();
-        final List<String> lines = FileLookup.exists(file) ? Files.readAllLines(file) : List.of();
+        final List<String> lines = NightDirectory.read(file).lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             try {
                 if (!lines.get(i).startsWith("DOUBTED")) {

@@ -30,6 +30,13 @@ final class NightDirectory implements Closeable {
     /** Null = it is only read. */
     private final FileChannel lock;
 
+    /** Work that can be repeated. */
+    @FunctionalInterface
+    interface Work {
+        /** Returns whether nothing is left to do. */
+        boolean finish() throws IOException;
+    }
+
     private NightDirectory(final Path path, final FileChannel lock) {
         this.path = path;
         this.lock = lock;
@@ -93,6 +100,18 @@ final class NightDirectory implements Closeable {
         return DurableFiles.createDirectories(file("work"));
     }
 
+    /** Reads a small file; empty = it does not exist. */
+    static String read(final Path file) throws IOException {
+        return FileLookup.exists(file) ? Files.readString(file) : "";
+    }
+
+    /** Does some work, unless a mark says that it was finished with the same stamp. The mark only saves time. */
+    static void once(final Path mark, final String stamp, final Work work) throws IOException {
+        if (!read(mark).equals(stamp) && work.finish()) {
+            write(mark, stamp);
+        }
+    }
+
     static void write(final Path file, final String text) throws IOException {
         DurableFiles.createDirectories(file.getParent());
         DurableFiles.write(file, text);
@@ -126,7 +145,7 @@ final class NightDirectory implements Closeable {
     /** The results of another plan, account or currency would hide this one's breaks. A channel without results can still change. */
     private void tie(final NightPlan plan) throws IOException {
         final Path owner = file(OWNER);
-        final List<String> known = FileLookup.exists(owner) ? Files.readAllLines(owner) : List.of();
+        final List<String> known = read(owner).lines().toList();
         final List<String> lines = new ArrayList<>(known);
         final String own = path.toRealPath().relativize(plan.file().toAbsolutePath().getParent().toRealPath())
             .resolve(plan.file().getFileName()).toString();

@@ -160,7 +160,8 @@ public record NightPlan(Path file, LocalDate firstDate, Path directory, List<Cha
 
     private static BankRules bankRules(final Section bank, final Money money, final List<Plan> plans, final List<Channel> channels) {
         final Section book = bank.section("book", "from", "charges", "interest", "remittances", "mirror", "code");
-        final List<Long> mirrors = plans.stream().filter(each -> each.ledger() == money.ledger()).map(Plan::bankAccount).distinct().toList();
+        final List<Long> mirrors = plans.stream().filter(each -> each.ledger() == money.ledger()).map(Plan::bankAccount).distinct()
+            .toList();
         final Map<String, Channel> remitting = channels.stream().filter(each -> each.money().equals(money)
             && each.rules().kinds().containsValue(Kind.REMITTANCE) && !each.rules().accounts().containsKey(Kind.REMITTANCE))
             .collect(Collectors.toMap(Channel::name, each -> each));

@@ -42,7 +42,7 @@ public final class NightReport {
     private final List<Message> messages = new ArrayList<>();
     private final List<Task> tasks = new ArrayList<>();
     /** Plan and options by which the commands of the tasks reach the node. */
-    private Path plan;
+    private final Path plan;
     private String nodeOptions = "";
 
     /** Outcome of the run. The last one that applies counts. */
@@ -77,9 +77,10 @@ public final class NightReport {
         }
     }
 
-    NightReport(final LocalDate first, final LocalDate today) {
+    NightReport(final NightPlan plan, final LocalDate today) {
         this.today = today;
-        dates = first.isBefore(today) ? first.datesUntil(today).toList() : List.of();
+        this.plan = plan.file();
+        dates = plan.firstDate().isBefore(today) ? plan.firstDate().datesUntil(today).toList() : List.of();
         dates.forEach(date -> notes.put(date, new EnumMap<>(Step.class)));
     }
 
@@ -163,8 +164,7 @@ public final class NightReport {
         add(outcome, text.toString().stripTrailing());
     }
 
-    void name(final Path planFile, final String options) {
-        plan = planFile;
+    void nameNode(final String options) {
         nodeOptions = options;
     }
 

@@ -11,10 +11,7 @@ import io.suanpan.backoffice.settle.confirm.Unreconciled;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.acts.NightNote.Step;
-import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -59,8 +56,7 @@ public final class NightRun {
         this.progress = progress;
         this.settling = settling;
         days = new DayPostings(plan.directory().resolve("postings"), progress);
-        report = new NightReport(plan.firstDate(), today);
-        report.name(plan.file(), "");
+        report = new NightReport(plan, today);
         last = report.newest();
     }
 
@@ -76,7 +72,7 @@ public final class NightRun {
 
     /** Adds options to the commands that the report proposes. */
     public NightRun naming(final String options) {
-        report.name(plan.file(), options);
+        report.nameNode(options);
         return this;
     }
 
@@ -133,15 +129,13 @@ public final class NightRun {
         });
     }
 
-    /** Confirms for the accounts that no settlement has, and names the money that no channel reconciles. The mark only saves time. */
+    /** Confirms for the accounts that no settlement has, and names the money that no channel reconciles. */
     private void confirm(final int ledger, final NightDirectory directory) throws IOException {
         final Confirmations confirmations = channels.confirmations(ledger);
-        final Path mark = directory.confirmed(ledger);
-        if (!FileLookup.exists(mark) || !Files.readString(mark).equals(confirmations.version() + '@' + client.epochNs())) {
-            final String stamp = confirmations.version() + '@' + client.epochNs();
+        NightDirectory.once(directory.confirmed(ledger), confirmations.version() + '@' + client.epochNs(), () -> {
             confirmations.confirm(withUnconfirmed.apply(ledger), days);
-            NightDirectory.write(mark, stamp);
-        }
+            return true;
+        });
         for (final Unreconciled each : confirmations.unreconciled()) {
             report.stop(Step.SETTLED, Collections.max(List.of(plan.firstDate(), each.since())));
             report.task(each.text(Money.parse(Integer.toString(ledger)).text(each.amount())),
@@ -155,5 +149,4 @@ public final class NightRun {
             report.unknown(Step.SETTLED, Step.PAID_OUT);
         }
     }
-
 }

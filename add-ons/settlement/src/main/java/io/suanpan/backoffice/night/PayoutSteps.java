@@ -195,12 +195,9 @@ final class PayoutSteps {
     }
 
     /** The mark only saves time: the ledger takes each piece of evidence once. */
-    private void once(final String name, final String version, final Booking booking) throws IOException {
-        final Path mark = directory.file("answers").resolve(plan.controlAccount() + "-" + OrderNumber.hash(name));
-        final String stamp = version + '@' + client.epochNs(); // a restore can have lost the bookings
-        if (!(FileLookup.exists(mark) && Files.readString(mark).equals(stamp)) && booking.book()) {
-            NightDirectory.write(mark, stamp);
-        }
+    private void once(final String name, final String version, final NightDirectory.Work booking) throws IOException {
+        NightDirectory.once(directory.file("answers").resolve(plan.controlAccount() + "-" + OrderNumber.hash(name)),
+            version + '@' + client.epochNs(), booking); // a restore can have lost the bookings
     }
 
     private void tellNews(final AnswerReport answer) {
@@ -222,11 +219,5 @@ final class PayoutSteps {
 
     private Runs runs() {
         return Runs.read(client, plan.controlAccount());
-    }
-
-    @FunctionalInterface
-    private interface Booking {
-        /** Returns whether nothing is left to book. */
-        boolean book() throws IOException;
     }
 }

@@ -12,8 +12,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Result of a settlement, for people and as JSON. Amounts are in the smallest unit. */
-public final class SettleReport {
+/**
+ * Result of a settlement, for people and as JSON. Amounts are in the smallest unit.
+ *
+ * @param run   null = the figures are those of the pass
+ * @param pass  null = this call has read no merchant
+ * @param files files that this call has put into the output directory
+ */
+public record SettleReport(Outcome outcome, Plan plan, LocalDate date, Run run, SettlementPass pass, List<Path> files) {
     /** Kind of result. */
     public enum Outcome {
         /** This call has ended the run. */
@@ -32,31 +38,8 @@ public final class SettleReport {
         WAITS_FOR_COMPARISON
     }
 
-    private final Outcome outcome;
-    private final Plan plan;
-    private final LocalDate date;
-    /** Null = the figures are those of the pass. */
-    private final Run run;
-    /** Null = this call has read no merchant. */
-    private final SettlementPass pass;
-    private final List<Path> files;
-
-    SettleReport(final Outcome outcome, final Plan plan, final LocalDate date, final Run run, final SettlementPass pass,
-        final List<Path> files) {
-        this.outcome = outcome;
-        this.plan = plan;
-        this.date = date;
-        this.run = run;
-        this.pass = pass;
-        this.files = List.copyOf(files);
-    }
-
     static SettleReport ofEarlier(final Plan plan, final LocalDate date, final Run run, final List<Path> files) {
         return new SettleReport(run.bookDate().equals(date) ? Outcome.ALREADY_SETTLED : Outcome.COVERED, plan, date, run, null, files);
-    }
-
-    public Outcome outcome() {
-        return outcome;
     }
 
     /** Returns true if the date cannot be settled yet. */
@@ -77,11 +60,6 @@ public final class SettleReport {
     /** Number of merchants that could not be settled. Their money stays on their accounts. */
     public long problems() {
         return paysNothing() ? 0 : run == null ? pass.problems.count() : run.problems();
-    }
-
-    /** Files that this call has put into the output directory. */
-    public List<Path> files() {
-        return files;
     }
 
     /** Prints the report for people. */

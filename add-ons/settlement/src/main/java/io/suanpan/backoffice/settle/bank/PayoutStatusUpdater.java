@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -56,7 +57,7 @@ final class PayoutStatusUpdater implements Closeable {
     private final Set<LocalDate> dates = new TreeSet<>();
     /** Dates with payouts that have left their usual way in this update. */
     private final Set<LocalDate> noted = new HashSet<>();
-    private final long[] effects = new long[Effect.values().length];
+    private final Map<Effect, Long> effects = new EnumMap<>(Effect.class);
     private final TruncatedIds cut = new TruncatedIds();
     private boolean isResolving;
     private Runs runs;
@@ -103,10 +104,10 @@ final class PayoutStatusUpdater implements Closeable {
         for (final Run run : runs.all()) {
             if (runs.isWatched(run, RunAttribute.CLOSED) && (all || dates.contains(run.bookDate()))) {
                 dates.add(run.bookDate());
-                effects[Effect.GIVEN_BACK.ordinal()] += new PayoutReview(books, plan, runs, run).confirm(agreed, problems);
+                effects.merge(Effect.GIVEN_BACK, new PayoutReview(books, plan, runs, run).confirm(agreed, problems), Long::sum);
             }
         }
-        effects[Effect.UNCONFIRMED.ordinal()] = 0;
+        effects.remove(Effect.UNCONFIRMED);
     }
 
     void decide(final PayoutNumber number, final Decision decision) throws IOException {
@@ -468,7 +469,7 @@ final class PayoutStatusUpdater implements Closeable {
     }
 
     private void count(final Effect effect) {
-        effects[effect.ordinal()]++;
+        effects.merge(effect, 1L, Long::sum);
     }
 
     private void problem(final ReportedStatus reported, final String text) throws IOException {

@@ -7,15 +7,9 @@ import java.util.Iterator;
 import java.util.List;
 
 /** Reads the state of payouts from their notes and their money. */
-public final class PayoutReader {
+public record PayoutReader(Records books) {
     /** {@code user_data_32} of a release that does not blame a bank account: the payout was withdrawn, or its whole file rejected. */
     static final int OF_FILE = 1;
-
-    private final Records books;
-
-    public PayoutReader(final Records books) {
-        this.books = books;
-    }
 
     /** Reads the notes and the money of payouts that have only their holds. */
     public List<Payout> complete(final List<Payout> payouts) {

@@ -36,12 +36,9 @@ import org.agrona.collections.LongHashSet;
  * lo = binary 10 | bits 0 to 61 of the subject
  * }</pre>
  */
-public final class PlanPublisher {
+public record PlanPublisher(Books books, Plan plan) {
     private static final long PREFIX = 0x5E771F;
     private static final int BLOCKS = 512;
-
-    private final Books books;
-    private final Plan plan;
 
     /** Ledgers store the positions. */
     enum Kind {
@@ -57,11 +54,6 @@ public final class PlanPublisher {
         UUID id(final int version) {
             return PlanPublisher.id(kind, subject, block, version);
         }
-    }
-
-    public PlanPublisher(final Books books, final Plan plan) {
-        this.books = books;
-        this.plan = plan;
     }
 
     /**
