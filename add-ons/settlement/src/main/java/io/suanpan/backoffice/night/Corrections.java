@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.backoffice.settle.stored.OwnCredits;
 import io.suanpan.client.Command;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
@@ -26,7 +27,6 @@ record Corrections(Books books, Channel channel) {
     /** Days for which a later row or a replaced bill can still open a decided item again. */
     static final int WATCHED_DAYS = 92;
 
-    private static final long PREFIX = 0x5E7724;
     private static final int CHOICE_BITS = 40;
 
     /**
@@ -48,7 +48,7 @@ record Corrections(Books books, Channel channel) {
 
         /** The same for release 0.7, in which a transfer of the merchant has ended a corrected item too. */
         boolean decidedFormerly(final long owed, final boolean hasTransfers) {
-            return !records.isEmpty() && amount() == owed && (hasTransfers || records.stream().anyMatch(Corrections::isOfDecision));
+            return !records.isEmpty() && amount() == owed && (hasTransfers || records.stream().anyMatch(OwnCredits::isOfDecision));
         }
 
         /** Part of an item's amount that we have not taken upon ourselves. */
@@ -59,7 +59,7 @@ record Corrections(Books books, Channel channel) {
             for (final Transfer each : records) {
                 all += taken(each, account);
                 undecided += taken(each, account);
-                if (isOfDecision(each)) {
+                if (OwnCredits.isOfDecision(each)) {
                     final boolean isOurs = choice(each) == Breaks.Choice.US || (choice(each) == null && !hasTransfers);
                     ours = isOurs ? ours + undecided : within(ours, all);
                     undecided = 0;
@@ -94,10 +94,6 @@ record Corrections(Books books, Channel channel) {
         return transfer.userData128(item).userData64(word(choice)).userData32((int) since.toEpochDay());
     }
 
-    static boolean isOfDecision(final Transfer transfer) {
-        return transfer.userData64() >>> CHOICE_BITS == PREFIX;
-    }
-
     /** Null = the transfer records none. */
     static Breaks.Choice choice(final Transfer transfer) {
         return Stream.of(Breaks.Choice.values()).filter(each -> transfer.userData64() == word(each)).findAny().orElse(null);
@@ -120,7 +116,7 @@ record Corrections(Books books, Channel channel) {
     }
 
     private static long word(final Breaks.Choice choice) {
-        return PREFIX << CHOICE_BITS | switch (choice) {
+        return OwnCredits.DECISION << CHOICE_BITS | switch (choice) {
             case MERCHANT -> 1;
             case US -> 2;
             case WAIT -> 3;

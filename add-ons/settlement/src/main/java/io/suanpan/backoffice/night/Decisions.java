@@ -152,7 +152,7 @@ final class Decisions {
                 final boolean isCorrection = other(row, suspense) == channel.account();
                 if (isCorrection && Corrections.choice(row) != null) {
                     items.put(row.userData128(), LocalDate.ofEpochDay(row.userData32()));
-                } else if (!isCorrection && Corrections.isOfDecision(row)) {
+                } else if (!isCorrection && OwnCredits.isOfDecision(row)) {
                     add(row.userData128(), row, suspense);
                 } else if (!isCorrection) {
                     byHand.add(row);

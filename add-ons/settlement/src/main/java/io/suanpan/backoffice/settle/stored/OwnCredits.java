@@ -11,7 +11,8 @@ import java.util.UUID;
 
 /** Confirmations in one chain with a posting of settlement or of the end-of-day run. Their ids follow from the posting's. */
 public final class OwnCredits {
-    private static final long DECISION = 0x5E7724;
+    /** First 24 bits of {@code user_data_64} in the transfers of a decision. */
+    public static final long DECISION = 0x5E7724;
     private static final long CREDIT = 0x5E7726;
     private static final long LOAN = 0x5E772B;
     private static final long REPAYMENT = 0x5E772C;
