@@ -130,7 +130,6 @@ final class CamtEntry {
     private void pass(final XmlElement transaction, final String batch, final long amount, final boolean hasAmount) {
         final XmlElement date = fields.get("BookgDt");
         final String endToEndId = text(transaction, "Refs/EndToEndId");
-
         listener.accept(new BankEntry(money().id(), money().currency(), amount, hasAmount, isBooked(),
             date == null ? null : CamtAccount.date(date), endToEndId.equalsIgnoreCase(NOT_PROVIDED) ? "" : endToEndId,
             either(text(transaction, "RmtInf/Strd/CdtrRefInf/Ref"), text(transaction, "RmtInf/Ustrd")),
