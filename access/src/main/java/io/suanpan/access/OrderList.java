@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
  * Page of the orders of an account, newest first. The statement of the account names them, and the key then reads each. Threads of its
  * own wait for those reads, so that no port does.
  *
+ * @param accountId 0 = all accounts, see {@link #WITHOUT_ACCOUNT}
  * @param state    null = any
  * @param fromDate first book date, as epoch day; 0 = no limit
  * @param toDate   last book date; 0 = no limit
@@ -23,6 +24,16 @@ import java.util.concurrent.CompletableFuture;
 public record OrderList(long accountId, OrderState state, int fromDate, int toDate, int limit, long toNs, long startNs, boolean isOwn) {
 
     public static final int MOST_ORDERS = 100;
+    public static final String WITHOUT_ACCOUNT = "a list of all accounts needs the state disputed or charged_back, and can have no dates";
+
+    /** Returns true if it has an account, or can do without one. */
+    public boolean hasSubject() {
+        return accountId > 0 || (accountId == 0 && isOfDisputes() && fromDate == 0 && toDate == 0);
+    }
+
+    boolean isOfDisputes() {
+        return state == OrderState.DISPUTED || state == OrderState.CHARGED_BACK;
+    }
 
     /** Returns why a node cannot make such lists; null = it can. */
     public static String obstacle(final Node node) {

@@ -18,8 +18,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Request for a page of an account's orders, and its answer, as in {@code docs/reference/protocol.md}. Stateless. */
 final class OrderPages {
 
-    static final String RULE = "a list of orders must be one frame with an account from 1, a limit from 1 to " + OrderList.MOST_ORDERS
-        + ", a known state or 0, and no negative time or date";
+    static final String RULE = "a list of orders must be one frame with a limit from 1 to " + OrderList.MOST_ORDERS
+        + ", a known state or 0, and no negative account, time or date; " + OrderList.WITHOUT_ACCOUNT;
 
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
     private static final int TO_NS = 8;
@@ -43,7 +43,7 @@ final class OrderPages {
             frame.getInt(FROM_DATE, ORDER), frame.getInt(TO_DATE, ORDER), frame.getInt(LIMIT, ORDER), frame.getLong(TO_NS, ORDER),
             frame.getLong(START_NS, ORDER),
             frame.getInt(OWN, ORDER) != 0);
-        return list.accountId() > 0 && list.limit() > 0 && list.limit() <= OrderList.MOST_ORDERS
+        return list.hasSubject() && list.limit() > 0 && list.limit() <= OrderList.MOST_ORDERS
             && (list.fromDate() | list.toDate() | list.toNs() | list.startNs()) >= 0 ? list : null;
     }
 

@@ -15,8 +15,10 @@ import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RowPage;
 import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.ledger.DisputeSearch;
 import io.suanpan.engine.ledger.HoldSearch;
 import io.suanpan.engine.log.DisputeIds;
+import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.sbe.TransferResultDecoder;
 import io.suanpan.engine.wire.OrderFrames;
 import java.util.ArrayList;
@@ -97,7 +99,7 @@ final class OrderRows {
 
     /** Returns true if the records are postings of disputes. Otherwise they may open an order. */
     boolean areDisputes() {
-        return list.isOwn() && (list.state() == OrderState.DISPUTED || list.state() == OrderState.CHARGED_BACK);
+        return (list.isOwn() || isOfAll()) && list.isOfDisputes();
     }
 
     Part find() {
@@ -126,7 +128,12 @@ final class OrderRows {
 
     /** Returns true if an event has a posting in the account that this list looks for. */
     boolean has(final OrderEvent event) {
-        return scan(event.timestamp(), event.timestamp() + Payment.MAX_LEGS, 1).rows().stream().anyMatch(row -> row.isLegOf(event.id()));
+        return isOfAll()
+            || scan(event.timestamp(), event.timestamp() + Payment.MAX_LEGS, 1).rows().stream().anyMatch(row -> row.isLegOf(event.id()));
+    }
+
+    private boolean isOfAll() {
+        return list.accountId() == 0;
     }
 
     private boolean isTooOld(final int bookDate) {
@@ -137,20 +144,43 @@ final class OrderRows {
         return list.toDate() != 0 && bookDate > list.toDate();
     }
 
-    /** The history has an index of the disputes in one span of time. The statement has those before and behind it. */
+    /** The history has an index of the disputes in one span of time. The statement, or all records, have those before and behind it. */
     private Part disputes(final long toNs) {
-        final int[] ordinal = new int[1];
-        node.lists(lists -> ordinal[0] = lists.ordinal(list.accountId()));
+        final int[] ordinal = {RecordHistory.ALL_ACCOUNTS};
+        if (!isOfAll()) {
+            node.lists(lists -> ordinal[0] = lists.ordinal(list.accountId()));
+        }
         final DisputeIds index = node.history().disputes(ordinal[0], toNs, MOST_INDEXED);
         if (index == null || toNs < index.fromNs()) {
-            return scan(0, toNs, MOST_READS);
+            return scanDisputes(0, toNs);
         }
-        final Part young = toNs > index.toNs() ? scan(index.toNs() + 1, toNs, MOST_READS) : new Part(List.of(), toNs);
+        final Part young = toNs > index.toNs() ? scanDisputes(index.toNs() + 1, toNs) : new Part(List.of(), toNs);
         if (young.nextNs() == 0 || young.nextNs() > index.toNs()) {
             return young;
         }
         final List<Row> rows = Stream.concat(young.rows().stream(), records(index.ids())).toList();
-        return page(0, index.fromNs() - 1, 1).count() == 0 && lostBeforeNs == 0 ? new Part(rows, 0) : part(rows, index.fromNs() - 1);
+        return hasRecordsUpTo(index.fromNs() - 1) ? part(rows, index.fromNs() - 1) : new Part(rows, 0);
+    }
+
+    private boolean hasRecordsUpTo(final long toNs) {
+        return isOfAll() ? search(0, toNs, 0).nextNs() != 0 : page(0, toNs, 1).count() > 0 || lostBeforeNs != 0;
+    }
+
+    private Part scanDisputes(final long fromNs, final long toNs) {
+        if (!isOfAll()) {
+            return scan(fromNs, toNs, MOST_READS);
+        }
+        final DisputeSearch search = search(fromNs, toNs, MOST_INDEXED);
+        if (search.nextNs() == toNs) {
+            throw new OrderList.Refused(ResultCode.RECALL_NEEDED);
+        }
+        return new Part(records(search.found()).toList(), search.nextNs());
+    }
+
+    private DisputeSearch search(final long fromNs, final long toNs, final int most) {
+        final DisputeSearch search = new DisputeSearch(fromNs, toNs, most);
+        node.lists(lists -> lists.disputes(search));
+        return search;
     }
 
     private Part holds(final long toNs) {

@@ -71,8 +71,11 @@ final class OrderSearch {
     }
 
     private OrderList.Page run() {
-        final ResultBatch account = read(List.of(Command.of(Operation.LOOKUP_ACCOUNT).id(list.accountId()).build()), true);
-        requireOk(account, 0);
+        final ResultBatch account = read(List.of(Command.of(Operation.LOOKUP_ACCOUNT).id(Math.max(1, list.accountId())).build()),
+            list.accountId() != 0);
+        if (list.accountId() != 0) { // otherwise the read only tells the time
+            requireOk(account, 0);
+        }
         rows.checkDates();
         startNs = list.startNs() == 0 ? account.result(0).timestamp() : list.startNs();
         final OrderRows.Part part = rows.find();

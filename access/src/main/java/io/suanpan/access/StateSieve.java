@@ -33,7 +33,7 @@ final class StateSieve {
     StateSieve(final OrderList list, final Node node) {
         this.node = node;
         wantsHolds = !list.isOwn() && list.state() == OrderState.AUTHORIZED;
-        wantsDisputes = !list.isOwn() && (list.state() == OrderState.DISPUTED || list.state() == OrderState.CHARGED_BACK);
+        wantsDisputes = !list.isOwn() && list.isOfDisputes();
         final DisputeIds index = wantsDisputes ? node.history().disputes(Integer.MAX_VALUE, Long.MAX_VALUE, 1) : null;
         markedNs = index == null ? Long.MAX_VALUE : index.fromNs();
     }

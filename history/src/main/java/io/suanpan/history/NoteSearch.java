@@ -46,7 +46,7 @@ final class NoteSearch {
         final long[] row = new long[RecordHistory.ROW];
         final long last = store.last();
         try {
-            final long[] since = store.files().noteAfter(Notes.disputes(0), -1);
+            final long[] since = store.files().noteAfter(Notes.disputesSince(account), -1);
             final long endNs = since != null && store.read(last, row) ? Math.min(toNs, RecordTable.insertionTime(row, 0) - 1) : -1;
             if (endNs < 0 || endNs < since[0]) {
                 return null;

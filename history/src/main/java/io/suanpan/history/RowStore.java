@@ -207,7 +207,7 @@ final class RowStore implements AutoCloseable {
         isVersioned = rules.has(RuleChange.VERSION_IN_STATE);
         packsLegs = rules.has(RuleChange.PACKED_LEGS);
         keys = rules.has(RuleChange.ONE_KEY_FOR_FEES) ? RunKeys.FAMILIES : RunKeys.OWN;
-        notes.promiseDisputes(rules.has(RuleChange.NOTED_DISPUTES));
+        notes.promiseDisputes(rules.has(RuleChange.NOTED_DISPUTES), rules.has(RuleChange.NOTED_DISPUTES_OF_ALL));
     }
 
     /** Lets the writer delete older rows after its next segment. Without effect if the store has an age limit of its own. */

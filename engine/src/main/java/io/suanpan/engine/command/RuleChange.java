@@ -164,6 +164,8 @@ public enum RuleChange {
     PAYMENT_AFTER_CANCELLATION(8),
     /** No new order has a UUID with capitals as its scope. */
     LOWERCASE_UUID_SCOPES(8),
+    /** A history has one list of the disputes of all accounts, because no older build writes it. No result changes. */
+    NOTED_DISPUTES_OF_ALL(8),
     /** An account can need confirmation, and then has an unconfirmed balance. A restricted key needs a right to change that. */
     CONFIRMATIONS(8, Operation.CONFIRM, Operation.UNCONFIRM),
     /** A cart has up to 50 payees, with their own rules and figures. No payee pays the fee of a dispute for the others. */

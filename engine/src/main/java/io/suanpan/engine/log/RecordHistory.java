@@ -19,6 +19,8 @@ public interface RecordHistory extends AutoCloseable {
     int ROW = RecordTable.ROW + RecordTable.BALANCES + RecordTable.UNCONFIRMED;
     /** Index in a row of its first word of {@link RecordTable#UNCONFIRMED}. */
     int UNCONFIRMED_AT = RecordTable.ROW + RecordTable.BALANCES;
+    /** Stands for all accounts in {@link #disputes}. */
+    int ALL_ACCOUNTS = -1;
     /** Index of the low half of the id in a row. */
     int ID_LO = 0;
     /** Index of the high half of the id in a row. */
@@ -200,7 +202,7 @@ public interface RecordHistory extends AutoCloseable {
     /**
      * Finds the newest postings of disputes up to a time. Any thread; reads the disk.
      *
-     * @param account ordinal of the account
+     * @param account ordinal of the account, or {@link #ALL_ACCOUNTS}
      * @return null = the history has no index of them for that time
      */
     default DisputeIds disputes(final int account, final long toNs, final int most) {

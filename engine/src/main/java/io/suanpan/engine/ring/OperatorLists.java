@@ -18,6 +18,7 @@ import io.suanpan.engine.keys.Bounds;
 import io.suanpan.engine.ledger.AccountSearch;
 import io.suanpan.engine.ledger.AccountWalk;
 import io.suanpan.engine.ledger.AttemptSearch;
+import io.suanpan.engine.ledger.DisputeSearch;
 import io.suanpan.engine.ledger.HoldSearch;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerNames;
@@ -195,6 +196,16 @@ public final class OperatorLists {
         while (past != null && search.load(past)) {
             run(search::runLoaded);
         }
+    }
+
+    /** The same for the postings of disputes. It needs a history. */
+    @Internal
+    public void disputes(final DisputeSearch search) {
+        boolean goesOn = true;
+        while (goesOn) {
+            goesOn = read(search::run);
+        }
+        search.finish(history.get());
     }
 
     /**

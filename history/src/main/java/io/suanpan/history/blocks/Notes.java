@@ -2,6 +2,7 @@ package io.suanpan.history.blocks;
 
 import io.suanpan.engine.ledger.books.Mixing;
 import io.suanpan.engine.ledger.books.RecordTable;
+import io.suanpan.engine.log.RecordHistory;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,8 @@ public final class Notes {
     /** Chain whose only note, at time 0, is the catalog of the references. */
     public static final long REFERENCE_CATALOG = REFERENCE_BLOCKS + 1;
     private static final long DISPUTES = 1L << 61;
+    /** Chain of the disputes of all accounts. The next one has the times from which on it is complete. */
+    private static final long ALL_DISPUTES = DISPUTES | 1L << Integer.SIZE;
     private static final int AT_ONCE = 64;
     /** One row of this many is counted. A hash selects them, so that no regular pattern of payments can avoid it. */
     private static final int SAMPLED = 8;
@@ -39,23 +42,28 @@ public final class Notes {
     long sink;
     private volatile boolean promisesDisputes;
     private boolean hasPromised;
+    private volatile boolean promisesAll;
+    private boolean hasPromisedAll;
 
     /** Chain of an account's debits or credits. */
     public static long chain(final int account, final int side) {
         return (long) account << 1 | side;
     }
 
-    /**
-     * Chain of the postings of disputes in an account, by 2^63-1 less their time. That of account 0 has times from which on every dispute
-     * has its notes.
-     */
+    /** Chain of the postings of disputes in an account or in {@link RecordHistory#ALL_ACCOUNTS}, by 2^63-1 less their time. */
     public static long disputes(final int account) {
-        return DISPUTES | account;
+        return account == RecordHistory.ALL_ACCOUNTS ? ALL_DISPUTES : DISPUTES | account;
     }
 
-    /** Says whether only builds that note disputes can write further rows. Any thread. */
-    public void promiseDisputes(final boolean value) {
-        promisesDisputes = value;
+    /** Chain of the times from which on every dispute has its note in that chain. */
+    public static long disputesSince(final int account) {
+        return account == RecordHistory.ALL_ACCOUNTS ? ALL_DISPUTES + 1 : DISPUTES;
+    }
+
+    /** Says whether only builds that note disputes can write further rows: by account, and for all accounts. Any thread. */
+    public void promiseDisputes(final boolean byAccount, final boolean ofAll) {
+        promisesDisputes = byAccount;
+        promisesAll = ofAll;
     }
 
     public static byte[] key(final long chain, final long timestamp) {
@@ -66,7 +74,11 @@ public final class Notes {
     public void add(final RowView rows, final long ordinal) {
         if (!hasPromised && promisesDisputes && !rows.isAgain(0)) {
             hasPromised = true;
-            notes.add(new Note(disputes(0), rows.word(0, RecordTable.TIMESTAMP), ordinal));
+            notes.add(new Note(disputesSince(0), rows.word(0, RecordTable.TIMESTAMP), ordinal));
+        }
+        if (!hasPromisedAll && promisesAll && !rows.isAgain(0)) {
+            hasPromisedAll = true;
+            notes.add(new Note(disputesSince(RecordHistory.ALL_ACCOUNTS), rows.word(0, RecordTable.TIMESTAMP), ordinal));
         }
         final int count = select(rows, ordinal);
         int seen = 0;
@@ -106,6 +118,9 @@ public final class Notes {
             final long key = Long.MAX_VALUE - rows.word(row, RecordTable.TIMESTAMP);
             notes.add(new Note(disputes((int) accounts), key, ordinal));
             notes.add(new Note(disputes((int) (accounts >>> Integer.SIZE)), key, ordinal));
+            if ((int) accounts != 0) { // a record without accounts can have the time of a posting, and would replace its note
+                notes.add(new Note(ALL_DISPUTES, key, ordinal));
+            }
         }
         if (needsNote(chain((int) accounts, 0), (int) links, random)) {
             notes.add(new Note(chain((int) accounts, 0), rows.word(row, RecordTable.TIMESTAMP), ordinal));
