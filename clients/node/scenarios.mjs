@@ -10,6 +10,10 @@ async function call({op, ...members}) {
     if (op === "list") {
         return (await client.orders(members.id, {state: members.state, own: true}).next()).done ? "empty" : "done";
     }
+    if (op === "find") {
+        const order = await client.orderByChannel(members.channel, members.channel_number);
+        return order === null ? "empty" : order.number === members.number ? "done" : "other";
+    }
     if (op === "account") {
         return await client.account(members.id) ? "done" : "empty";
     }

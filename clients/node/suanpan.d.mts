@@ -107,6 +107,10 @@ export interface OfStep extends OfOrder, Change {
     payee?: Integer;
     /** Texts of the caller about an order or a step. */
     metadata?: {[key: string]: string};
+    /** Account of the channel that has given the channel_number. It is a payer or a payee of the order. */
+    channel?: Integer;
+    /** Number that the channel has given to this movement. It is booked only once. A repeat of the call can add it. */
+    channel_number?: string;
 }
 
 export interface Opening extends UserData, Change {
@@ -239,7 +243,7 @@ export interface PayOrder extends OfOrder, Change {
     payee?: Integer;
     /** In place of payer. Their amounts add up to the amount. */
     payers?: Party[];
-    /** In place of payee. Their amounts add up to the amount. */
+    /** In place of payee. Their amounts add up to the amount. In pay_order, each can have its own rule. */
     payees?: Party[];
     amount: Integer;
     /** Name of a fee rule. */
@@ -256,6 +260,10 @@ export interface PayOrder extends OfOrder, Change {
     by_channel?: boolean;
     /** True = the amount of a fact is the payer's, with the surcharge; false = the payee's. An order with a surcharge needs it. */
     includes_fees?: boolean;
+    /** Account of the channel that has given the channel_number. It is a payer or a payee of the order. */
+    channel?: Integer;
+    /** Number that the channel has given to this movement. It is booked only once. A repeat of the call can add it. */
+    channel_number?: string;
 }
 
 export interface CaptureOrder extends OfStep {
@@ -272,7 +280,7 @@ export interface RefundOrder extends OfStep {
     fees?: "proportional" | "none";
     /** True = the channel has already moved the money, so the call can overdraw. */
     by_channel?: boolean;
-    /** In place of payee. Their amounts add up to the amount. */
+    /** In place of payee. Their amounts add up to the amount. In pay_order, each can have its own rule. */
     payees?: Party[];
     /** True = the amount of a fact is the payer's, with the surcharge; false = the payee's. An order with a surcharge needs it. */
     includes_fees?: boolean;
@@ -337,6 +345,10 @@ export interface RaiseOrder extends OfOrder, Change {
     payee?: Integer;
     /** Texts of the caller about an order or a step. */
     metadata?: {[key: string]: string};
+    /** Account of the channel that has given the channel_number. It is a payer or a payee of the order. */
+    channel?: Integer;
+    /** Number that the channel has given to this movement. It is booked only once. A repeat of the call can add it. */
+    channel_number?: string;
 }
 
 export interface FailCapture extends OfOrder, Change {
@@ -368,6 +380,10 @@ export interface ReverseOrder extends OfOrder, Change {
     payee?: Integer;
     /** Texts of the caller about an order or a step. */
     metadata?: {[key: string]: string};
+    /** Account of the channel that has given the channel_number. It is a payer or a payee of the order. */
+    channel?: Integer;
+    /** Number that the channel has given to this movement. It is booked only once. A repeat of the call can add it. */
+    channel_number?: string;
     /** True = the amount of a fact is the payer's, with the surcharge; false = the payee's. An order with a surcharge needs it. */
     includes_fees?: boolean;
 }
@@ -384,6 +400,39 @@ export interface Unconfirm extends UserData, Movement, Change {
     id?: Id;
     ledger: number;
     code: number;
+}
+
+export interface ReleaseOrder extends OfOrder, Change {
+    order_number: string;
+    payee: Integer;
+    /** Texts of the caller about an order or a step. */
+    metadata?: {[key: string]: string};
+    /** Account of the channel that has given the channel_number. It is a payer or a payee of the order. */
+    channel?: Integer;
+    /** Number that the channel has given to this movement. It is booked only once. A repeat of the call can add it. */
+    channel_number?: string;
+}
+
+export interface FindOrder {
+    channel: Integer;
+    channel_number: string;
+}
+
+export interface OrderPayee {
+    account: number | string;
+    amount: bigint;
+    reserved: bigint;
+    captured: bigint;
+    fee: bigint;
+    refunded: bigint;
+    fee_refunded: bigint;
+    disputed: bigint;
+    charged_back: bigint;
+    kept: bigint;
+    /** Name of the rule that applies to its part alone. */
+    rule?: string;
+    /** Version of that rule. */
+    rule_version?: number;
 }
 
 export interface OrderEvent {
@@ -415,6 +464,10 @@ export interface OrderEvent {
     metadata?: {[key: string]: string};
     /** Whether a payment, authorization or capture was booked as a fact of the channel. */
     by_channel?: boolean;
+    /** Account of the channel that has given it a number. */
+    channel?: number | string;
+    /** That number. */
+    channel_number?: string;
 }
 
 export interface Order {
@@ -441,7 +494,7 @@ export interface Order {
     /** All payers. */
     payers?: ({account: number | string; amount: bigint})[];
     /** All payees. */
-    payees?: ({account: number | string; amount: bigint})[];
+    payees?: OrderPayee[];
     /** Texts of the caller. */
     metadata?: {[key: string]: string};
     /** Events, the oldest first. */
@@ -481,6 +534,8 @@ export interface Payment extends Command {
 export interface Party {
     account: Integer;
     amount: Integer;
+    /** Only of a payee of payOrder: the fee rule for its part alone. */
+    rule?: string;
 }
 
 export interface Terms {
@@ -683,10 +738,20 @@ export class Client {
     confirm(members: Confirm): Promise<Outcome>;
     /** Makes money of the credit account unconfirmed, and gives it the flag needs_confirmation. Moves no money. */
     unconfirm(members: Unconfirm): Promise<Outcome>;
+    /** Frees what an order reserves for one payee. The timeline shows it as a reversal. */
+    releaseOrder(members: ReleaseOrder): Promise<Outcome>;
+    /** Finds the scope and the number of the order that has a number of its channel. */
+    findOrder(members: FindOrder): Promise<Outcome>;
     // End of the generated part
 
     /** Reads an order with its timeline. null = there is none; it may still arrive. Throws an Error if no node shows it. */
     order(number: string, options?: {scope?: string}): Promise<Order | null>;
+
+    /** Reads the order whose payment or step has a number of a channel. null = no order has it. Throws an Error if no node shows it. */
+    orderByChannel(channel: Integer, channelNumber: string): Promise<Order | null>;
+
+    /** Reads the orders of all accounts that have an open dispute, newest first. Throws an Error if no node shows them. */
+    disputedOrders(): AsyncGenerator<Order, void, void>;
 
     /**
      * Reads the orders that an account pays or receives, newest first: all, or those with a state and in a range of book dates, as

@@ -15,23 +15,23 @@ const FINAL = new Set(`accounts_must_be_different accounts_must_have_the_same_le
     credit_account_closed credit_account_frozen credit_account_id_must_not_be_zero credit_account_not_found
     debit_account_closed debit_account_frozen debit_account_id_must_not_be_zero debit_account_not_found
     exceeds_credits exceeds_debits exceeds_velocity_amount exceeds_velocity_count exists
-    exists_with_different_amount exists_with_different_code exists_with_different_credit_account_id
-    exists_with_different_debit_account_id exists_with_different_flags exists_with_different_hold_id
-    exists_with_different_ledger exists_with_different_metadata exists_with_different_original_id
-    exists_with_different_overcapture_bps exists_with_different_rule exists_with_different_timeout
-    exists_with_different_user_data_128 exists_with_different_user_data_32 exists_with_different_user_data_64
-    flags_are_mutually_exclusive hold_already_captured hold_already_released hold_expired hold_has_different_code
-    hold_has_different_credit_account_id hold_has_different_debit_account_id hold_has_different_ledger
-    hold_id_must_be_different hold_id_must_not_be_max hold_id_must_not_be_zero hold_not_found id_already_failed
-    id_must_not_be_max id_must_not_be_zero id_out_of_range ledger_must_not_be_zero linked_event_chain_open
-    not_a_hold ok order_cancelled order_must_not_be_linked original_id_must_be_different
-    original_id_must_not_be_max original_id_must_not_be_zero original_not_found original_not_refundable
-    payer_must_be_named refund_failed rule_not_found scope_must_be_lowercase timeout_reserved_for_hold
-    transfer_must_have_the_same_ledger_as_accounts`.split(/\s+/));
-const TEXTS = new Set(`name number order_number owner reference rule scope`.split(/\s+/));
+    exists_with_different_amount exists_with_different_channel_number exists_with_different_code
+    exists_with_different_credit_account_id exists_with_different_debit_account_id exists_with_different_flags
+    exists_with_different_hold_id exists_with_different_ledger exists_with_different_metadata
+    exists_with_different_original_id exists_with_different_overcapture_bps exists_with_different_rule
+    exists_with_different_timeout exists_with_different_user_data_128 exists_with_different_user_data_32
+    exists_with_different_user_data_64 flags_are_mutually_exclusive hold_already_captured hold_already_released
+    hold_expired hold_has_different_code hold_has_different_credit_account_id hold_has_different_debit_account_id
+    hold_has_different_ledger hold_id_must_be_different hold_id_must_not_be_max hold_id_must_not_be_zero
+    hold_not_found id_already_failed id_must_not_be_max id_must_not_be_zero id_out_of_range
+    ledger_must_not_be_zero linked_event_chain_open not_a_hold ok order_cancelled order_must_not_be_linked
+    original_id_must_be_different original_id_must_not_be_max original_id_must_not_be_zero original_not_found
+    original_not_refundable payer_must_be_named refund_failed rule_not_found scope_must_be_lowercase
+    timeout_reserved_for_hold transfer_must_have_the_same_ledger_as_accounts`.split(/\s+/));
+const TEXTS = new Set(`channel_number name number order_number owner reference rule scope`.split(/\s+/));
 const WITH_ID = new Set(`capture confirm entry hold increment pay refund release reverse transfer unconfirm`.split(/\s+/));
 const ON_ORDER = new Set(`cancel_order capture_order close_dispute dispute_order fail_cancellation fail_capture fail_order fail_refund
-    lookup_order pay_order raise_order refund_order reverse_order`.split(/\s+/));
+    lookup_order pay_order raise_order refund_order release_order reverse_order`.split(/\s+/));
 const WITH_ATTEMPTS = new Set(`capture capture_order dispute_order hold increment pay pay_order raise_order refund refund_order release
     reverse reverse_order transfer`.split(/\s+/));
 const ORDER_INTEGERS = new Set(`amount captured charged_back disputed fee fee_refunded kept net refunded reserved`.split(/\s+/));
@@ -43,10 +43,10 @@ const INTEGERS = new Set(`
     max min refunded remaining sequence timestamp truncated_at user_data_64 version
     step_amount unconfirmed unconfirmed_change`.trim().split(/\s+/).concat(...ORDER_INTEGERS));
 
-// Results of a call on an order after which another call with its number may have moved money.
-const TAKEN = /^(exists_with_different_.*|order_needs_ids|previous_attempt_not_declined|attempt_replaced)$/;
+// Results of a call on an order after which another call with its number, or with its channel's number, may have moved money.
+const TAKEN = /^(exists_with_different_.*|order_needs_ids|previous_attempt_not_declined|attempt_replaced|channel_number_taken)$/;
 // Results of a call on an order that the ledger has not evaluated.
-const REFUSED = ["out_of_bounds", "payer_must_be_named", "amount_is_ambiguous", "scope_must_be_lowercase"];
+const REFUSED = ["out_of_bounds", "payer_must_be_named", "amount_is_ambiguous", "scope_must_be_lowercase", "rule_has_surcharge"];
 // An order that needs ids answers exists to the repeat of such a call, although it holds no longer. The values are the reasons.
 const CHARGES = ["pay_order", "capture_order", "raise_order"];
 const ENDED = new Map([["expired", "hold_expired"], ["cancelled", "order_cancelled"], ["declined", "authorization_failed"]]);
@@ -55,7 +55,7 @@ const ENDED = new Map([["expired", "hold_expired"], ["cancelled", "order_cancell
 const DECISIVE = ["amount", "attempt", "dry_run", "fees", "final", "flags", "id", "previous_id", "reference", "rule", "timeout_s",
     "whole"];
 const DECISIVE_OF_ORDERS = [...DECISIVE, "capture", "code", "fee", "fee_account", "metadata", "scope", "payer", "payee",
-    "by_channel", "includes_fees", "despite_refunds", "return_fee", "round"];
+    "by_channel", "includes_fees", "despite_refunds", "return_fee", "round", "channel", "channel_number"];
 
 const SEEN = /^[0-9a-f]{1,16}-[0-9]{1,19}-[0-9]{1,19}$/;
 const OTHER_BOOKS = ["urn:problem:suanpan:foreign_books", "urn:problem:suanpan:books_gone_back"];
@@ -502,6 +502,8 @@ export class Client {
     reverseOrder(members) { return this.execute("reverse_order", members); }
     confirm(members) { return this.execute("confirm", members); }
     unconfirm(members) { return this.execute("unconfirm", members); }
+    releaseOrder(members) { return this.execute("release_order", members); }
+    findOrder(members) { return this.execute("find_order", members); }
     // End of the generated part
 
     /**
@@ -521,14 +523,34 @@ export class Client {
     }
 
     /**
+     * @param {number | bigint | string} channel
+     * @param {string} channelNumber
+     */
+    async orderByChannel(channel, channelNumber) {
+        const {reason, text, answer} = await this.findOrder({channel, channel_number: channelNumber});
+        if (reason !== "ok" && reason !== "not_found") {
+            throw new Error(text);
+        }
+        return reason === "ok" ? this.order(answer.number, answer.scope ? {scope: answer.scope} : {}) : null;
+    }
+
+    /**
      * @param {number | bigint | string} accountId
      * @param {{state?: string, fromDate?: string, toDate?: string}} options
      */
     async *orders(accountId, options = {}) {
         requireOptions(options, "state", "fromDate", "toDate", "own");
         const {state, fromDate, toDate, own} = options;
-        const wanted = {account_id: accountId, ...state && {state}, ...fromDate && {from_date: fromDate}, ...toDate && {to_date: toDate},
-            ...own && {own}};
+        yield* this.#list({account_id: accountId, ...state && {state}, ...fromDate && {from_date: fromDate}, ...toDate && {to_date: toDate},
+            ...own && {own}});
+    }
+
+    disputedOrders() {
+        return this.#list({state: "disputed"});
+    }
+
+    /** @param {Record<string, unknown>} wanted */
+    async *#list(wanted) {
         const first = JSON.parse(JSON.stringify(wanted, exactly));
         let query = {...first, min_sequence: this.#commands.sequence};
         while (query) {

@@ -96,7 +96,8 @@ test("the life of an order", async () => {
         ["authorized", "paid", "partly_refunded", "disputed", "partly_refunded", "cancelled"]);
     const read = await client.order("1", {scope});
     assert.deepEqual([read.captured, read.fee, read.payees, read.metadata, read.timeline[0].amount],
-        [amount, 0n, [{account: String(shop), amount}], metadata, amount]);
+        [amount, 0n, [{account: String(shop), amount, reserved: 0n, captured: amount, fee: 0n, refunded: amount, fee_refunded: 0n,
+            disputed: 0n, charged_back: 0n, kept: 0n}], metadata, amount]);
     assert.equal(await client.order("1"), null);
     await assert.rejects(client.order("1", {shop: scope}), /shop: is not understood/);
     await assert.rejects(client.hold({__proto__: {timeout_s: 5}, id: 1}), /timeout_s: must be an own/);
@@ -134,6 +135,23 @@ test("facts of the channel, and lists", async () => {
     await client.dayCut({book_date: "2020-01-01", flags: ["far_ahead"]});
     assert.deepEqual(await list(shop, {fromDate: "2999-01-01"}), []);
     await assert.rejects(list(shop + 100), /no account/);
+});
+
+test("a cart with own rules is found by its channel", async () => {
+    const [rule, big] = [`cart-${RUN}`, 2n ** 54n + 2n];
+    const [card, books, toys] = [0n, 1n, 2n].map(i => 2n ** 59n + 10n * BigInt(RUN) + i);
+    await Promise.all([card, books, toys].map(id => client.openAccount({id, ledger: CNY, code: 1})));
+    await client.setRule({rule, fees: [{credit_account_id: card, code: 2, fixed: 1}]});
+    const paid = await client.payOrder({number: rule, scope: rule, payer: card, amount: big + 5n, channel: card, channel_number: "007",
+        payees: [{account: books, amount: big, rule}, {account: toys, amount: 5}]});
+    assert.deepEqual(paid.order.payees.map(one => [one.account, one.kept, one.rule]),
+        [[String(books), big - 1n, rule], [String(toys), 5n, undefined]]);
+    const [event] = (await client.orderByChannel(card, "007")).timeline;
+    assert.deepEqual([event.channel, event.channel_number], [String(card), "007"]);
+    assert.equal(await client.orderByChannel(card, "7"), null);
+    await assert.rejects(client.orderByChannel(card, 7), /channel_number: must be valid text/);
+    await client.disputeOrder({order_number: rule, scope: rule, number: "D", payee: toys});
+    assert.ok((await all(client.disputedOrders())).some(one => one.number === rule));
 });
 
 test("a decline is reported only if it is certain", async context => {

@@ -201,6 +201,10 @@ class OfStep(_OfStep, total=False):
     """The only payee that the step concerns. The default is all."""
     metadata: Dict[str, str]
     """Texts of the caller about an order or a step."""
+    channel: int
+    """Account of the channel that has given the channel_number. It is a payer or a payee of the order."""
+    channel_number: str
+    """Number that the channel has given to this movement. It is booked only once. A repeat of the call can add it."""
 
 
 class _Opening(UserData, Change):
@@ -346,7 +350,7 @@ class PayOrder(_PayOrder, total=False):
     payers: List[Party]
     """In place of payer. Their amounts add up to the amount."""
     payees: List[Party]
-    """In place of payee. Their amounts add up to the amount."""
+    """In place of payee. Their amounts add up to the amount. In pay_order, each can have its own rule."""
     rule: str
     """Name of a fee rule."""
     code: int
@@ -361,6 +365,10 @@ class PayOrder(_PayOrder, total=False):
     """True = the channel has already moved the money, so the call can overdraw."""
     includes_fees: bool
     """True = the amount of a fact is the payer's, with the surcharge; false = the payee's. An order with a surcharge needs it."""
+    channel: int
+    """Account of the channel that has given the channel_number. It is a payer or a payee of the order."""
+    channel_number: str
+    """Number that the channel has given to this movement. It is booked only once. A repeat of the call can add it."""
 
 
 class CaptureOrder(OfStep, total=False):
@@ -378,7 +386,7 @@ class RefundOrder(OfStep, total=False):
     by_channel: bool
     """True = the channel has already moved the money, so the call can overdraw."""
     payees: List[Party]
-    """In place of payee. Their amounts add up to the amount."""
+    """In place of payee. Their amounts add up to the amount. In pay_order, each can have its own rule."""
     includes_fees: bool
     """True = the amount of a fact is the payer's, with the surcharge; false = the payee's. An order with a surcharge needs it."""
 
@@ -452,6 +460,10 @@ class RaiseOrder(_RaiseOrder, total=False):
     """The only payee that the step concerns. The default is all."""
     metadata: Dict[str, str]
     """Texts of the caller about an order or a step."""
+    channel: int
+    """Account of the channel that has given the channel_number. It is a payer or a payee of the order."""
+    channel_number: str
+    """Number that the channel has given to this movement. It is booked only once. A repeat of the call can add it."""
 
 
 class _FailCapture(OfOrder, Change):
@@ -489,6 +501,10 @@ class ReverseOrder(_ReverseOrder, total=False):
     """The only payee that the step concerns. The default is all."""
     metadata: Dict[str, str]
     """Texts of the caller about an order or a step."""
+    channel: int
+    """Account of the channel that has given the channel_number. It is a payer or a payee of the order."""
+    channel_number: str
+    """Number that the channel has given to this movement. It is booked only once. A repeat of the call can add it."""
     includes_fees: bool
     """True = the amount of a fact is the payer's, with the surcharge; false = the payee's. An order with a surcharge needs it."""
 
@@ -511,6 +527,45 @@ class _Unconfirm(UserData, Movement, Change):
 class Unconfirm(_Unconfirm, total=False):
     id: Id
     """Id of the command. The same id is applied only once."""
+
+
+class _ReleaseOrder(OfOrder, Change):
+    order_number: str
+    payee: int
+
+
+class ReleaseOrder(_ReleaseOrder, total=False):
+    metadata: Dict[str, str]
+    """Texts of the caller about an order or a step."""
+    channel: int
+    """Account of the channel that has given the channel_number. It is a payer or a payee of the order."""
+    channel_number: str
+    """Number that the channel has given to this movement. It is booked only once. A repeat of the call can add it."""
+
+
+class FindOrder(TypedDict):
+    channel: int
+    channel_number: str
+
+
+class _OrderPayee(TypedDict):
+    account: int
+    amount: int
+    reserved: int
+    captured: int
+    fee: int
+    refunded: int
+    fee_refunded: int
+    disputed: int
+    charged_back: int
+    kept: int
+
+
+class OrderPayee(_OrderPayee, total=False):
+    rule: str
+    """Name of the rule that applies to its part alone."""
+    rule_version: int
+    """Version of that rule."""
 
 
 class _OrderEvent(TypedDict):
@@ -545,6 +600,10 @@ class OrderEvent(_OrderEvent, total=False):
     """Texts of the caller about the step."""
     by_channel: bool
     """Whether a payment, authorization or capture was booked as a fact of the channel."""
+    channel: int
+    """Account of the channel that has given it a number."""
+    channel_number: str
+    """That number."""
 
 
 class _Order(TypedDict):
@@ -573,7 +632,7 @@ class Order(_Order, total=False):
     """Name of the fee rule."""
     payers: List[Party]
     """All payers."""
-    payees: List[Party]
+    payees: List[OrderPayee]
     """All payees."""
     metadata: Dict[str, str]
     """Texts of the caller."""
@@ -613,11 +672,16 @@ class Payment(Command, total=False):
     code: int
 
 
-class Party(TypedDict):
-    """Payer or payee of an order, with its share."""
-
+class _Party(TypedDict):
     account: int
     amount: int
+
+
+class Party(_Party, total=False):
+    """Payer or payee of an order, with its share."""
+
+    rule: str
+    """Only of a payee of pay_order: the fee rule for its part alone."""
 
 
 Band = TypedDict("Band", {"from": int, "fixed": int, "rate_ppm": int, "min": int, "max": int}, total=False)
@@ -703,23 +767,23 @@ _FINAL = frozenset("""accounts_must_be_different accounts_must_have_the_same_led
     credit_account_closed credit_account_frozen credit_account_id_must_not_be_zero credit_account_not_found
     debit_account_closed debit_account_frozen debit_account_id_must_not_be_zero debit_account_not_found
     exceeds_credits exceeds_debits exceeds_velocity_amount exceeds_velocity_count exists
-    exists_with_different_amount exists_with_different_code exists_with_different_credit_account_id
-    exists_with_different_debit_account_id exists_with_different_flags exists_with_different_hold_id
-    exists_with_different_ledger exists_with_different_metadata exists_with_different_original_id
-    exists_with_different_overcapture_bps exists_with_different_rule exists_with_different_timeout
-    exists_with_different_user_data_128 exists_with_different_user_data_32 exists_with_different_user_data_64
-    flags_are_mutually_exclusive hold_already_captured hold_already_released hold_expired hold_has_different_code
-    hold_has_different_credit_account_id hold_has_different_debit_account_id hold_has_different_ledger
-    hold_id_must_be_different hold_id_must_not_be_max hold_id_must_not_be_zero hold_not_found id_already_failed
-    id_must_not_be_max id_must_not_be_zero id_out_of_range ledger_must_not_be_zero linked_event_chain_open
-    not_a_hold ok order_cancelled order_must_not_be_linked original_id_must_be_different
-    original_id_must_not_be_max original_id_must_not_be_zero original_not_found original_not_refundable
-    payer_must_be_named refund_failed rule_not_found scope_must_be_lowercase timeout_reserved_for_hold
-    transfer_must_have_the_same_ledger_as_accounts""".split())
-_TEXTS = frozenset("""name number order_number owner reference rule scope""".split())
+    exists_with_different_amount exists_with_different_channel_number exists_with_different_code
+    exists_with_different_credit_account_id exists_with_different_debit_account_id exists_with_different_flags
+    exists_with_different_hold_id exists_with_different_ledger exists_with_different_metadata
+    exists_with_different_original_id exists_with_different_overcapture_bps exists_with_different_rule
+    exists_with_different_timeout exists_with_different_user_data_128 exists_with_different_user_data_32
+    exists_with_different_user_data_64 flags_are_mutually_exclusive hold_already_captured hold_already_released
+    hold_expired hold_has_different_code hold_has_different_credit_account_id hold_has_different_debit_account_id
+    hold_has_different_ledger hold_id_must_be_different hold_id_must_not_be_max hold_id_must_not_be_zero
+    hold_not_found id_already_failed id_must_not_be_max id_must_not_be_zero id_out_of_range
+    ledger_must_not_be_zero linked_event_chain_open not_a_hold ok order_cancelled order_must_not_be_linked
+    original_id_must_be_different original_id_must_not_be_max original_id_must_not_be_zero original_not_found
+    original_not_refundable payer_must_be_named refund_failed rule_not_found scope_must_be_lowercase
+    timeout_reserved_for_hold transfer_must_have_the_same_ledger_as_accounts""".split())
+_TEXTS = frozenset("""channel_number name number order_number owner reference rule scope""".split())
 _WITH_ID = frozenset("""capture confirm entry hold increment pay refund release reverse transfer unconfirm""".split())
 _ON_ORDER = frozenset("""cancel_order capture_order close_dispute dispute_order fail_cancellation fail_capture fail_order fail_refund
-    lookup_order pay_order raise_order refund_order reverse_order""".split())
+    lookup_order pay_order raise_order refund_order release_order reverse_order""".split())
 _WITH_ATTEMPTS = frozenset("""capture capture_order dispute_order hold increment pay pay_order raise_order refund refund_order release
     reverse reverse_order transfer""".split())
 _ORDER_INTEGERS = frozenset("""amount captured charged_back disputed fee fee_refunded kept net payee payer refunded reserved""".split())
@@ -729,12 +793,12 @@ _ORDER_INTEGERS = frozenset("""amount captured charged_back disputed fee fee_ref
 _INTEGERS = _ORDER_INTEGERS | frozenset("""
     amount available credit_account_id credit_limit credits_pending credits_posted debit_account_id debits_pending debits_posted
     first_amount fixed from limit max min refunded remaining sequence timestamp truncated_at user_data_64 version
-    account covered_by step_amount unconfirmed unconfirmed_change""".split())
+    account channel covered_by step_amount unconfirmed unconfirmed_change""".split())
 
-# Results of a call on an order after which another call with its number may have moved money.
-_TAKEN = re.compile("exists_with_different_.*|order_needs_ids|previous_attempt_not_declined|attempt_replaced")
+# Results of a call on an order after which another call with its number, or with its channel's number, may have moved money.
+_TAKEN = re.compile("exists_with_different_.*|order_needs_ids|previous_attempt_not_declined|attempt_replaced|channel_number_taken")
 # Results of a call on an order that the ledger has not evaluated.
-_REFUSED = ("out_of_bounds", "payer_must_be_named", "amount_is_ambiguous", "scope_must_be_lowercase")
+_REFUSED = ("out_of_bounds", "payer_must_be_named", "amount_is_ambiguous", "scope_must_be_lowercase", "rule_has_surcharge")
 # An order that needs ids answers exists to the repeat of such a call, although it holds no longer. The values are the reasons.
 _CHARGES = ("pay_order", "capture_order", "raise_order")
 _ENDED = {"expired": "hold_expired", "cancelled": "order_cancelled", "declined": "authorization_failed"}
@@ -1403,6 +1467,14 @@ class Client:
     def unconfirm(self, **members: Unpack[Unconfirm]) -> Outcome:
         """Makes money of the credit account unconfirmed, and gives it the flag needs_confirmation. Moves no money."""
         return self.execute("unconfirm", **members)
+
+    def release_order(self, **members: Unpack[ReleaseOrder]) -> Outcome:
+        """Frees what an order reserves for one payee. The timeline shows it as a reversal."""
+        return self.execute("release_order", **members)
+
+    def find_order(self, **members: Unpack[FindOrder]) -> Outcome:
+        """Finds the scope and the number of the order that has a number of its channel."""
+        return self.execute("find_order", **members)
     # End of the generated part
 
     def order(self, number: str, scope: Optional[str] = None) -> Optional[Order]:
@@ -1415,14 +1487,31 @@ class Client:
             raise _unread(read)
         return read.order
 
+    def order_by_channel(self, channel: int, channel_number: str) -> Optional[Order]:
+        """Reads the order whose payment or step has a number of a channel. None = no order has it.
+
+        Raises a TimeoutError if no node shows it.
+        """
+        found = self.find_order(channel=channel, channel_number=channel_number)
+        if found.reason not in ("ok", "not_found"):
+            raise _unread(found)
+        return self.order(found.answer["number"], found.answer.get("scope")) if found.reason == "ok" else None
+
     def orders(self, account_id: int, state: Optional[str] = None, from_date: Union[str, date, None] = None,
                to_date: Union[str, date, None] = None, own: bool = False) -> Iterator[Order]:
         """Reads the orders that an account pays or receives, newest first: all, or those with a state and in a range of book dates.
 
         Raises a ValueError if there is no such account, and a TimeoutError if no node shows them.
         """
-        wanted = {"account_id": account_id, "state": state, "from_date": from_date, "to_date": to_date, "own": "true" if own else None}
-        first = {name: _sendable(name, value) for name, value in wanted.items() if value is not None}
+        wanted = {"state": state, "from_date": from_date, "to_date": to_date, "own": "true" if own else None}
+        yield from self._list({"account_id": account_id, **{name: value for name, value in wanted.items() if value is not None}})
+
+    def disputed_orders(self) -> Iterator[Order]:
+        """Reads the orders of all accounts that have an open dispute, newest first. Raises a TimeoutError if no node shows them."""
+        return self._list({"state": "disputed"})
+
+    def _list(self, wanted: Dict[str, Any]) -> Iterator[Order]:
+        first = {name: _sendable(name, value) for name, value in wanted.items()}
         query = {**first, "min_sequence": self._commands.sequence}
         while query:
             page = self._submit(self._reads, _Call(f"/v1/orders?{urlencode(query)}", "", "")).result()

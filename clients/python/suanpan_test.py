@@ -82,9 +82,27 @@ class ClientTest(unittest.TestCase):
         self.assertEqual([one.order["state"] for one in outcomes],
                          ["authorized", "paid", "partly_refunded", "disputed", "partly_refunded", "cancelled"])
         read = client.order("1", scope)
-        self.assertEqual((read["captured"], read["payee"], read["payees"], read["metadata"], read["timeline"][0]["amount"]),
-                         (amount, shop, payees, metadata, amount))
+        self.assertEqual((read["captured"], read["payee"], read["metadata"], read["timeline"][0]["amount"]),
+                         (amount, shop, metadata, amount))
+        self.assertLessEqual(payees[0].items(), read["payees"][0].items())
         self.assertIsNone(client.order("1"))
+
+    def test_cart_with_own_rules_is_found_by_its_channel(self) -> None:
+        client, rule, big = self.client, f"cart-{RUN}", 2 ** 54 + 2
+        card, books, toys = (2 ** 60 + 10 * int(RUN) + i for i in range(3))
+        for account in (card, books, toys):
+            client.open_account(id=account, ledger=CNY, code=1)
+        client.set_rule(rule=rule, fees=[{"credit_account_id": card, "code": 2, "fixed": 1}])
+        paid = client.pay_order(number=rule, scope=rule, payer=card, amount=big + 5, channel=card, channel_number="007",
+                                payees=[{"account": books, "amount": big, "rule": rule}, {"account": toys, "amount": 5}])
+        self.assertEqual([(one["account"], one["kept"], one.get("rule")) for one in paid.order["payees"]],
+                         [(books, big - 1, rule), (toys, 5, None)])
+        event = client.order_by_channel(card, "007")["timeline"][0]
+        self.assertEqual((event["channel"], event["channel_number"]), (card, "007"))
+        self.assertIsNone(client.order_by_channel(card, "7"))
+        self.assertRaisesRegex(ValueError, "channel_number: must be valid text", client.order_by_channel, card, 7)
+        client.dispute_order(order_number=rule, scope=rule, number="D", payee=toys)
+        self.assertIn(rule, [one["number"] for one in client.disputed_orders()])
 
     def test_facts_of_the_channel_and_lists(self) -> None:
         client, scope, shop = self.client, f"facts-{RUN}", 7700 + int(RUN)

@@ -19,7 +19,8 @@ OPERATIONS = {
     25: "trial_balance", 17: "grow", 19: "act", 26: "upgrade", 27: "pay", 28: "set_rule", 29: "set_name",
     30: "lookup_rule", 31: "lookup_name", 32: "pay_order", 33: "capture_order", 34: "refund_order", 35: "cancel_order",
     36: "dispute_order", 37: "close_dispute", 38: "lookup_order", 39: "fail_order", 40: "fail_refund", 41: "raise_order",
-    42: "fail_capture", 43: "fail_cancellation", 44: "reverse_order", 45: "confirm", 46: "unconfirm"}
+    42: "fail_capture", 43: "fail_cancellation", 44: "reverse_order", 45: "confirm", 46: "unconfirm",
+    47: "release_order", 48: "find_order"}
 FRAME = struct.Struct("<HHHH BBHHH 16sQQQ 16s16sQ IIIiqq")
 FIELDS = ("block_length", "template", "schema", "version", "op", "control", "flags", "code", "overcapture_bps", "id",
           "debit_account_id", "credit_account_id", "amount", "reference_id", "user_data_128", "user_data_64",

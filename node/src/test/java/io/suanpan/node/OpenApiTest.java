@@ -42,6 +42,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** OpenAPI description at {@code /openapi.json}, compared with what the running node answers, accepts and refuses. */
 class OpenApiTest {
     private static final String GET = "get";
+    /** Each of these needs the other. */
+    private static final Map<String, String> OF_CHANNEL = Map.of("channel", "1", "channel_number", "N");
     private static final String NEXT = "next";
     private static final List<String> PARAMETER_VALUES = List.of("", "0", "1", "-1", "1.5", "x", "true", "2026-11-11", "2026-02-30",
         "local",
@@ -253,7 +255,7 @@ class OpenApiTest {
             for (final Map<String, Object> parameter : parameters) {
                 final String name = parameter.get("name").toString();
                 for (final String value : PARAMETER_VALUES) {
-                    final Map<String, String> given = new HashMap<>(needed);
+                    final Map<String, String> given = new HashMap<>(OF_CHANNEL.containsKey(name) ? OF_CHANNEL : needed);
                     given.put(name, value);
                     final boolean isForbidden = name.equals(NEXT) || api.fault(parameter.get("schema"), typed(parameter, value)) != null;
                     require(path, url(path, given), isForbidden);
@@ -338,6 +340,9 @@ class OpenApiTest {
         if (member.equals("includes_fees") && String.valueOf(command.get("op")).matches("(pay|capture|refund)_order")) {
             command.put("by_channel", true);
             command.putIfAbsent("amount", 1);
+        }
+        if (OF_CHANNEL.containsKey(member) && value != null) {
+            command.putAll(OF_CHANNEL);
         }
         command.remove(member);
         if (value != null) {

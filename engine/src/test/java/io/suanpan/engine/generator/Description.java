@@ -20,14 +20,19 @@ final class Description {
     private static final Set<String> LEFT_OUT = Set.of("OrderRecord.rule", "OrderRecord.ruleVersion", "OrderRecord.payers",
         "OrderRecord.payees", "OrderRecord.metadata", "OrderRecord.timeline", "OrderRecord.eventsOmitted", "OrderEvent.number",
         "OrderEvent.fee", "OrderEvent.id", "OrderRecord.kept", "OrderRecord.nextAttempt", "OrderEvent.payer", "OrderEvent.payee",
-        "OrderEvent.round",
-        "OrderEvent.feeReturned", "OrderEvent.timeoutS", "OrderEvent.metadata", "OrderEvent.byChannel");
+        "OrderEvent.round", "OrderEvent.feeReturned", "OrderEvent.timeoutS", "OrderEvent.metadata", "OrderEvent.byChannel",
+        "OrderEvent.channel", "OrderEvent.channelNumber", "PayeeRecord.rule", "PayeeRecord.ruleVersion");
 
     private Description() {}
 
     /** Whether the same command can never get a better result. If it can, a copy that was lost may still be accepted. */
     static boolean isFinal(final ResultCode code) {
         return code.isTransient() || code.text().matches(FINAL);
+    }
+
+    /** Members of a record that JSON has. It writes the figures of the payees as {@code payees}. */
+    static Stream<RecordComponent> members(final Class<?> record) {
+        return Stream.of(record.getRecordComponents()).filter(member -> !member.getName().equals("payeeFigures"));
     }
 
     /** Whether the JSON of an order always has a member. */

@@ -1,7 +1,7 @@
 package io.suanpan.engine.generator;
 
-import io.suanpan.engine.keys.Bound;
 import static io.suanpan.engine.generator.Source.each;
+import static java.util.Map.entry;
 
 import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.Fields;
@@ -10,6 +10,7 @@ import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.OrderState;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.TransferFlags;
+import io.suanpan.engine.keys.Bound;
 import io.suanpan.engine.wire.OrderFrames;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,9 +29,12 @@ import java.util.stream.Stream;
 final class JavaParts {
     private static final String CLIENT = "gateway-adapter/client/src/main/java/io/suanpan/client/";
     /** Prefix of the offsets of a message. Without one, a field's name belongs to the first message that has it. */
-    private static final Map<String, String> PREFIXES = Map.of("ReferenceCommand", "REFERENCE_", "OrderCommand", "CALL_",
-        "PartyExtension", "PARTY_", "FeeLineExtension", "LINE_", "PostingResult", "RESULT_", "DeclineResult", "DECLINE_",
-        "OrderResult", "ORDER_", "OrderEventRow", "EVENT_", "OrderTermsRow", "TERMS_", "OrderStepRow", "STEP_");
+    private static final Map<String, String> PREFIXES = Map.ofEntries(entry("ReferenceCommand", "REFERENCE_"),
+        entry("OrderCommand", "CALL_"), entry("PartyExtension", "PARTY_"), entry("FeeLineExtension", "LINE_"),
+        entry("PostingResult", "RESULT_"),
+        entry("DeclineResult", "DECLINE_"), entry("OrderResult", "ORDER_"), entry("OrderEventRow", "EVENT_"),
+        entry("OrderTermsRow", "TERMS_"), entry("OrderStepRow", "STEP_"), entry("OrderPartyRow", "PAYEE_"),
+        entry("OrderChannelRow", "CHANNEL_ROW_"), entry("OrderNameResult", "FOUND_"));
 
     /** Longest line that the formatter leaves alone. */
     private static final int COLUMNS = 140;
@@ -51,7 +55,8 @@ final class JavaParts {
         final String members = ", \"" + each(Fields.of(operation).list(), " ", Field::text) + '"';
         final String line = "    " + operation + '(' + operation.number() + ", Layout.OF_" + operation.layout()
             + (operation.layout() == Operation.Layout.ORDER ? members : "") + ')';
-        return line.length() < COLUMNS ? line : line.replace(", \"", ",\n        \"");
+        return line.length() < COLUMNS ? line
+            : line.replace(", \"", ",\n        \"").replaceFirst("(\n(?=.{140}).{1,130} )", "$1\"\n            + \"");
     }
 
     private static String result(final ResultCode code) {

@@ -13,6 +13,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.OrderRecord;
+import io.suanpan.engine.command.PayeeRecord;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.generator.Shape.Member;
 import io.suanpan.engine.wire.OrderFrames;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Generates the schemas of {@code openapi.json} from {@code Command} to the end, and the member {@code op} of each result. */
 final class OpenApiParts {
@@ -46,6 +46,7 @@ final class OpenApiParts {
         bases.forEach(base -> schemas.add(object(base.extending(bases))));
         grouped(OpenApiParts::name).values().forEach(operations -> schemas.add(command(operations, bases)));
         schemas.add(object(answer("Order", OrderRecord.class)));
+        schemas.add(object(answer("OrderPayee", PayeeRecord.class)));
         schemas.add(object(answer("OrderEvent", OrderEvent.class)));
         schemas.add(block("Flag", List.of(wrapped(choice(Description.names(Flag.class)), 2))));
         schemas.add(block("ResultCode", List.of("\"description\": \"`ok`: done now. `exists`: done before. All others: not done now\"",
@@ -70,7 +71,7 @@ final class OpenApiParts {
             case TRANSFER -> "PostingResult";
             case RULE -> "RuleResult";
             case NAME -> "NameResult";
-            case ORDER -> "OrderResult";
+            case ORDER -> operation == Operation.FIND_ORDER ? "FindOrderResult" : "OrderResult";
             default -> operation.isRead() ? Source.camel('_' + operation.text().replaceFirst("^(lookup|account)_", "") + "Result")
                 : "ChangeResult";
         };
@@ -93,7 +94,8 @@ final class OpenApiParts {
     private static String command(final List<Operation> operations, final List<Shape> bases) {
         final Operation operation = operations.get(operations.size() - 1);
         final boolean hasBody = operation.layout() == Operation.Layout.ORDER && !operation.isRead();
-        final boolean hasNewNumber = Fields.of(operation).list().contains(Field.ORDER_ATTEMPT) || operation == Operation.REVERSE_ORDER;
+        final boolean hasNewNumber = Fields.of(operation).list().contains(Field.ORDER_ATTEMPT)
+            || operation == Operation.REVERSE_ORDER || operation == Operation.RELEASE_ORDER;
         final Shape body = shape(name(operation) + "Body", operation, hasNewNumber ? "(?!order_number|flags).*" : "(?!.*number|flags).*");
         final List<Member> members = new ArrayList<>(List.of(op(operations)));
         members.addAll(shape("", operation, ".*").members());
@@ -118,12 +120,12 @@ final class OpenApiParts {
     /** A result has the members of an order only if there is one, so none of them is required. */
     private static Shape answer(final String name, final Class<?> record) {
         return new Shape(name,
-            Stream.of(record.getRecordComponents()).map(member -> new Member(Source.snake(member.getName()), type(member),
+            Description.members(record).map(member -> new Member(Source.snake(member.getName()), type(member),
                 record != OrderRecord.class && Description.isAlwaysShown(member), Description.text(member))).toList());
     }
 
     private static String type(final Operation operation, final Field field) {
-        final boolean isPositive = field.text().matches("paye[re]") || field == Field.WON_AMOUNT
+        final boolean isPositive = field.text().matches("paye[re]|channel") || field == Field.WON_AMOUNT
             || (field == Field.AMOUNT && Operations.takesBack(operation));
         return switch (field.type()) {
             case ID, DETAIL_ID, ACCOUNT -> ref("Id");
@@ -140,9 +142,11 @@ final class OpenApiParts {
             case RULE -> ref("RuleName");
             case NAME -> ref("Label");
             case SCOPE -> ref("Scope");
+            case CHANNEL_NUMBER -> ref("ChannelNumber");
             case METADATA -> ref("Metadata");
             case FEES -> array(ref("Fee")) + ", \"maxItems\": " + Fee.MAX_FEES;
-            case PARTIES -> ref("Parties");
+            case PARTIES -> field == Field.PAYERS ? ref("Parties")
+                : array(ref("Party")) + ", \"minItems\": 1, \"maxItems\": " + OrderFrames.MOST_PAYEES;
             // OpenAPI Generator's Java client does not compile with a set of an unnamed enum.
             case FLAGS -> array(ref("Flag") + ", \"pattern\": \"^(" + String.join("|", Description.flags(operation)) + ")$\"")
                 + ", \"uniqueItems\": true";
@@ -160,7 +164,8 @@ final class OpenApiParts {
             case "Id128" -> ref("IdText");
             case "ResultCode" -> ref("ResultCode");
             case "Map" -> ref("Metadata");
-            case "List" -> array(ref(member.getGenericType().getTypeName().replaceAll(".*\\.|>", "")));
+            case "List" -> array(
+                ref(member.getName().equals("payees") ? "OrderPayee" : member.getGenericType().getTypeName().replaceAll(".*\\.|>", "")));
             default -> choice(Description.names(member.getType()));
         };
     }

@@ -13,6 +13,7 @@ import io.suanpan.engine.command.Fields;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.OrderRecord;
+import io.suanpan.engine.command.PayeeRecord;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.generator.Shape.Member;
 import java.lang.reflect.RecordComponent;
@@ -73,11 +74,11 @@ enum ScriptParts {
     }
 
     private String tables() {
-        final Set<FieldType> texts = Set.of(FieldType.REFERENCE, FieldType.RULE, FieldType.NAME, FieldType.SCOPE);
+        final Set<FieldType> texts = Set.of(FieldType.REFERENCE, FieldType.RULE, FieldType.NAME, FieldType.SCOPE, FieldType.CHANNEL_NUMBER);
         return table("FINAL", Stream.of(ResultCode.values()).filter(Description::isFinal).map(ResultCode::text))
             + table("TEXTS", Stream.of(Field.values()).filter(field -> texts.contains(field.type())).map(Field::text))
             + table("WITH_ID", Stream.concat(Stream.of("entry"), operations(one -> one.layout() == Operation.Layout.TRANSFER)))
-            + table("ON_ORDER", operations(one -> one.layout() == Operation.Layout.ORDER))
+            + table("ON_ORDER", operations(one -> one.layout() == Operation.Layout.ORDER && one != Operation.FIND_ORDER))
             + table("WITH_ATTEMPTS",
                 operations(one -> Fields.of(one).has(Field.ATTEMPT) && !Fields.of(one).list().contains(Field.FAILED_ATTEMPT)
                     && one != Operation.CANCEL_ORDER))
@@ -107,6 +108,7 @@ enum ScriptParts {
         final Map<String, Shape> shapes = new LinkedHashMap<>();
         bases.forEach(base -> shapes.put(base.name(), base.extending(bases)));
         OPERATIONS.forEach(operation -> shapes.put(name(operation), shape(name(operation), operation, ".*").extending(bases)));
+        shapes.put("OrderPayee", answer("OrderPayee", PayeeRecord.class));
         shapes.put("OrderEvent", answer("OrderEvent", OrderEvent.class));
         final List<Member> ofOrder = new ArrayList<>(answer("Order", OrderRecord.class).members());
         ofOrder.add(new Member("number", pick("str", "string"), false, "Number of the order, or of the step that was called."));
@@ -146,7 +148,7 @@ enum ScriptParts {
     }
 
     private Shape answer(final String name, final Class<?> record) {
-        return new Shape(name, Stream.of(record.getRecordComponents()).map(member -> new Member(snake(member.getName()), type(member),
+        return new Shape(name, Description.members(record).map(member -> new Member(snake(member.getName()), type(member),
             Description.isAlwaysShown(member), Description.text(member))).toList());
     }
 
@@ -156,7 +158,7 @@ enum ScriptParts {
             case ACCOUNT, U63, U64, AMOUNT -> pick("int", "Integer");
             case U32, U16, ROWS -> pick("int", field == Field.VERSION ? "Integer" : "number");
             case IF_TRUE, IF_FALSE, TRUE_OR_FALSE, PAGE_SIDE -> pick("bool", "boolean");
-            case TEXT, REFERENCE, RULE, NAME, SCOPE -> pick("str", "string");
+            case TEXT, REFERENCE, RULE, NAME, SCOPE, CHANNEL_NUMBER -> pick("str", "string");
             case DATE -> pick("Union[str, date]", "string");
             case FEES -> list("Fee");
             case PARTIES -> list("Party");
@@ -171,8 +173,9 @@ enum ScriptParts {
     private String type(final RecordComponent member) {
         return switch (member.getName()) {
             case "state", "kind" -> choice(Description.names(member.getType()));
-            case "payer", "payee" -> pick("int", "number | string");
-            case "payers", "payees" -> list(pick("Party", "{account: number | string; amount: bigint}"));
+            case "payer", "payee", "account", "channel" -> pick("int", "number | string");
+            case "payers" -> list(pick("Party", "{account: number | string; amount: bigint}"));
+            case "payees" -> list("OrderPayee");
             case "metadata" -> type(Operation.PAY_ORDER, Field.METADATA);
             case "feeReturned", "byChannel" -> pick("bool", "boolean");
             case "timeline" -> list("OrderEvent");

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -35,14 +34,13 @@ import java.util.stream.Stream;
 public final class OrderCommand extends Request<Outcome> {
     static final String END_OF_ITEM = String.valueOf((char) Layout.END_OF_ITEM);
 
-    private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
-    /** A frame has the digits of a UUID, with this added to the first. */
-    private static final int UUID_MARK = 0x80;
+    /** First field of a stored call that has a channel's number. An older client refuses it, and so cannot drop that number. */
+    private static final String WITH_CHANNEL = "CHANNEL";
 
     /** Members that only some calls have. */
     private enum Member {
         ORDER_NUMBER, AMOUNT, ATTEMPT, RULE, CODE, CAPTURE, METADATA, FINAL, FEES, FEE, PAYER, PAYEE, DESPITE_REFUNDS, RETURN_FEE, ROUND,
-        BY_CHANNEL, INCLUDES_FEES;
+        BY_CHANNEL, INCLUDES_FEES, CHANNEL_NUMBER;
 
         private final String text = name().toLowerCase(Locale.ROOT);
         private final long operations = Operation.having(text);
@@ -69,6 +67,9 @@ public final class OrderCommand extends Request<Outcome> {
     private long amount;
     private long ruleKey;
     private long fee;
+    private long channel;
+    /** Null = none. */
+    private String channelNumber;
     private List<ByteBuffer> metadata = Collections.emptyList();
     private List<ByteBuffer> payers = Collections.emptyList();
     private List<ByteBuffer> payees = Collections.emptyList();
@@ -161,9 +162,14 @@ public final class OrderCommand extends Request<Outcome> {
         return reverse(orderNumber, number).flag(Layout.AUTHORIZE);
     }
 
+    /** Frees what an order reserves for one payee. The timeline shows it as a reversal. */
+    public static OrderCommand release(final String orderNumber, final String number, final long payee) {
+        return step(Operation.RELEASE_ORDER, orderNumber, number).payee(payee);
+    }
+
     /** Sets the owner of the order's number, such as a shop: up to 32 bytes, or a UUID in lowercase; null = none. */
     public OrderCommand scope(final String value) {
-        if (value != null && !isUuid(value)) {
+        if (value != null && !Scopes.isUuid(value)) {
             Layout.requireText("scope", value, 1, Layout.SCOPE_BYTES);
         }
         scope = value;
@@ -180,16 +186,42 @@ public final class OrderCommand extends Request<Outcome> {
 
     /** Adds one of up to 10 payers of a split payment. */
     public OrderCommand payer(final long account, final long share) {
-        return party("payers", payers, Layout.PAYER, account, share);
+        return party("payers", payers, Layout.PAYER, account, share, 0);
     }
 
-    /** Adds one of up to 10 payees of a split payment, or of a refund. The shares add up to the {@link #amount}. */
+    /** Adds one of up to 50 payees of a split payment, or of a refund. The shares add up to the {@link #amount}. */
     public OrderCommand payee(final long account, final long share) {
         if (operation == Operation.REFUND_ORDER && !isSplit()) {
             payees = new ArrayList<>();
             flag(Layout.HAS_PARTIES);
         }
-        return party("payees", payees, Layout.PAYEE, account, share);
+        return party("payees", payees, Layout.PAYEE, account, share, 0);
+    }
+
+    /** Adds a payee of a split payment with its own fee rule. The fees of each payee then follow from its own share alone. */
+    public OrderCommand payee(final long account, final long share, final String rule) {
+        require(Member.RULE);
+        return party("payees", payees, Layout.PAYEE, account, share, Rule.key(rule));
+    }
+
+    /**
+     * Gives a payment or a step the number that its channel uses. The ledger books that number only once, and {@link OrderName#find} finds
+     * the order by it. A repeat of the call can add it later.
+     *
+     * @param account account of the channel, which is a payer or a payee of the order
+     * @param value   1 to 48 bytes in UTF-8
+     */
+    public OrderCommand channel(final long account, final String value) {
+        require(Member.CHANNEL_NUMBER);
+        requireChannel(account, value);
+        channel = account;
+        channelNumber = value;
+        return this;
+    }
+
+    static void requireChannel(final long account, final String number) {
+        Layout.inRange("channel", account, 1, Long.MAX_VALUE);
+        Layout.requireText("channel_number", number, 1, Layout.CHANNEL_NUMBER_BYTES);
     }
 
     /** Lets a step concern only one payer. */
@@ -341,6 +373,8 @@ public final class OrderCommand extends Request<Outcome> {
         copy.amount = amount;
         copy.ruleKey = ruleKey;
         copy.fee = fee;
+        copy.channel = channel;
+        copy.channelNumber = channelNumber;
         copy.metadata = metadata;
         copy.payers = new ArrayList<>(payers);
         copy.payees = new ArrayList<>(payees);
@@ -384,6 +418,12 @@ public final class OrderCommand extends Request<Outcome> {
         return (flags & Layout.DRY_RUN) != 0;
     }
 
+    /** Returns true after {@link #channel}. */
+    @Internal
+    public boolean hasChannelNumber() {
+        return channelNumber != null;
+    }
+
     /** Its attempt, from 1. */
     @Internal
     public int attemptNumber() {
@@ -396,17 +436,22 @@ public final class OrderCommand extends Request<Outcome> {
         return payer != 0 ? LongStream.of(payer) : payers.stream().mapToLong(party -> party.getLong(Layout.PARTY_ACCOUNT_ID));
     }
 
-    /** Whole call in ASCII, with commas between its fields. Databases keep this text, so fields can only be added at its end. */
+    /** Whole call in ASCII, with commas between its fields. Databases keep this text, so its fields never change. */
     @Internal
     public String encode() {
+        final String start = hasChannelNumber() ? WITH_CHANNEL + "," + channel + "," + CallTexts.of(channelNumber) + "," : "";
         return Stream.<Object>of(operation.name(), CallTexts.of(number), CallTexts.of(stepNumber), CallTexts.of(scope), flags, (int) code,
             (int) attempt, timeoutS, payer, payee, stepPayee, amount, ruleKey, fee, CallTexts.of(metadata), CallTexts.of(payers),
-            CallTexts.of(payees)).map(Object::toString).collect(Collectors.joining(","));
+            CallTexts.of(payees)).map(Object::toString).collect(Collectors.joining(",", start, ""));
     }
 
     /** Reads the text of {@link #encode}. */
     @Internal
     public static OrderCommand decode(final String text) {
+        if (text.startsWith(WITH_CHANNEL)) {
+            final String[] parts = text.split(",", 4);
+            return decode(parts[3]).channel(Long.parseLong(parts[1]), CallTexts.text(parts[2]));
+        }
         final Iterator<String> fields = Arrays.asList(text.split(",", -1)).iterator();
         final OrderCommand call = new OrderCommand(Operation.valueOf(fields.next()), CallTexts.text(fields.next()));
         call.stepNumber = CallTexts.text(fields.next());
@@ -445,7 +490,7 @@ public final class OrderCommand extends Request<Outcome> {
 
     @Override
     int references() {
-        return (stepNumber == null ? 1 : 2) + metadata.size() + payers.size() + payees.size();
+        return (stepNumber == null ? 1 : 2) + metadata.size() + payers.size() + payees.size() + (hasChannelNumber() ? 1 : 0);
     }
 
     @Override
@@ -461,12 +506,9 @@ public final class OrderCommand extends Request<Outcome> {
             .putChar(at + Layout.CALL_ATTEMPT, attempt)
             .putLong(at + Layout.CALL_PAYER, payer).putLong(at + Layout.CALL_PAYEE, payee).putLong(at + Layout.CALL_AMOUNT, amount)
             .putLong(at + Layout.CALL_RULE_KEY, ruleKey).putInt(at + Layout.CALL_TIMEOUT_S, timeoutS).putLong(at + Layout.CALL_FEE, fee)
-            .putLong(at + Layout.CALL_STEP_PAYEE, stepPayee);
-        if (scope != null && isUuid(scope)) {
-            message.text(at + Layout.CALL_SCOPE, scope.replace("-", ""));
-            message.frames().put(at + Layout.CALL_SCOPE, (byte) (scope.charAt(0) | UUID_MARK));
-        } else if (scope != null) {
-            message.text(at + Layout.CALL_SCOPE, scope);
+            .putLong(at + Layout.CALL_STEP_PAYEE, stepPayee).putLong(at + Layout.CALL_CHANNEL, channel);
+        if (scope != null) {
+            Scopes.write(scope, message, at + Layout.CALL_SCOPE);
         }
         message.attach(Layout.OF_ORDER_NUMBER, number);
         if (stepNumber != null) {
@@ -475,6 +517,9 @@ public final class OrderCommand extends Request<Outcome> {
         attach(metadata, message);
         attach(payers, message);
         attach(payees, message);
+        if (hasChannelNumber()) {
+            message.attach(Layout.OF_CHANNEL_NUMBER, channelNumber);
+        }
     }
 
     @Override
@@ -511,18 +556,16 @@ public final class OrderCommand extends Request<Outcome> {
         return new String(Layout.utf8("metadata", text, 0, Layout.METADATA_BYTES), StandardCharsets.ISO_8859_1) + END_OF_ITEM;
     }
 
-    private OrderCommand party(final String name, final List<ByteBuffer> parties, final int side, final long account, final long share) {
-        if (!isSplit() || (stepNumber != null && side == Layout.PAYER) || parties.size() == Layout.MOST_PARTIES) {
-            throw new IllegalArgumentException(name + ": only pay(number, amount) has them, and at most " + Layout.MOST_PARTIES);
+    private OrderCommand party(
+        final String name, final List<ByteBuffer> parties, final int side, final long account, final long share, final long ownRule) {
+        final int most = side == Layout.PAYER ? Layout.MOST_PAYERS : Layout.MOST_PAYEES;
+        if (!isSplit() || (stepNumber != null && side == Layout.PAYER) || parties.size() == most) {
+            throw new IllegalArgumentException(name + ": only pay(number, amount) has them, and at most " + most);
         }
-        parties.add(Operation.extension(Layout.OF_PARTY).putInt(Layout.PARTY_SIDE, side)
+        parties.add(Operation.extension(Layout.OF_PARTY).putInt(Layout.PARTY_SIDE, side).putLong(Layout.PARTY_RULE_KEY, ownRule)
             .putLong(Layout.PARTY_ACCOUNT_ID, Layout.inRange(name + ": account", account, 1, Long.MAX_VALUE))
             .putLong(Layout.PARTY_AMOUNT, Layout.inRange(name + ": amount", share, 1, Long.MAX_VALUE)));
         return this;
-    }
-
-    private static boolean isUuid(final String text) {
-        return text.length() > Layout.SCOPE_BYTES && UUID_TEXT.matcher(text).matches();
     }
 
     private void requireStep(final Member member) {

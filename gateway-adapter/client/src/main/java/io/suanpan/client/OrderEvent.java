@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /** Event in the timeline of an order. Immutable. */
@@ -40,7 +41,7 @@ public final class OrderEvent {
         DISPUTE_FEE,
         /** The channel has failed a capture, and the payers have its money again. */
         CAPTURE_FAILED,
-        /** The channel has reversed the sale, or a part of it. */
+        /** The channel has reversed the sale or a part of it, or the reservation for a payee was freed. */
         REVERSAL,
         // End of the generated part
         /** A kind that this client does not know. */
@@ -49,7 +50,7 @@ public final class OrderEvent {
 
     private final ByteBuffer frame;
 
-    /** Rows with its timeout and its metadata. */
+    /** Rows behind it, with its timeout, its metadata and its channel's number. */
     private final List<ByteBuffer> more;
 
     OrderEvent(final ByteBuffer frame, final List<ByteBuffer> more) {
@@ -114,12 +115,22 @@ public final class OrderEvent {
 
     /** New timeout of an incremental authorization, in unsigned seconds; 0 = none. */
     public int timeoutS() {
-        return more.isEmpty() ? 0 : more.get(0).getInt(Layout.STEP_TIMEOUT_S);
+        return OrderRecord.ofTemplate(more, Layout.OF_ORDER_STEP_ROW).findFirst().map(row -> row.getInt(Layout.STEP_TIMEOUT_S)).orElse(0);
     }
 
     /** Texts that the caller has stored with the step. */
     public Map<String, String> metadata() {
-        return OrderRecord.metadata(more.stream(), Layout.STEP_TEXT);
+        return OrderRecord.metadata(OrderRecord.ofTemplate(more, Layout.OF_ORDER_STEP_ROW), Layout.STEP_TEXT);
+    }
+
+    /** Account of the channel that has given the {@link #channelNumber}; 0 = none. */
+    public long channel() {
+        return channelRow().map(row -> row.getLong(Layout.CHANNEL_ROW_CHANNEL)).orElse(0L);
+    }
+
+    /** Number that the channel has given to this movement; null = none. */
+    public String channelNumber() {
+        return channelRow().map(row -> Layout.text(row, Layout.CHANNEL_ROW_TEXT, Layout.CHANNEL_NUMBER_BYTES)).orElse(null);
     }
 
     /** Id of the first posting, or of a declined payment; all zeros = none. */
@@ -135,5 +146,9 @@ public final class OrderEvent {
     /** Book date; null before the first day-cut, and for an expiry. */
     public LocalDate bookDate() {
         return frame.getInt(Layout.EVENT_BOOK_DATE) == 0 ? null : LocalDate.ofEpochDay(frame.getInt(Layout.EVENT_BOOK_DATE));
+    }
+
+    private Optional<ByteBuffer> channelRow() {
+        return OrderRecord.ofTemplate(more, Layout.OF_ORDER_CHANNEL_ROW).findFirst();
     }
 }

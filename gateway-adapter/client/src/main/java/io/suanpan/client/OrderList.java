@@ -7,7 +7,6 @@ import io.suanpan.client.wire.Message;
 import java.nio.ByteBuffer;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 
@@ -49,6 +48,11 @@ public final class OrderList extends Request<OrderList.Page> {
         return list.limit(MOST_ORDERS);
     }
 
+    /** Lists the orders of all accounts that have an open dispute. Its {@link #state} can also be {@code CHARGED_BACK}; it has no dates. */
+    public static OrderList disputed() {
+        return new OrderList(new byte[Layout.COMMAND_BYTES]).state(OrderState.DISPUTED).limit(MOST_ORDERS);
+    }
+
     /** Lists only the orders that have a state now. */
     public OrderList state(final OrderState value) {
         return put(STATE, value.ordinal() + 1);
@@ -74,7 +78,7 @@ public final class OrderList extends Request<OrderList.Page> {
         return put(LIMIT, (int) Layout.inRange("limit", value, 1, MOST_ORDERS));
     }
 
-    /** Account of this list. */
+    /** Account of this list; 0 = all. */
     @Internal
     public long accountId() {
         return frame.getLong(0);
@@ -110,12 +114,8 @@ public final class OrderList extends Request<OrderList.Page> {
         final List<String> texts = answer.references();
         final List<OrderRecord> orders = new ArrayList<>();
         for (int i = 0; i < answer.results(); i++) {
-            final byte[] bytes = answer.legs(i);
-            final List<ByteBuffer> rows = new ArrayList<>();
-            for (int at = 0; at < bytes.length; at += Layout.ROW_BYTES) {
-                rows.add(Layout.wrap(Arrays.copyOfRange(bytes, at, at + Layout.ROW_BYTES)));
-            }
-            orders.add(new OrderRecord(answer.frame(i), rows, texts.get(texts.size() - answer.results() + i), texts.get(i)));
+            orders
+                .add(new OrderRecord(answer.frame(i), answer.rowsOfOrder(i), texts.get(texts.size() - answer.results() + i), texts.get(i)));
         }
         final OrderList next = asSent();
         next.frame.putLong(TO_NS, answer.lastLong()).putLong(START_NS, answer.longBeforeLast());

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Order as it is after a call. Amounts are in the smallest unit of the currency. Only a {@link #read} has the rule, all parties, the
- * metadata and the timeline. Immutable.
+ * metadata and the timeline. A call on a cart, which has several payees or their own rules, also has the rule and the payees. Immutable.
  */
 public final class OrderRecord {
     private final ByteBuffer frame;
@@ -185,6 +185,11 @@ public final class OrderRecord {
         return parties(Layout.PAYEE);
     }
 
+    /** Figures of the payees, in their order. The answer of a call lacks them if the node had no room; then read the order. */
+    public List<PayeeRecord> payeeFigures() {
+        return partyRows(Layout.PAYEE).map(PayeeRecord::new).collect(Collectors.toList());
+    }
+
     /** Texts that the caller has stored with the order. */
     public Map<String, String> metadata() {
         return metadata(rows(Layout.OF_ORDER_TERMS_ROW), Layout.TERMS_TEXT);
@@ -207,11 +212,11 @@ public final class OrderRecord {
     public List<OrderEvent> timeline() {
         final List<OrderEvent> events = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
-            int end = i + 1;
-            while (end < rows.size() && rows.get(end).getChar(Layout.TEMPLATE) == Layout.OF_ORDER_STEP_ROW) {
-                end++;
-            }
             if (rows.get(i).getChar(Layout.TEMPLATE) == Layout.OF_ORDER_EVENT_ROW) {
+                int end = i + 1;
+                while (end < rows.size() && rows.get(end).getChar(Layout.TEMPLATE) != Layout.OF_ORDER_EVENT_ROW) {
+                    end++;
+                }
                 events.add(new OrderEvent(rows.get(i), rows.subList(i + 1, end)));
             }
         }
@@ -229,11 +234,19 @@ public final class OrderRecord {
     }
 
     private Map<Long, Long> parties(final int side) {
-        return rows(Layout.OF_ORDER_PARTY_ROW).filter(row -> row.getInt(Layout.PARTY_SIDE) == side).collect(Collectors.toMap(
+        return partyRows(side).collect(Collectors.toMap(
             row -> row.getLong(Layout.PARTY_ACCOUNT_ID), row -> row.getLong(Layout.PARTY_AMOUNT), Long::sum, LinkedHashMap::new));
     }
 
+    private Stream<ByteBuffer> partyRows(final int side) {
+        return rows(Layout.OF_ORDER_PARTY_ROW).filter(row -> row.getInt(Layout.PARTY_SIDE) == side);
+    }
+
     private Stream<ByteBuffer> rows(final int template) {
+        return ofTemplate(rows, template);
+    }
+
+    static Stream<ByteBuffer> ofTemplate(final List<ByteBuffer> rows, final int template) {
         return rows.stream().filter(row -> row.getChar(Layout.TEMPLATE) == template);
     }
 

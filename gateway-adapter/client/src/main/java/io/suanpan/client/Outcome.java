@@ -5,6 +5,7 @@ import io.suanpan.client.wire.Answer;
 import io.suanpan.client.wire.Layout;
 import java.nio.ByteBuffer;
 import java.util.Collections;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.UUID;
 
@@ -47,8 +48,17 @@ public final class Outcome {
     /** Result frame. Most callers ask only for the status, so it gets a buffer only when it is read. */
     private final byte[] result;
     private final Legs legs;
+    /** Rows of an order, with the figures of its payees. */
+    private final List<ByteBuffer> rows;
 
     private Outcome(final Status status, final Reason reason, final String text, final int leg, final byte[] result, final Legs legs) {
+        this(status, reason, text, leg, result, legs, Collections.emptyList());
+    }
+
+    private Outcome(
+        final Status status, final Reason reason, final String text, final int leg, final byte[] result, final Legs legs,
+        final List<ByteBuffer> rows) {
+        this.rows = rows;
         this.status = status;
         this.reason = reason;
         this.text = text;
@@ -99,8 +109,13 @@ public final class Outcome {
 
     /** Reads the result of a call on an order. The ledger remembers a decline only if the call has attempts. */
     static Outcome ofOrder(final Answer answer, final int index, final boolean wasLost, final boolean hasAttempts, final boolean charges) {
-        final Reason code = Reason.ofNumber(answer.code(index));
-        final byte[] result = answer.frameBytes(index);
+        final Outcome call = ofCall(Reason.ofNumber(answer.code(index)), answer.frameBytes(index), wasLost, hasAttempts, charges);
+        final List<ByteBuffer> rows = answer.rowsOfOrder(index);
+        return rows.isEmpty() ? call : new Outcome(call.status, call.reason, call.text, call.leg, call.result, call.legs, rows);
+    }
+
+    private static Outcome ofCall(
+        final Reason code, final byte[] result, final boolean wasLost, final boolean hasAttempts, final boolean charges) {
         if (code == Reason.OK && charges) {
             return new Outcome(Status.SUCCEEDED, code, code.text(), 0, result, Legs.NONE);
         }
@@ -142,15 +157,16 @@ public final class Outcome {
 
     private static Outcome ofRefusedCall(final Reason code, final byte[] result, final boolean wasLost, final boolean hasAttempts) {
         final boolean isReplayed = (result[Layout.RESULT_MARKS] & Layout.REPLAYED) != 0;
+        if (code == Reason.PREVIOUS_ATTEMPT_NOT_DECLINED || code == Reason.ATTEMPT_REPLACED || code == Reason.CHANNEL_NUMBER_TAKEN
+            || code == Reason.EXISTS_WITH_DIFFERENT_CHANNEL_NUMBER) {
+            return new Outcome(Status.UNKNOWN, code, code.advised(), 0, result, Legs.NONE);
+        }
         if (code.text().startsWith("exists_") || code == Reason.ORDER_NEEDS_IDS) {
             return new Outcome(Status.UNKNOWN, code, code.text() + ": another call with this number may have moved money; read the order",
                 0, result, Legs.NONE);
         }
-        if (code == Reason.PREVIOUS_ATTEMPT_NOT_DECLINED || code == Reason.ATTEMPT_REPLACED) {
-            return new Outcome(Status.UNKNOWN, code, code.advised(), 0, result, Legs.NONE);
-        }
         if (code == Reason.OUT_OF_BOUNDS || code == Reason.PAYER_MUST_BE_NAMED || code == Reason.AMOUNT_IS_AMBIGUOUS
-            || code == Reason.SCOPE_MUST_BE_LOWERCASE) { // the ledger has not evaluated the call
+            || code == Reason.SCOPE_MUST_BE_LOWERCASE || code == Reason.RULE_HAS_SURCHARGE) { // the ledger has not evaluated the call
             return new Outcome(wasLost ? Status.UNKNOWN : Status.NOT_APPLIED, code, code.advised(), 0, result, Legs.NONE);
         }
         return refused(code, 0, result, wasLost && !isReplayed && !(hasAttempts ? code.isFinal() : code == Reason.ORDER_CANCELLED));
@@ -224,7 +240,7 @@ public final class Outcome {
 
     /** Order as it is after an {@link OrderCommand}, also a repeated or declined one; null = the ledger has shown none. */
     public OrderRecord order() {
-        return hasOrder() ? new OrderRecord(frame(), Collections.emptyList()) : null;
+        return hasOrder() ? new OrderRecord(frame(), rows) : null;
     }
 
     /** Number of the leg that caused a decline, from 1; 0 = none, or the command has no legs. */

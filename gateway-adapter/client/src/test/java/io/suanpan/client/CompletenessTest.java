@@ -51,7 +51,7 @@ class CompletenessTest {
     }
 
     private static OrderCommand step(final OrderCommand step) {
-        return step.attempt(2).amount(3).payer(4).payee(5).metadata(Map.of("k", "v"));
+        return step.attempt(2).amount(3).payer(4).payee(5).metadata(Map.of("k", "v")).channel(4, "c");
     }
 
     private static Command posting(final Command command) {
@@ -86,7 +86,7 @@ class CompletenessTest {
             Command.dayCut(DATE), Account.read(1), Transfer.read(ID), Statement.of(1).fromNs(2).toNs(3).limit(4).newestFirst(),
             Balances.at(1, DATE), TrialBalance.at(DATE)));
         Stream.of(OrderCommand.pay("1", 1, 2, 3).attempt(2).rule("r").code(4).authorize(5).metadata(Map.of("k", "v")),
-            OrderCommand.pay("1", 3).payer(1, 3).payee(2, 3), step(OrderCommand.capture("1", "2")).notFinal(),
+            OrderCommand.pay("1", 3).payer(1, 3).payee(2, 3, "r").channel(1, "c"), step(OrderCommand.capture("1", "2")).notFinal(),
             OrderCommand.pay("1", 1, 2, 3).byChannel().includesFees(false), OrderCommand.capture("1", "2").byChannel(),
             OrderCommand.capture("1", "2").amount(3).byChannel().includesFees(),
             step(OrderCommand.refund("1", "2")).keepFees().amount(3).byChannel().includesFees(), OrderCommand.cancel("1").attempt(2),
@@ -97,11 +97,13 @@ class CompletenessTest {
             OrderCommand.failCapture("1", "2").attempt(2).metadata(Map.of("k", "v")),
             OrderCommand.failCancellation("1").attempt(2).metadata(Map.of("k", "v")),
             OrderCommand.reverseAuthorization("1", "2").attempt(2).amount(3).includesFees(false).payer(4).payee(5)
-                .metadata(Map.of("k", "v")),
+                .metadata(Map.of("k", "v")).channel(4, "c"),
+            OrderCommand.release("1", "2", 3).metadata(Map.of("k", "v")).channel(4, "c"),
             OrderCommand.refund("1", "2").amount(3).includesFees(false), OrderCommand.reverse("1", "2").includesFees(false),
             OrderCommand.winDispute("1", "2").amount(3).returnFee().round(2).metadata(Map.of("k", "v")))
             .forEach(call -> requests.add(call.scope("s").dryRun()));
         requests.add(OrderRecord.read("s", "1"));
+        requests.add(OrderName.find(1, "c"));
         return requests;
     }
 
@@ -135,6 +137,7 @@ class CompletenessTest {
                 frames.capacity() > CommandFrame.BYTES && !Extension.REFERENCE.isAt(frames, frames.capacity() - CommandFrame.BYTES);
             case NUMBER -> has(Extension.ORDER_NUMBER, frames);
             case ORDER_NUMBER -> has(Extension.STEP_NUMBER, frames);
+            case CHANNEL_NUMBER -> has(Extension.CHANNEL_NUMBER, frames);
             case METADATA -> has(Extension.METADATA, frames);
             default -> field.lo(frames, 0) != 0;
         };

@@ -1,5 +1,6 @@
 package io.suanpan.client;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -26,7 +27,7 @@ class OutcomeTest {
         "reverse", Command.reverse(DerivedIds.of(1)).id(2), "pay_order", OrderCommand.pay("1", 1, 2, 3),
         "refund_order", OrderCommand.refund("1", "R"), "cancel_order", OrderCommand.cancel("1"),
         "capture_order", OrderCommand.capture("1", "C"), "fail_capture", OrderCommand.failCapture("1", "C"),
-        "reverse_order", OrderCommand.reverse("1", "V"));
+        "reverse_order", OrderCommand.reverse("1", "V"), "release_order", OrderCommand.release("1", "F", 2));
 
     @Test
     void shouldReportADeclineOnlyIfItIsCertain() throws IOException {
@@ -51,6 +52,12 @@ class OutcomeTest {
     void shouldGiveTheAdviceOfTheLedger() {
         Stream.of(ResultCode.values()).filter(code -> code.advice() != null).forEach(
             code -> assertEquals(code.text() + ": " + code.advice(), answered("pay_order", code.text(), false).join().text()));
+    }
+
+    @Test
+    void shouldKeepOwnRulesAndTheChannelsNumberInAStoredCall() {
+        final OrderCommand call = OrderCommand.pay("1", 3).payer(1, 3).payee(2, 3, "books").channel(1, "a,b");
+        assertArrayEquals(call.encode(-1).bytes(1), OrderCommand.decode(call.withDefaults(null, null).encode()).encode(-1).bytes(1));
     }
 
     @Test

@@ -114,6 +114,9 @@ final class ClusterWallets extends LedgerWallets {
 
     @Override
     public OrderList.Page orders(final OrderList list) {
+        if (list.accountId() == 0) {
+            throw new IllegalArgumentException("list: each shard has its own disputes; name an account, or ask the client of each shard");
+        }
         return set.wallets(all().filter(cluster -> ask(() -> set.client(cluster).execute(Account.read(list.accountId()))) != null)
             .findFirst().orElse(1)).orders(list);
     }

@@ -61,6 +61,9 @@ final class DeferredCalls {
         }
         final Outcome dry = WalletCalls.succeeded(call, accounts.read(call.trial(losses)));
         final OrderRecord order = dry.order();
+        if (dry.isReplayed()) {
+            addChannelNumber(call);
+        }
         if (!dry.isReplayed() && needsAuthorization(call, before, order)
             && lifeS(before, dry.timestampNs()) < reservations.timeoutS) {
             throw new IllegalStateException(call + ": its authorization ends within suanpan.reservation-timeout, and could expire before "
@@ -99,7 +102,15 @@ final class DeferredCalls {
             throw new WalletDeclinedException(call, outcome.reason());
         }
         release(reservation); // another sender has made the call
+        addChannelNumber(call);
         postings.send(chain.subList(0, 1));
+    }
+
+    /** A repeat moves no money, but it can add its channel's number. It does that neither in a dry run nor in a chain. */
+    private void addChannelNumber(final OrderCommand repeat) {
+        if (repeat.hasChannelNumber()) {
+            WalletCalls.succeeded(repeat, accounts.read(repeat));
+        }
     }
 
     /** Ends a reservation, also one that has ended before or has not arrived yet. */

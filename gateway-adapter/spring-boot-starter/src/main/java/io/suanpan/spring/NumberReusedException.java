@@ -8,7 +8,7 @@ public final class NumberReusedException extends RuntimeException {
         super("number: " + call + " was already made with other wallets or amounts; a new operation needs a new number");
     }
 
-    NumberReusedException(final Object call, final String answer) {
-        super("attempt: " + call + " is not the one that stands, nor the next: " + answer);
+    NumberReusedException(final String field, final Object call, final String fault) {
+        super(field + ": " + call + " " + fault);
     }
 }

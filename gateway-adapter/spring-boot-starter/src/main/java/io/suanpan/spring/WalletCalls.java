@@ -24,7 +24,7 @@ final class WalletCalls {
     private static final int MAX_PAYEES = 10;
     /** Answers that no repeat of the same call can change. */
     private static final List<Reason> INCOMPLETE = Arrays.asList(Reason.PAYER_MUST_BE_NAMED, Reason.AMOUNT_IS_AMBIGUOUS,
-        Reason.SCOPE_MUST_BE_LOWERCASE);
+        Reason.SCOPE_MUST_BE_LOWERCASE, Reason.RULE_HAS_SURCHARGE);
 
     private final Accounts accounts;
     private final WalletOrders orders;
@@ -76,7 +76,8 @@ final class WalletCalls {
         }
         call.amount(refund.amount());
         if (refund.withFees) {
-            return payees.size() == 1 || order.rule() != null ? call : null;
+            final boolean hasRule = order.rule() != null || order.payeeFigures().stream().anyMatch(payee -> payee.rule() != null);
+            return payees.size() == 1 || hasRule ? call : null;
         }
         if (order.fee() != 0) {
             call.keepFees();
@@ -173,11 +174,14 @@ final class WalletCalls {
         if (outcome.status() == Outcome.Status.DECLINED) {
             throw new WalletDeclinedException(call, outcome);
         }
+        if (outcome.reason() == Reason.CHANNEL_NUMBER_TAKEN || outcome.reason() == Reason.EXISTS_WITH_DIFFERENT_CHANNEL_NUMBER) {
+            throw new NumberReusedException("channel_number", call, "has the result " + outcome.text());
+        }
         if (outcome.reason() != null && isReused(outcome.reason())) {
             throw new NumberReusedException(call);
         }
         if (outcome.reason() == Reason.PREVIOUS_ATTEMPT_NOT_DECLINED || outcome.reason() == Reason.ATTEMPT_REPLACED) {
-            throw new NumberReusedException(call, outcome.text());
+            throw new NumberReusedException("attempt", call, "is not the one that stands, nor the next: " + outcome.text());
         }
         if (outcome.reason() == Reason.ORDER_NEEDS_IDS) {
             throw new IllegalStateException("number: " + call.orderNumber() + " was paid by commands with ids, so the ledger refuses "

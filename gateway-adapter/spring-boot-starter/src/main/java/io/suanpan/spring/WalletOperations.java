@@ -126,7 +126,8 @@ public interface WalletOperations {
      *
      * @return the order after the call
      * @throws WalletDeclinedException without a wallet; see {@link WalletDeclinedException#nextAttempt()}
-     * @throws NumberReusedException if the call has other content than the first, or is neither the attempt that stands nor the next
+     * @throws NumberReusedException if the call has other content than the first, is neither the attempt that stands nor the next, or has
+     *     a channel's number that another call has booked
      * @throws IllegalArgumentException if a fact must name its payer, or say whether its amount includes the fees
      * @throws IllegalStateException in a transaction, if it needs an authorization that expires within {@code suanpan.reservation-timeout}
      */

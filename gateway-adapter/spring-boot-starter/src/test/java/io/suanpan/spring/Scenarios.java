@@ -8,6 +8,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.suanpan.client.Account;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderList;
+import io.suanpan.client.OrderName;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.client.OrderState;
 import io.suanpan.client.Outcome;
@@ -81,7 +82,7 @@ abstract class Scenarios {
                 wallets.credit(number + " top-up", buyer, Amount.minor(1_000));
             } else if (line.matches("\\w.*") && (hasRestrictedKey() || !"forbidden".equals(cells.get(3)))) {
                 final String outcome = caller.apply(members(number, cells)).replaceAll("succeeded .*", "done").replace("declined ", "")
-                    .replaceAll("unknown (exists_with|previous_attempt|attempt_replaced).*", "taken")
+                    .replaceAll("unknown (exists_with|previous_attempt|attempt_replaced|channel_number).*", "taken")
                     .replaceAll("(not_applied|error) .*out_of_bounds.*", "forbidden");
                 assertEquals(cells.subList(3, 7), List.of(outcome, caller.apply(Map.of("op", "state", "scope", "shop", "number", number)),
                     Long.toString(wallets.balance(buyer).available()), Long.toString(wallets.balance(shop).available())),
@@ -100,6 +101,12 @@ abstract class Scenarios {
             row.put("id", Long.toString(shop.accountId()));
         }
         Pattern.compile("(\\w+)=(\\w+)").matcher(cells.get(2)).results().forEach(member -> row.put(member.group(1), member.group(2)));
+        if (row.containsKey("channel_number")) {
+            row.put("channel", Long.toString(buyer.accountId()));
+        }
+        if ("release_order".equals(cells.get(0))) {
+            row.put("payee", Long.toString(shop.accountId()));
+        }
         return row;
     }
 
@@ -108,6 +115,10 @@ abstract class Scenarios {
             return switch (row.get("op")) {
                 case "list" -> client.execute(list(row)).orders().isEmpty() ? "empty" : "done";
                 case "account" -> client.execute(Account.read(Long.parseLong(row.get("id")))) == null ? "empty" : "done";
+                case "find" -> {
+                    final OrderName name = client.execute(OrderName.find(Long.parseLong(row.get("channel")), row.get("channel_number")));
+                    yield name == null ? "empty" : client.execute(name.read()).number().equals(row.get("number")) ? "done" : "other";
+                }
                 case "state" -> state(Optional.ofNullable(client.execute(OrderRecord.read("shop", row.get("number")))));
                 default -> {
                     final Outcome outcome = client.execute(call(row).scope("shop"));
@@ -128,13 +139,13 @@ abstract class Scenarios {
         final String number = row.get("number");
         final String order = row.get("order_number");
         final Amount amount = Amount.minor(Long.parseLong(row.getOrDefault("amount", "0")));
-        final boolean isPlain = Stream.of("attempt", "capture", "by_channel", "dry_run").noneMatch(row::containsKey)
+        final boolean isPlain = Stream.of("attempt", "capture", "by_channel", "dry_run", "channel").noneMatch(row::containsKey)
             && !"1".equals(row.get("payee"));
-        switch (isPlain ? row.get("op") : "other") {
+        switch (isPlain || row.get("op").equals("find") ? row.get("op") : "other") {
             case "list" -> {
                 return wallets.orders(list(row)).orders().isEmpty() ? "empty" : "done";
             }
-            case "account" -> {
+            case "account", "find" -> {
                 return byClient(row);
             }
             case "state" -> {
@@ -185,6 +196,7 @@ abstract class Scenarios {
             case "fail_capture" -> OrderCommand.failCapture(order, number);
             case "fail_cancellation" -> OrderCommand.failCancellation(number);
             case "reverse_order" -> OrderCommand.reverse(order, number);
+            case "release_order" -> OrderCommand.release(order, number, Long.parseLong(row.get("payee")));
             case "dispute_order" -> OrderCommand.dispute(order, number);
             default -> row.get("outcome").equals("won") ? OrderCommand.winDispute(order, number) : OrderCommand.loseDispute(order, number);
         };
@@ -199,8 +211,9 @@ abstract class Scenarios {
                 case "despite_refunds" -> call.despiteRefunds();
                 case "by_channel" -> call.byChannel();
                 case "includes_fees" -> call.includesFees(Boolean.parseBoolean(value));
+                case "channel_number" -> call.channel(Long.parseLong(row.get("channel")), value);
                 case "dry_run" -> call.dryRun();
-                default -> assertTrue(member.matches("op|scope|(order_)?number|paye[re]|outcome"), member);
+                default -> assertTrue(member.matches("op|scope|(order_)?number|paye[re]|outcome|channel"), member);
             }
         });
         return call;

@@ -3,6 +3,7 @@ package io.suanpan.client.wire;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
@@ -25,11 +26,16 @@ public final class Answer {
     private ByteBuffer bytes;
     private int start;
     private int length;
+    /** Results whose rows are counted, and that count. So a batch is counted once. */
+    private int counted;
+    private int countedRows;
 
     public Answer wrap(final ByteBuffer input, final int offset, final int size) {
         bytes = input;
         start = offset;
         length = size;
+        counted = 0;
+        countedRows = 0;
         return this;
     }
 
@@ -137,6 +143,25 @@ public final class Answer {
         final int count = rows(index);
         final int first = bytes.getInt(frame + (bytes.getChar(frame + Layout.TEMPLATE) == Layout.OF_TRANSFER_RESULT ? 168 : 156));
         return count == 0 ? null : copy(row(first), count * Layout.ROW_BYTES);
+    }
+
+    /** Rows of an order. They follow those of the results before it; the result of a call has no room for their position. */
+    public List<ByteBuffer> rowsOfOrder(final int index) {
+        final int count = rows(index);
+        if (count == 0) {
+            return Collections.emptyList();
+        }
+        while (counted < index) {
+            countedRows += rows(counted++);
+        }
+        while (counted > index) {
+            countedRows -= rows(--counted);
+        }
+        final List<ByteBuffer> rows = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            rows.add(Layout.wrap(copy(row(countedRows + i), Layout.ROW_BYTES)));
+        }
+        return rows;
     }
 
     /** Number in the last eight bytes. */
