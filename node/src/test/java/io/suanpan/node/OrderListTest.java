@@ -12,15 +12,21 @@ import io.suanpan.access.Role;
 import io.suanpan.client.Batch;
 import io.suanpan.client.Command;
 import io.suanpan.client.DerivedIds;
+import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
+import io.suanpan.client.OrderEvent;
 import io.suanpan.client.OrderList;
+import io.suanpan.client.OrderName;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.client.OrderState;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
 import io.suanpan.client.SuanpanClient;
+import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.keys.Bounds;
+import io.suanpan.engine.ledger.DisputeSearch;
 import io.suanpan.engine.log.Durability;
+import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.standalone.compose.EngineOpening;
@@ -175,6 +181,13 @@ class OrderListTest {
             assertNull(page.next());
         });
         assertTrue(node.history().written() == 0 || node.history().disputes(10, Long.MAX_VALUE, 9).ids().size() == 1);
+        if (node.history().written() > 0) {
+            final List<Id128> indexed = node.history().disputes(RecordHistory.ALL_ACCOUNTS, Long.MAX_VALUE, 99).ids();
+            assertTrue(indexed.size() >= 2 && disputesWithoutIndex().containsAll(indexed), indexed::toString);
+        }
+        final OrderList.Page ofAll = client.execute(OrderList.disputed());
+        assertTrue(ofAll.orders().stream().map(OrderRecord::number).toList().containsAll(List.of("FOUGHT", "A")));
+        assertNull(ofAll.next());
         assertEquals("C B A", attempts("to_date=" + FIRST_DAY));
         assertEquals("E OLD D D C", attempts("from_date=" + FIRST_DAY.plusDays(1) + "&to_date=" + FIRST_DAY.plusDays(1)));
         assertEquals("FOUGHT OPEN", attempts("kind=eventful&account_id=10"));
@@ -191,6 +204,47 @@ class OrderListTest {
         IntStream.range(3, 6).forEach(part -> client.execute(sales(part, true)));
         assertEquals("HALF", client.execute(OrderList.of(22).state(OrderState.AUTHORIZED)).orders().get(0).number());
         assertEquals(List.of("THEIRS"), overHttp("all", "account_id=22&state=disputed"));
+    }
+
+    @Test
+    void shouldListEachOpenDisputeOfAllAccountsOnce() {
+        IntStream.rangeClosed(31, 34).forEach(id -> client.execute(Command.openAccount(id).ledger(156).code(1)));
+        Stream.of("ALLCART", "ALLWON", "ALLLOST").forEach(number -> succeed(
+            OrderCommand.pay(number, 8).payer(31, 8).payee(32, 4).payee(33, 4), OrderCommand.dispute(number, "D").amount(2).fee(1, 34)));
+        succeed(OrderCommand.winDispute("ALLWON", "D"), OrderCommand.loseDispute("ALLLOST", "D"), OrderCommand.pay("ALLONE", 33, 34, 1),
+            OrderCommand.dispute("ALLONE", "D"), OrderCommand.dispute("ALLCART", "E").payee(33));
+
+        final List<String> open = overHttp("all", "state=disputed&limit=1");
+        assertEquals(List.of("ALLONE", "ALLCART", "A"), open.stream().filter(number -> number.startsWith("A")).toList());
+        assertEquals(open, overTcp("all", OrderList.disputed()).stream().map(OrderRecord::number).toList());
+        assertEquals("ALLLOST", overHttp("all", "state=charged_back").getFirst());
+        assertEquals(List.of("A"), overHttp("shop", "state=disputed"));
+        assertEquals(List.of(), overHttp("other", "state=disputed"));
+    }
+
+    @Test
+    void shouldShowEachPayeeItsFiguresInABatchAndFindTheCartByItsChannel() {
+        IntStream.rangeClosed(41, 44).forEach(id -> client.execute(Command.openAccount(id).ledger(156).code(1)));
+        succeed(OrderCommand.pay("PLAIN", 41, 42, 1));
+        client.execute(Command.setRule("tenth", Fee.to(44, 2).ratePpm(100_000)));
+        final List<Outcome> paid = client.execute(new Batch()
+            .add(Command.pay("tenth").id(4_100).debitAccountId(41).creditAccountId(42).amount(50).ledger(156).code(1))
+            .add(OrderCommand.pay("CART1", 300).payer(41, 300).payee(42, 100, "tenth").payee(43, 200).scope(SHOP).channel(41, "P 1"))
+            .add(OrderCommand.refund("PLAIN", "R"))
+            .add(OrderCommand.dispute("CART1", "D").scope(SHOP).payee(42).amount(30).fee(7, 44).metadata(Map.of("k", "v")).channel(41, "N"))
+            .add(OrderCommand.loseDispute("CART1", "D").scope(SHOP)));
+
+        assertEquals(List.of("[42 tenth 90, 43 null 200]", "[]", "[42 tenth 53, 43 null 200]"),
+            paid.subList(1, 4).stream().map(one -> one.order().payeeFigures().stream()
+                .map(payee -> payee.account() + " " + payee.rule() + " " + payee.kept()).toList().toString()).toList());
+        assertEquals(253, paid.get(3).order().kept());
+        final OrderEvent dispute = client.execute(client.execute(OrderName.find(41, "P 1")).read()).timeline().get(1);
+        assertEquals(List.of(41L, "N", Map.of("k", "v")), List.of(dispute.channel(), dispute.channelNumber(), dispute.metadata()));
+        assertNull(client.execute(OrderName.find(42, "N")));
+        assertEquals(List.of("CART1"), overHttp("shop", "channel=41&channel_number=N"));
+        assertEquals(403, ports.http(keys.get("other"), "/v1/orders?channel=41&channel_number=N", null).statusCode());
+        final ApiDescription api = new ApiDescription(ports.http("", "/openapi.json", null).body());
+        api.requireDescribed("/v1/orders", "get", ports.http(keys.get("all"), "/v1/orders?channel=41&channel_number=N", null));
     }
 
     private static Batch sales(final int part, final boolean areHeld) {
@@ -213,6 +267,7 @@ class OrderListTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         all   | state=paid                       | 400 | account_id
+        all   | state=disputed&to_date=2026-11-10 | 400 | no dates
         all   | account_id=99                    | 404 | no account
         all   | account_id=2&state=open          | 400 | partly_refunded
         all   | account_id=2&from_date=2026-2-30 | 400 | YYYY-MM-DD
@@ -241,6 +296,18 @@ class OrderListTest {
         assertDoesNotThrow(() -> failed.order().kept(), "released programs call it after a payment");
         assertEquals(20, client.execute(OrderRecord.read("H")).kept());
         assertFalse(client.execute(OrderCommand.cancel("H").scope("forgotten")).order().hasArrived());
+    }
+
+    /** Reads all records, as a list does with those of an older build. */
+    private List<Id128> disputesWithoutIndex() {
+        final List<Id128> ids = new ArrayList<>();
+        for (long toNs = Long.MAX_VALUE; toNs != 0;) {
+            final DisputeSearch search = new DisputeSearch(0, toNs, 1);
+            node.lists(lists -> lists.disputes(search));
+            ids.addAll(search.found());
+            toNs = search.nextNs();
+        }
+        return ids;
     }
 
     private String attempts(final String query) {

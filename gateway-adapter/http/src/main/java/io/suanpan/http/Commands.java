@@ -3,26 +3,40 @@ package io.suanpan.http;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.suanpan.access.Entrance;
+import io.suanpan.access.OrderList;
 import io.suanpan.access.SequenceWait;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.Field;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderCall;
+import io.suanpan.engine.command.OrderName;
+import io.suanpan.engine.command.Result;
+import io.suanpan.engine.command.ResultBatch;
+import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.host.Resend;
 import io.suanpan.engine.keys.Signatures;
 import io.suanpan.text.CommandParser;
 import io.suanpan.text.TextFault;
 import io.suanpan.text.TextLine;
+import java.nio.charset.StandardCharsets;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Converts requests into batches and submits them. Thread-safe. */
 final class Commands {
+    /** Parameters of the search for an order by a number of its channel. */
+    static final Set<String> OF_CHANNEL = Set.of(Field.CHANNEL.text(), Field.CHANNEL_NUMBER.text());
+
     /** Size up to which the event loop parses a body itself: about 100 commands, 50 µs. */
     private static final int SHORT_BYTES = 16_384;
     private static final String RESEND = "resend=true";
@@ -117,6 +131,42 @@ final class Commands {
         }
     }
 
+    /** Finds the order that has a number of its channel, reads it, and answers as a list does. */
+    void find(final Exchange exchange, final Query query) throws TextFault {
+        final Freshness freshness = Freshness.of(query.only(name -> OF_CHANNEL.contains(name) || Freshness.has(name)));
+        final byte[] channel = ("{\"channel\":" + query.id(Field.CHANNEL.text()) + '}').getBytes(StandardCharsets.US_ASCII);
+        final String number = query.text(Field.CHANNEL_NUMBER.text());
+        if (number == null) {
+            throw new TextFault(-1, Field.CHANNEL_NUMBER.text(), "is missing");
+        }
+        final Input find = new Input(channel, channel.length, Map.of(Field.OP, Operation.FIND_ORDER.text(), Field.CHANNEL_NUMBER, number));
+        whenFresh(exchange, freshness, answering -> run(exchange, find, PendingReply.Kind.READ, answering,
+            found -> exchange.onWorker(() -> readFound(exchange, found, answering))));
+    }
+
+    private void readFound(final Exchange exchange, final ResultBatch found, final Entrance answering) {
+        final Result result = found.result(0);
+        if (result.code() == ResultCode.NOT_FOUND) {
+            sendOrders(exchange, found, List.of());
+            return;
+        }
+        final OrderName name = Objects.requireNonNull(result.found(), result.code()::text);
+        final OrderCall read = OrderCall.read(name.number());
+        final Map<Field, String> members = new EnumMap<>(Map.of(Field.OP, Operation.LOOKUP_ORDER.text(), Field.NUMBER, name.number()));
+        if (!name.scope().isEmpty()) {
+            read.scope(name.scope());
+            members.put(Field.SCOPE, name.scope());
+        }
+        run(exchange, new Input(new byte[0], 0, members), PendingReply.Kind.READ, answering, order -> sendOrders(exchange, order,
+            order.resultCode(0) == ResultCode.NOT_FOUND.number() ? List.of()
+                : List.of(new OrderList.Found(read.build().order(), order, 0))));
+    }
+
+    private void sendOrders(final Exchange exchange, final ResultBatch last, final List<OrderList.Found> orders) {
+        BooksHeader.answer(node, exchange, last);
+        OrderListPath.send(exchange, orders, last.sequence(0), null);
+    }
+
     private void whenFresh(final Exchange exchange, final Freshness freshness, final Consumer<Entrance> read) {
         final boolean isLocal = !freshness.isLinearizable();
         final Problem problem = obstacle(isLocal);
@@ -172,6 +222,13 @@ final class Commands {
     }
 
     private void run(final Exchange exchange, final Input input, final PendingReply.Kind kind, final Entrance answering) {
+        run(exchange, input, kind, answering, null);
+    }
+
+    /** The reader is that of a {@link PendingReply}. */
+    private void run(
+        final Exchange exchange, final Input input, final PendingReply.Kind kind, final Entrance answering,
+        final Consumer<ResultBatch> reader) {
         final Workbench bench = borrow();
         try {
             final TextLine line = bench.parser.parse(input.bytes, 0, input.length, input.ofUrl, bench.batch);
@@ -188,7 +245,7 @@ final class Commands {
                     Signatures.signForClients(bench.batch);
                 }
                 answering.send(bench.batch,
-                    new PendingReply(exchange, line, kind, answering == local && local != ordered, node, keys, metrics));
+                    new PendingReply(exchange, line, kind, answering == local && local != ordered, node, keys, metrics, reader));
             }
         } catch (final TextFault fault) {
             exchange.problem(Problem.badInput(fault));

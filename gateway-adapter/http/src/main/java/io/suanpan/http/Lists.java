@@ -47,8 +47,8 @@ final class Lists {
         this.payouts = new PayoutPath(node, keys, sequences, source);
     }
 
-    void readOrders(final Exchange exchange) {
-        orders.read(exchange);
+    void readOrders(final Exchange exchange, final Query query) throws TextFault {
+        orders.read(exchange, query);
     }
 
     /** Answers a request for a page. */

@@ -13,6 +13,7 @@ import io.suanpan.text.ListWriter;
 import io.suanpan.text.TextFault;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -36,22 +37,17 @@ final class OrderListPath {
         this.sequences = sequences;
     }
 
-    void read(final Exchange exchange) {
-        try {
-            final Query query = Query.of(exchange).only(name -> PARAMETERS.contains(name) || Freshness.has(name));
-            final Freshness freshness = Freshness.of(query);
-            if (freshness.isLinearizable()) {
-                throw new TextFault(-1, "consistency", "must be local for a list");
-            }
-            final OrderList list = list(query);
-            final Problem refusal = refusal(exchange.key());
-            if (refusal != null) {
-                exchange.problem(refusal);
-            } else if (BooksHeader.allows(node, exchange) && exchange.enter() && exchange.takeRows(list.limit())) {
-                freshness.await(sequences, exchange, () -> start(exchange, list));
-            }
-        } catch (final TextFault fault) {
-            exchange.problem(Problem.badInput(fault));
+    void read(final Exchange exchange, final Query query) throws TextFault {
+        final Freshness freshness = Freshness.of(query.only(name -> PARAMETERS.contains(name) || Freshness.has(name)));
+        if (freshness.isLinearizable()) {
+            throw new TextFault(-1, "consistency", "must be local for a list");
+        }
+        final OrderList list = list(query);
+        final Problem refusal = refusal(exchange.key());
+        if (refusal != null) {
+            exchange.problem(refusal);
+        } else if (BooksHeader.allows(node, exchange) && exchange.enter() && exchange.takeRows(list.limit())) {
+            freshness.await(sequences, exchange, () -> start(exchange, list));
         }
     }
 
@@ -66,11 +62,14 @@ final class OrderListPath {
 
     private static OrderList list(final Query query) throws TextFault {
         final String state = query.choice("state", STATES);
-        final OrderList first = new OrderList(query.id("account_id"),
+        final OrderList first = new OrderList(query.number("account_id", 1, Long.MAX_VALUE, 0),
             state.equals(ANY) ? null : OrderState.valueOf(state.toUpperCase(Locale.ROOT)),
             date(query, "from_date"), date(query, "to_date"), (int) query.number("limit", 1, OrderList.MOST_ORDERS, OrderList.MOST_ORDERS),
             0, 0,
             query.choice("own", "false", "true").equals("true"));
+        if (!first.hasSubject()) {
+            throw new TextFault(-1, "account_id", "is missing; " + OrderList.WITHOUT_ACCOUNT);
+        }
         if (query.text("next") == null) {
             return first;
         }
@@ -109,14 +108,20 @@ final class OrderListPath {
     }
 
     private static void send(final Exchange exchange, final OrderList list, final OrderList.Page page) {
-        final JsonBytes body = new JsonBytes((1 + page.orders().size()) * BYTES_AN_ORDER);
-        body.startObject().name("result").text(ResultCode.OK.text()).name("sequence").plain(page.sequence()).name("orders").startArray();
-        page.orders().forEach(order -> ListWriter.writeOrder(order.key(), order.results().result(order.index()), body));
+        send(exchange, page.orders(), page.sequence(),
+            page.nextNs() == 0 ? null : Cursor.write(name(list), page.sequence(), page.nextNs(), page.startNs()));
+    }
+
+    /** Answers with orders, and the cursor of the next page; null = there is none. */
+    static void send(final Exchange exchange, final List<OrderList.Found> orders, final long sequence, final String next) {
+        final JsonBytes body = new JsonBytes((1 + orders.size()) * BYTES_AN_ORDER);
+        body.startObject().name("result").text(ResultCode.OK.text()).name("sequence").plain(sequence).name("orders").startArray();
+        orders.forEach(order -> ListWriter.writeOrder(order.key(), order.results().result(order.index()), body));
         body.endArray();
-        if (page.nextNs() != 0) {
-            body.name("next").text(Cursor.write(name(list), page.sequence(), page.nextNs(), page.startNs()));
+        if (next != null) {
+            body.name("next").text(next);
         }
-        exchange.appliedSequence(page.sequence());
+        exchange.appliedSequence(sequence);
         exchange.send(body.endObject());
     }
 

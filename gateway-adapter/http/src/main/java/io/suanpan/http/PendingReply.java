@@ -15,6 +15,7 @@ import io.suanpan.text.ResultFormatter;
 import io.suanpan.text.TextFault;
 import io.suanpan.text.TextLine;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * Reply to a request whose commands are in the ring. The egress thread copies the results and passes the reply on. The
@@ -32,6 +33,7 @@ final class PendingReply implements Entrance.Caller {
     private final boolean isLocal;
     private final Node node;
     private final HttpMetrics metrics;
+    private final Consumer<ResultBatch> reader;
     private final RulesVersion rules;
     private final long submittedNs = System.nanoTime();
     private long answeredNs;
@@ -53,9 +55,11 @@ final class PendingReply implements Entrance.Caller {
      *
      * @param line     description of the request, from the parser
      * @param isLocal  whether a member or standby answers from its own state
+     * @param reader   takes the result of a read, also {@code not_found}, and answers in this reply's place; null = none
      */
     PendingReply(final Exchange exchange, final TextLine line, final Kind kind, final boolean isLocal, final Node node,
-        final KeyCheck keys, final HttpMetrics metrics) {
+        final KeyCheck keys, final HttpMetrics metrics, final Consumer<ResultBatch> reader) {
+        this.reader = reader;
         this.exchange = exchange;
         this.line = line;
         this.isLocal = isLocal;
@@ -127,13 +131,15 @@ final class PendingReply implements Entrance.Caller {
             sequence = Math.max(sequence, results.sequence(i));
         }
         exchange.appliedSequence(sequence);
-        BooksHeader.answer(node, exchange, results);
+        if (reader == null) {
+            BooksHeader.answer(node, exchange, results);
+        }
         final boolean isRead = kind == Kind.READ;
         if (isRead && results.resultCode(0) == ResultCode.OUT_OF_BOUNDS.number()) {
             exchange.problem(Problem.outOfBounds(exchange.key(), Bound.ofNumber(results.passedBound(0))));
             return;
         }
-        if (isRead && results.resultCode(0) == ResultCode.NOT_FOUND.number()) {
+        if (isRead && reader == null && results.resultCode(0) == ResultCode.NOT_FOUND.number()) {
             exchange.problem(Problem.notFound(results.posting(0).operation() == Operation.LOOKUP_ORDER.number()
                 ? "there is no order with this number in this scope" : "there is no record with this id"));
             return;
@@ -151,6 +157,10 @@ final class PendingReply implements Entrance.Caller {
         }
         final int rows = results.rowCount();
         exchange.releaseSpareRows(rows);
+        if (reader != null) {
+            reader.accept(results);
+            return;
+        }
         final JsonBytes body = new JsonBytes((count + rows) * BYTES_OF_A_RESULT);
         ResultFormatter.write(line, results, keys.texts(), body);
         exchange.send(body);

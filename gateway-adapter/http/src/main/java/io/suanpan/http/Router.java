@@ -152,12 +152,25 @@ final class Router implements Listener.Handler {
         if (exchange.target().indexOf('#') >= 0) { // the decoder would drop the rest of the query, and the scope with it
             exchange.problem(Problem.badInput(new TextFault(-1, "", "the URL has a #; write it as %23")));
         } else if ((isRead || order.order() == null) && (method.equals("GET") || method.equals("HEAD"))) {
-            exchange.onWorker(isRead ? () -> commands.read(exchange, order) : () -> lists.readOrders(exchange));
+            exchange.onWorker(isRead ? () -> commands.read(exchange, order) : () -> readOrders(exchange));
         } else if (!isRead && method.equals("POST")) {
             commands.post(exchange, order);
         } else {
             exchange.problem(
                 Problem.methodNotAllowed(method, isRead ? READ_METHODS : order.order() == null ? READ_METHODS + ", POST" : "POST"));
+        }
+    }
+
+    private void readOrders(final Exchange exchange) {
+        try {
+            final Query query = Query.of(exchange);
+            if (query.names().stream().anyMatch(Commands.OF_CHANNEL::contains)) {
+                commands.find(exchange, query);
+            } else {
+                lists.readOrders(exchange, query);
+            }
+        } catch (final TextFault fault) {
+            exchange.problem(Problem.badInput(fault));
         }
     }
 

@@ -68,6 +68,22 @@ class HttpOrdersTest {
     }
 
     @Test
+    void shouldFindAnOrderByANumberOfItsChannelWithoutAHistory() {
+        post("", "{'scope':'a','number':'1001'," + SALE + ",'capture':false,'channel':1,'channel_number':'P/1 &\u00e9'}");
+        expect(200, post("/1001/releases?scope=a", "{'number':'F','payee':2,'channel':1,'channel_number':'F1'}"), "'result':'ok'");
+        final String order = stable(client.get("/v1/orders/1001?scope=a"));
+        for (final String query : List.of("P%2F1+%26%C3%A9", "F1&min_sequence=1", "F1&consistency=linearizable")) {
+            assertEquals("{'result':'ok','orders':[" + order + "]}",
+                stable(client.get("/v1/orders?channel=1&channel_number=" + query)).replaceFirst("'sequence':\\d+,", ""));
+        }
+        expect(200, client.get("/v1/orders?channel=2&channel_number=F1"), "'orders':[]}");
+        expect(400, client.get("/v1/orders?channel=1"), "channel_number: is missing");
+        expect(400, client.get("/v1/orders?channel_number=F1"), "channel: is missing");
+        expect(400, client.get("/v1/orders?channel=1&channel_number=" + "9".repeat(49)), "channel_number: must be 1 to 48 bytes");
+        expect(400, client.get("/v1/orders?channel=1&channel_number=F1&state=paid"), "state: is not a parameter");
+    }
+
+    @Test
     void shouldPayRefundReadAndCancel() {
         final String order = "{'scope':'a','number':'1001'," + SALE + ",'rule':'standard','metadata':{'till':'7'}}";
         final String figures = "'attempt':1,'payer':1,'payee':2,'ledger':156,'code':1,'amount':10000,'reserved':0,'captured':10000,"
@@ -79,7 +95,8 @@ class HttpOrdersTest {
         assertEquals("{'op':'refund_order','scope':'a','number':'R','order_number':'1001'," + refunded + "'step_amount':5000,ID}",
             stable(post("/1001/refunds?scope=a", "{'number':'R','amount':5000}")));
         assertEquals("{'op':'lookup_order','scope':'a','number':'1001'," + refunded + "ID,'kept':4970,'rule':'standard',"
-            + "'payers':[{'account':1,'amount':10000}],'payees':[{'account':2,'amount':10000}],'metadata':{'till':'7'},'timeline':["
+            + "'payers':[{'account':1,'amount':10000}],'payees':[{'account':2,'amount':10000,'reserved':0,'captured':10000,'fee':60,"
+            + "'refunded':5000,'fee_refunded':30,'disputed':0,'charged_back':0,'kept':4970}],'metadata':{'till':'7'},'timeline':["
             + "{'kind':'payment','result':'ok','attempt':1,'amount':10000,ID,'book_date':null},"
             + "{'kind':'refund','result':'ok','number':'R','attempt':1,'amount':5000,ID,'book_date':null}]}",
             stable(client.get("/v1/orders/1001?scope=a&min_sequence=1")));
