@@ -354,8 +354,52 @@ async function hearWhyAListIsEmpty() {
   await see(t('No account has one of these codes.'));
 }
 
+async function serveSellersOfACart() {
+  const [books, toys, booksFees, card] = times(4, i => UNUSED + 10 + i);
+  const [rule, notice] = [`books-${round}`, `<b>CB ${round}&`];
+  const figure = (table, title) => cells(table, title).then(texts => texts.join(' | '));
+  await book([books, toys, booksFees].map(id => open(id, 2001, { flags: GUARD })), open(card, 1001),
+    { op: 'set_rule', rule, fees: [{ credit_account_id: booksFees, code: 2, rate_ppm: 50000 }] },
+    pay('MARKET', 44000, { payer: card, payee: undefined, rule: scope,
+      payees: [{ account: books, amount: 4000, rule }, { account: toys, amount: 40000 }] }),
+    step('refund_order', 'MARKET', 'R', { amount: 10000, payee: toys }),
+    step('dispute_order', 'MARKET', 'D', { amount: 1000, payee: books, channel: card, channel_number: notice }));
+  await page.route('**/v1/hot-accounts*', route => route.fulfill({ json: { postings: 0, accounts: [] } }), { times: 1 });
+  await visit('search', { q: notice });
+  await see(t('Nothing found'));
+  await box('Account of the channel').fill(` ${card}`);
+  await page.keyboard.press('Enter');
+  await see(`${t('Channel’s number')} ${notice} (${card})`, panel(t('Timeline')));
+  const sellers = page.getByRole('group', { name: t('Payees'), exact: true });
+  assert.deepEqual(await Promise.all(['Fee rule', 'Fees', 'Refunded', 'Disputed', 'Keeps'].map(title => figure(sellers, title))),
+    [`${rule} ${t('version {0}', 1)} | ${scope} ${t('version {0}', 1)}`, '2.00 | 40.00', '0.00 | 100.00', '10.00 | 0.00', '28.00 | 270.00']);
+  await photograph(`cart-${round}`, looks);
+
+  await visit('orders', { account: books });
+  await see(t('Cart of {0} payees', 2));
+  assert.deepEqual(await Promise.all(['Amount', 'Refunded', 'Disputes', 'Keeps', 'Payee'].map(title => figure(page, title))),
+    ['40.00 CNY', '–', '10.00', '28.00', String(books)]);
+  await visit('search', { q: notice }); // the browser now knows the channel
+  await see('MARKET', fact(t('Order')));
+  await visit('orders', { state: 'disputed' });
+  await see(t('and {0} more', 1));
+  assert.equal((await cells(page, 'Order'))[0], 'MARKET');
+
+  // Only the account of the fee of one seller's own rule lacks money.
+  await book(transfer(booksFees, card, 200), [books, toys].map(seller => transfer(card, seller, 5000)), transfer(card, FEES, 10000));
+  await openDialog('MARKET', 'Refund this order');
+  await see(t('All payees share it, by what is left of their parts.'), effect());
+  await refuse(t('Account {0} has too little money: {1}.', booksFees, '0.00 CNY'));
+  await box('Amount').fill('33');
+  await book(transfer(card, booksFees, 200));
+  await finish();
+  await visit('orders', { account: books, by: 'refund' });
+  await see(t('Of it in these dates'));
+  assert.equal(await figure(page, 'Of it in these dates'), '3.00');
+}
+
 /** Steps of one round. The node is a function, because a step before has started it. */
 module.exports = (nodeOf, language, theLooks = []) => [
   function beginARound(thePage) { return begin(nodeOf(), thePage, language, theLooks); },
   hearWhyARefundIsRefused, typeAmounts, bookWhatIsShown, saveWholeAndKeepTheConfirmation, tradeForDays, readAStatement,
-  findRefundsOfADate, hearWhyAListIsEmpty];
+  findRefundsOfADate, hearWhyAListIsEmpty, serveSellersOfACart];

@@ -5,6 +5,7 @@ import { h } from './dom.js';
 import { namesOf, payoutOf } from './names.js';
 import { bookDate } from './node.js';
 import { button } from './parts.js';
+import { leftOf } from './refunds.js';
 import { explain, refundable } from './refusals.js';
 import { amount, localTime, money, t } from './text.js';
 import { readAmount, readCount, readName } from './typed.js';
@@ -93,9 +94,6 @@ export const release = (node, hold) => !hold.step && action(node, t('Release'), 
   };
 });
 
-/** Money of an order that has not gone back. */
-export const leftOf = order => BigInt(order.captured) - BigInt(order.refunded) - BigInt(order.disputed) - BigInt(order.charged_back);
-
 /** Sends a call that gives back an amount of an order. After a decline that the ledger remembers, the call has the next attempt. */
 const giveBack = (call, order, minor) => command(call).catch(async error => {
   if (!error.decline) throw error;
@@ -118,8 +116,8 @@ export const refund = (node, order) => onOrder(node, t('Refund this order'), () 
   };
   return {
     fields: [amountField(t('Amount'), call.amount ?? leftOf(order), ledger, readRefund)],
-    effect: values => t('Order {0} will give back {1}, with its share of the fees. This tells no channel.', number,
-      money(values.amount, ledger)),
+    effect: values => [t('Order {0} will give back {1}, with its share of the fees. This tells no channel.', number,
+      money(values.amount, ledger)), ...order.payees.length > 1 ? [t('All payees share it, by what is left of their parts.')] : []].join(' '),
     run: values => {
       call.amount = values.amount;
       sessionStorage.setItem(key, JSON.stringify(call));

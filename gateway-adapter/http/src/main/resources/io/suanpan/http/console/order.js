@@ -1,5 +1,5 @@
 // Page of an order: state, amounts, parties, the payout to each payee, and the timeline.
-import { cancelOrder, leftOf, refund } from './actions.js';
+import { cancelOrder, refund } from './actions.js';
 import { useOnce } from './api.js';
 import { h } from './dom.js';
 import { cycleOf, paydayOf, payoutState, reserveOf } from './merchant.js';
@@ -8,6 +8,7 @@ import { loadOrder, orderState } from './orders.js';
 import {
   accountLink, badge, facts, filter, heading, href, marked, none, note, panel, payoutLink, refreshButton, table, tiles, when,
 } from './parts.js';
+import { leftOf } from './refunds.js';
 import { dayOf, loadWay } from './settlement.js';
 import { readInBounds } from './story.js';
 import { reasonOf, term } from './terms.js';
@@ -33,19 +34,45 @@ export const order = (node, { number = '', scope }) => [
 export const orderView = (node, found) => [
   h('h2.sum', found.amount > 0 && money(found.amount, found.ledger), orderState(found)),
   found.reason && h('p.effect.bad', h('b', term(found.reason)), ' ', h('code', found.reason)),
-  (found.captured > 0 || found.reserved > 0) && figures(found), details(node, found), found.captured > 0 && payout(node, found),
+  (found.captured > 0 || found.reserved > 0) && figures(found), details(node, found), isCart(found) && sellers(found),
+  found.captured > 0 && payout(node, found),
   panel(t('Timeline'), found.id && h('a', { href: href({ page: 'search', q: found.id, postings: 1 }) }, t('Postings')),
     found.events_omitted && note(marked('warn', t('Older events that are not shown: {0}', found.events_omitted))),
     h('ol.steps', found.timeline.map(one => event(one, found.ledger)))),
 ];
 
-/** @type {(found: Order) => any} */
-function figures(found) {
-  const usual = { captured: t('Paid'), fee: t('Fees'), refunded: t('Refunded'), kept: t('The merchant keeps') };
+/** @type {(found: Order) => boolean} */
+const isCart = ({ payees }) => payees.length > 1 || payees.some(payee => payee.rule);
+
+/**
+ * Names and titles of the amounts that an order shows. Each payee has the same.
+ * @type {(found: Order, titleOfKept: string) => [string, string][]}
+ */
+function figuresOf(found, titleOfKept) {
+  const usual = { captured: t('Paid'), fee: t('Fees'), refunded: t('Refunded'), kept: titleOfKept };
   const rare = { fee_refunded: t('Fees given back'), reserved: t('Authorized'), disputed: t('Disputed'),
     charged_back: t('Charged back') };
-  return tiles([...Object.entries(usual), ...Object.entries(rare).filter(([name]) => found[name] > 0)]
-    .map(([name, title]) => [title, amount(found[name], found.ledger)]));
+  return [...Object.entries(usual), ...Object.entries(rare).filter(([name]) => found[name] > 0)];
+}
+
+/** @type {(found: Order) => any} */
+const figures = found => tiles(figuresOf(found, found.payees.length > 1 ? t('All payees keep') : t('The merchant keeps'))
+  .map(([name, title]) => [title, amount(found[name], found.ledger)]));
+
+/** @type {(owner: Row) => any} */
+const ruleOf = ({ rule, rule_version: version }) => rule && [h('bdi', rule), h('small', ' ', t('version {0}', version))];
+
+/**
+ * A payee without its own rule has that of the order.
+ * @type {(found: Order) => any}
+ */
+function sellers(found) {
+  /** @type {(figure: [string, string]) => [string, (payee: Row) => any, string]} */
+  const column = ([name, title]) => [title, payee => amount(payee[name], found.ledger), 'number'];
+  return panel(t('Payees'), null, table(t('Payees'), found.payees, [
+    [t('Payee'), payee => accountLink(payee.account, 'merchant')],
+    [t('Fee rule'), payee => ruleOf(payee) ?? ruleOf(found) ?? NONE],
+    column(['amount', t('Amount')]), ...figuresOf(found, t('Keeps')).map(column)]));
 }
 
 /**
@@ -59,7 +86,7 @@ async function needsIds({ scope, id, timeline }) {
 
 /** @type {(node: any, found: Order) => any} */
 function details(node, found) {
-  const { number, scope, payers, payees, ledger, rule, rule_version: version, metadata } = found;
+  const { number, scope, payers, payees, ledger, rule, metadata } = found;
   const { data: isOfIds, error } = useOnce(`ids ${found.id}`, () => needsIds(found));
   const actions = isOfIds ? h('small', term('order_needs_ids')) : (isOfIds === false || error) && [leftOf(found) > 0 && refund(node, found),
     ['authorized', 'paid', 'partly_refunded'].includes(found.state) && cancelOrder(node, found)];
@@ -68,8 +95,8 @@ function details(node, found) {
     [title, [accountLink(party.account, page), parties.length > 1 && ` · ${money(party.amount, ledger)}`]]);
   return panel(t('Details'), actions, facts([
     [t('Order'), h('bdi', number)], scope && [t('Scope'), h('bdi', scope)],
-    ...side(t('Payer'), payers, 'account'), ...side(t('Payee'), payees, 'merchant'),
-    rule && [t('Fee rule'), [h('bdi', rule), h('small', ' ', t('version {0}', version))]],
+    ...side(t('Payer'), payers, 'account'), ...side(t('Payee'), isCart(found) ? [] : payees, 'merchant'),
+    rule && [t('Fee rule'), ruleOf(found)],
     ...Object.entries(metadata).map(pair => pair.map(text => h('bdi', text)))]));
 }
 
@@ -124,6 +151,7 @@ function event({ kind, result, number, attempt, amount: minor, fee, timestamp, b
     note([number && h('bdi', number), attempt > 1 && t('Attempt {0}', attempt), fee && `${t('Fees')} ${money(fee, ledger)}`,
       more.payer && [t('Payer'), ' ', accountLink(more.payer)], more.payee && [t('Payee'), ' ', accountLink(more.payee)],
       more.round > 1 && t('Round {0}', more.round), more.fee_returned && t('Fees given back'), more.by_channel && t('Taken by the channel'),
+      more.channel && [t('Channel’s number'), ' ', h('bdi', more.channel_number), ' (', accountLink(more.channel), ')'],
       ...Object.entries(more.metadata ?? {}).map(pair => h('bdi', pair.join(': '))),
       date && `${t('Book date')} ${date}`].filter(Boolean).map((part, i) => [i > 0 && ' · ', part])));
 }

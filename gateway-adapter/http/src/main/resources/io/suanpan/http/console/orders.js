@@ -16,6 +16,7 @@ import { plain } from './typed.js';
 const ORDERS_A_PAGE = 25;
 const MOST_LOOKUPS = 100;
 const MOST_EMPTY_PAGES = 25;
+const MOST_CHANNELS = 10;
 const STATEMENT_ROWS = 1000;
 /** The postings of one command are at most this far apart. */
 const COMMAND_NS = 254n;
@@ -51,6 +52,14 @@ const isAttempt = ({ step, kind, id }) => step ? OPENINGS.includes(step)
 const lastAttempt = ({ timeline }) => timeline.findLast((/** @type {Row} */ one) => OPENINGS.includes(one.kind));
 /** @type {(order: Row) => string} */
 const dateOf = order => (lastAttempt(order) ?? order.timeline[0])?.book_date;
+/**
+ * Order as an account sees it. A seller of a cart has its own figures in place of the cart's.
+ * @type {(order: Row, account: string) => Row}
+ */
+function partOf(order, account) {
+  const own = order.payees.length > 1 && order.payees.find((/** @type {Row} */ payee) => String(payee.account) === account);
+  return own ? { ...order, ...own, payee: own.account, seller: account } : order;
+}
 /** @type {(attempt: Row) => string} */
 const keyOf = ({ reference, scope }) => `${scope ?? ''}\n${reference}`;
 
@@ -119,9 +128,39 @@ async function loadOrders(records, isWanted = Boolean) {
 export const findOrders = (node, text, records) =>
   loadOrders([...(scopesOf(node) ?? ['']).map(scope => ({ reference: text, scope })), ...records]);
 
+/**
+ * Orders that have a text as the number of a channel. The ledger needs the channel's account, so this tries the one that the clerk
+ * has given, those that have had an order for this browser before, and the hot accounts.
+ * @type {(node: any, text: string, given: string) => Promise<Row[]>}
+ */
+export async function findByChannel(node, text, given) {
+  /** @type {string[]} */
+  const known = localStorage.channels?.split(' ') ?? [];
+  /** @type {{accounts?: Row[]}} */
+  const { accounts: hot = [] } = node.mayAudit ? await request('/v1/hot-accounts').catch(() => ({})) : {};
+  const channels = new Set([given, ...known, ...hot.slice(0, MOST_CHANNELS).map(account => String(account.id))].filter(isAccountId));
+  const found = [];
+  for (const channel of channels) {
+    const page = await readInBounds('/v1/orders', { channel, channel_number: text })
+      .catch(error => error.status === 400 ? null : Promise.reject(error)); // the text can be no such number
+    if (page?.orders[0]?.state) {
+      found.push(page.orders[0]);
+      known.unshift(channel);
+      localStorage.channels = [...new Set(known)].slice(0, MOST_CHANNELS).join(' ');
+    }
+  }
+  return found;
+}
+
 /** @type {(node: {key: {bounds?: string}}) => string[] | undefined} */
 const scopesOf = node =>
   node.key.bounds?.match(/scopes=(\S+)/)?.[1].split(',').map(scope => decodeURIComponent(scope.replaceAll('+', ' ')));
+
+/**
+ * Whether the node lists these orders of all accounts from its index of disputes.
+ * @type {(place: Row) => boolean}
+ */
+const isIndexed = ({ state, by, from_date: from, to_date: to }) => ['disputed', 'charged_back'].includes(state) && !(by || from || to);
 
 /** @type {(node: {key: {bounds?: string}}) => boolean} */
 const mayReadStatements = node => !/(^| )(scopes|codes)=/.test(node.key.bounds ?? '');
@@ -207,8 +246,8 @@ async function readRefunds(account, place, isWanted) {
  */
 function readOrders(node, account, place) {
   const { state, by } = place;
-  const isWanted = (/** @type {Row} */ one) => (!state || one.state === state) && (by !== 'refund' || hasRefundIn(one, place));
-  if (by !== 'refund') return (account && state !== 'declined' ? readList : readAttempts)(account, place, isWanted);
+  const isWanted = (/** @type {Row} */ one) => (!state || one.state === state) && (by !== 'refund' || hasRefundIn(partOf(one, account), place));
+  if (by !== 'refund') return ((account && state !== 'declined') || isIndexed(place) ? readList : readAttempts)(account, place, isWanted);
   if (!account) return readAttempts(account, { ...place, from_date: '', state: 'refunded' }, isWanted);
   return mayReadStatements(node) ? readRefunds(account, place, isWanted) : readList(account, { ...place, from_date: '' }, isWanted);
 }
@@ -218,10 +257,12 @@ function readOrders(node, account, place) {
  * @type {(node: any, account: string, place: Row, cursor: string) => (page: Row) => any[]}
  */
 const pageView = (node, account, place, cursor) => page => [
-  page.found.length ? orderTable(page.found, place.by === 'refund' ? place : undefined)
+  page.found.length ? orderTable(page.found.map((/** @type {Row} */ one) => partOf(one, account)), place.by === 'refund' ? place : undefined)
     : emptyList(node, account, place, page.untilNs || page.next ? t('None so far. The next page searches on.') : t('None was found.')),
   place.by !== 'refund' && (place.from_date || place.to_date) && ['partly_refunded', 'refunded', 'cancelled'].includes(place.state)
     && note(t('These dates are those of the payments. To find what was refunded on them, choose the dates of refunds.')),
+  page.found.some((/** @type {Row} */ one) => partOf(one, account).seller)
+    && note(t('Of a cart, the amounts are those of this account. The state is that of the whole cart.')),
   page.untilNs && note(t('Searched back to {0}.', time(page.untilNs).slice(0, 19))),
   page.lacksNumbers && !page.found.length && note(marked('warn', t('Lists need the order numbers in the history of the node.'))),
   page.isCut && note(marked('warn', t('Older orders may be missing here.'))),
@@ -236,8 +277,8 @@ export function disputeList(node, account) {
 /** @type {(node: any, account: string, place: Row) => any} */
 function orderList(node, account, place) {
   if (account && !isAccountId(account)) return empty(marked('warn', t('There is no account {0}.', account)));
-  if (!(account && (place.state !== 'declined' || place.by === 'refund')) && !node.mayAudit) {
-    return empty(t('Without the role audit, a key lists only the orders in the statement of an account.'));
+  if (!(account && (place.state !== 'declined' || place.by === 'refund')) && !isIndexed(place) && !node.mayAudit) {
+    return empty(t('Without the role audit, a key lists only the orders of an account, and disputes without dates.'));
   }
   return periodFault(node, place) || when(useOnce(`orders ${account} ${JSON.stringify(place)}`, () => readOrders(node, account, place)),
     pageView(node, account, place, 'next'));
@@ -257,7 +298,8 @@ export const orderTable = (found, period) => table(t('Orders'), found, [
   [t('Order'), ({ number, scope }) => orderLink(number, scope)],
   found.some(one => one.scope) && [t('Scope'), one => h('bdi', one.scope)],
   [t('Amount'), one => one.amount ? h('b', money(one.amount, one.ledger)) : NONE, 'number'],
-  [t('State'), orderState],
+  [t('State'), one => [orderState(one), one.seller && h('small', ' ', t('Cart of {0} payees', one.payees.length))]],
+  found.some(one => one.seller) && [t('Keeps'), one => amount(one.kept, one.ledger), 'number'],
   [t('Refunded'), one => one.refunded ? amount(one.refunded, one.ledger) : NONE, 'number'],
   period !== undefined && [t('Of it in these dates'), one => refundCell(one, period), 'number'],
   period !== undefined && [t('Refunded on'),
@@ -265,7 +307,8 @@ export const orderTable = (found, period) => table(t('Orders'), found, [
   found.some(one => one.disputed || one.charged_back)
     && [t('Disputes'), one => amount(BigInt(one.disputed) + BigInt(one.charged_back), one.ledger), 'number'],
   [t('Payer'), one => one.payer ? accountLink(one.payer) : NONE],
-  [t('Payee'), one => one.payee ? accountLink(one.payee, 'merchant') : NONE],
+  [t('Payee'), one => one.payee ? [accountLink(one.payee, 'merchant'),
+    !one.seller && one.payees.length > 1 && h('small', ' ', t('and {0} more', one.payees.length - 1))] : NONE],
   [t('Book date'), one => dateOf(one) ?? NONE]]);
 
 /** @type {(node: any, route: Row) => any[]} */

@@ -2,14 +2,21 @@
 
 /** @typedef {Record<string, any>} Row */
 
+/**
+ * Money of an order, or of one of its payees, that has not gone back.
+ * @type {(order: Row) => bigint}
+ */
+export const leftOf = order => BigInt(order.captured) - BigInt(order.refunded) - BigInt(order.disputed) - BigInt(order.charged_back);
+
 /** @type {(events: Row[]) => bigint} */
 const total = events => events.reduce((sum, one) => sum + BigInt(one.amount), 0n);
 
 /**
- * Those that were done, and have not failed since. Only a cancellation that gives money back has a number.
+ * Those that were done, and have not failed since. Only a cancellation that gives money back has a number. A seller's part of a cart
+ * lacks the refunds of other sellers.
  * @type {(order: Row) => Row[]}
  */
-function standing({ timeline }) {
+function standing({ timeline, seller, refunded }) {
   /** @type {Row[]} */
   const refunds = [];
   for (const one of timeline.filter((/** @type {Row} */ each) => each.result === 'ok')) {
@@ -18,7 +25,7 @@ function standing({ timeline }) {
     if (failed >= 0) refunds.splice(failed, 1);
     if (one.kind === 'refund' || (one.kind === 'cancellation' && one.number)) refunds.push(one);
   }
-  return refunds;
+  return refunds.filter(one => !seller || (refunded > 0 && String(one.payee ?? seller) === seller));
 }
 
 /** @type {(order: Row, period: Row) => Row[]} */
@@ -37,14 +44,14 @@ const lacksEvents = ({ events_omitted: omitted, timeline }, { from_date: from })
 
 /**
  * Sum of the refunds in a period; null = the timeline does not tell it. The amount of a cancellation includes what it has freed,
- * so its refund is what the other refunds leave of the order's sum.
+ * so its refund is what the other refunds leave of the order's sum. So is a seller's share of a refund that does not name it.
  * @type {(order: Row, period: Row) => bigint | null}
  */
 export function refundedIn(order, period) {
   const inside = refundsIn(order, period);
   const outside = standing(order).filter(one => !inside.includes(one));
   /** @type {(events: Row[]) => boolean} */
-  const areRefunds = events => events.every(one => one.kind === 'refund');
+  const areRefunds = events => events.every(one => one.kind === 'refund' && (!order.seller || one.payee));
   if (areRefunds(inside)) return lacksEvents(order, period) ? null : total(inside);
   return areRefunds(outside) && !order.events_omitted ? BigInt(order.refunded) - total(outside) : null;
 }

@@ -1,5 +1,6 @@
 // Words for a declined refund or cancellation. The ledger names no account, so this reads the accounts that the order has.
 import { read, request } from './api.js';
+import { leftOf } from './refunds.js';
 import { backReason } from './terms.js';
 import { amount, money, t } from './text.js';
 
@@ -25,11 +26,14 @@ export const refundable = (most, ledger) => BigInt(most) > 0n
  * Accounts that get the fees of an order, or cover them. Null stands for those that are not known.
  * @type {(order: Row) => Promise<(string | null)[]>}
  */
-async function loadFeeAccounts({ rule, rule_version: version, timeline }) {
-  const { fees } = !rule ? { fees: [] }
-    : await request('/v1/commands', /** @type {any} */ ({ method: 'POST', body: { op: 'lookup_rule', rule, version } })).catch(() => ({}));
-  const hasOthers = !fees || timeline.some((/** @type {Row} */ one) => one.kind === 'dispute' && one.fee);
-  return [...(fees ?? []).flatMap((/** @type {Row} */ fee) => [fee.credit_account_id, fee.covered_by ?? []].flat().map(String)),
+async function loadFeeAccounts(order) {
+  const versions = new Map([order, ...order.payees].filter(one => one.rule).map(one => [one.rule, one.rule_version]));
+  /** @type {Row[]} */
+  const rules = await Promise.all([...versions].map(([rule, version]) =>
+    request('/v1/commands', /** @type {any} */ ({ method: 'POST', body: { op: 'lookup_rule', rule, version } })).catch(() => ({}))));
+  const hasOthers = rules.some(rule => !rule.fees) || order.timeline.some((/** @type {Row} */ one) => one.kind === 'dispute' && one.fee);
+  return [...new Set(rules.flatMap(rule => rule.fees ?? [])
+    .flatMap((/** @type {Row} */ fee) => [fee.credit_account_id, fee.covered_by ?? []].flat().map(String))),
     ...hasOthers ? [null] : []];
 }
 
@@ -38,8 +42,7 @@ async function loadFeeAccounts({ rule, rule_version: version, timeline }) {
  * @type {(order: Row, minor: bigint) => Promise<Row[]>}
  */
 async function loadParties(order, minor) {
-  const tips = BigInt(order.captured) > BigInt(order.amount) ? BigInt(order.captured) - BigInt(order.amount) : 0n;
-  const shareOf = (/** @type {Row} */ payee) => BigInt(payee.amount) + tips < minor ? BigInt(payee.amount) + tips : minor;
+  const shareOf = (/** @type {Row} */ payee) => leftOf(payee) < minor ? leftOf(payee) : minor;
   /** @type {{id: string | null, pays: bigint, gets?: boolean}[]} */
   const roles = [...order.payers.map((/** @type {Row} */ payer) => ({ id: String(payer.account), pays: 0n, gets: true })),
     ...order.payees.map((/** @type {Row} */ payee) => ({ id: String(payee.account), pays: shareOf(payee), gets: order.fee > 0 })),

@@ -5,9 +5,9 @@ import { read, useOnce } from './api.js';
 import { h } from './dom.js';
 import { nameOf } from './names.js';
 import { orderView } from './order.js';
-import { findOrders, orderTable } from './orders.js';
+import { findByChannel, findOrders, orderTable } from './orders.js';
 import {
-  accountLink, accountName, badge, codeName, heading, href, keyName, marked, none, note, panel, paymentLink, refreshButton,
+  accountLink, accountName, badge, codeName, filter, heading, href, keyName, marked, none, note, panel, paymentLink, refreshButton,
   table, when,
 } from './parts.js';
 import { payoutView } from './payout.js';
@@ -15,15 +15,18 @@ import { findPayout } from './settlement.js';
 import { idOf, loadStory, parentOf } from './story.js';
 import { reasonOf, term } from './terms.js';
 import { count, money, t, time } from './text.js';
+import { plain } from './typed.js';
 
 const MOST_STEPS = 300;
 const MOST_OWNERS = 100;
 
 /** The timeline of an order tells all that calls on it have done. */
-async function load(node, text, postings) {
-  const [story, payout] = await Promise.all([loadStory(text), !postings && findPayout(text)]);
-  const { orders, rest } = postings ? { orders: [] } : await findOrders(node, text, story.matches);
-  const isTold = orders.length > 0 ? story.steps.every(one => one.step) : payout;
+async function load(node, text, postings, channel) {
+  const [story, payout, ofChannel] = await Promise.all([loadStory(text), !postings && findPayout(text),
+    postings || !text ? [] : findByChannel(node, text, plain(channel))]);
+  const { orders: own, rest } = postings ? { orders: [] } : await findOrders(node, text, story.matches);
+  const isTold = own.length > 0 ? story.steps.every(one => one.step) : payout;
+  const orders = [...new Map([...own, ...ofChannel].map(one => [`${one.scope}\n${one.number}`, one])).values()];
   const named = node.mayAudit && text && !story.steps.length && !orders.length && await read('/v1/owners', { text });
   return { ...story, ...isTold && { steps: [], isPartial: false }, payout, orders, rest, owners: named?.accounts ?? [] };
 }
@@ -36,9 +39,9 @@ const ownerList = owners => panel(t('Accounts'), null,
     [t('Details'), ({ id }) => h('div.tools', links(id))]]),
   owners.length === MOST_OWNERS && note(t('There can be more. Enter a longer text.')));
 
-export const search = (node, { q = '', postings }) => [
+export const search = (node, { q = '', postings, channel = '' }) => [
   heading(h('bdi', q || t('Search')), refreshButton()),
-  when(useOnce(`search ${postings} ${q}`, () => load(node, q, postings)), ({
+  when(useOnce(`search ${postings} ${channel}\n${q}`, () => load(node, q, postings, channel)), ({
     account, steps, refusal, isPartial, payout, orders, rest, owners,
   }) => [
     payout && payoutView(node, payout),
@@ -55,6 +58,8 @@ export const search = (node, { q = '', postings }) => [
       none(node, t('No order, payout, payment or account has exactly this number.')),
       !node.mayAudit && note(t('A search by name or owner needs the role audit.')),
       note(t('The ledger keeps no record of an invalid command, such as a refund above the original amount.'))),
+    q && !postings && (channel || !(orders.length || payout)) && panel(t('Is it a number of a channel?'),
+      filter(t('Account of the channel'), { name: 'channel', value: channel, inputmode: 'numeric' })),
     (isPartial || steps.length > MOST_STEPS)
       && note(marked('warn', t('Some steps are not shown. The statements of the accounts have all of them.'))),
     refusal && note(marked('warn', t('Order numbers were not searched: {0}', refusal))),
