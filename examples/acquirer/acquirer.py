@@ -20,7 +20,7 @@ import week
 HERE = Path(__file__).resolve().parent
 TOP = HERE.parent.parent
 sys.path.append(str(TOP / "clients/python"))
-from suanpan import Client, Status  # type: ignore[import-not-found]  # noqa: E402
+from suanpan import Client, Status  # noqa: E402
 
 PROGRAM = shlex.split(os.environ.get("ACQUIRER_PROGRAM", "")) or [str(TOP / "suanpan")]
 CNY = 156
