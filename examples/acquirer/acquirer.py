@@ -135,7 +135,7 @@ def run_week(home: Path, url: str, address: str) -> None:
     print("\nmerchant      paid out    balance  unconfirmed")
     for merchant in week.USUAL_PRICES:
         paid = sum(row["amount"] for row in ledger.statement(merchant) if row["kind"] == "capture")
-        account = ledger.account(merchant)
+        account = ledger.account(merchant) or sys.exit(f"There is no account {merchant}")
         balance = account["credits_posted"] - account["debits_posted"] - account["debits_pending"]
         print(f"{merchant} {partners.yuan(paid):>13} {partners.yuan(balance):>10}",
               f"{partners.yuan(account['unconfirmed']):>12}")
