@@ -161,7 +161,7 @@ public final class Answer {
         for (int i = 0; i < count; i++) {
             rows.add(Layout.wrap(copy(row(countedRows + i), Layout.ROW_BYTES)));
         }
-        return rows;
+        return Collections.unmodifiableList(rows);
     }
 
     /** Number in the last eight bytes. */
