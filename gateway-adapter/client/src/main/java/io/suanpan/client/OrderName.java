@@ -23,7 +23,7 @@ public final class OrderName {
         number = Layout.text(frame, Layout.FOUND_TEXT, Layout.REFERENCE_BYTES);
     }
 
-    /** Finds the order whose payment or step has a number of a {@linkplain OrderCommand#channel channel}. The answer is null if none has. */
+    /** Finds the order whose payment or step has a number of a {@linkplain OrderCommand#channel channel}; null = none has. */
     public static Request<OrderName> find(final long channel, final String channelNumber) {
         OrderCommand.requireChannel(channel, channelNumber);
         return new Search(channel, channelNumber);
