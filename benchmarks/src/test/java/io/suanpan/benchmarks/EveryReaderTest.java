@@ -25,6 +25,7 @@ import io.suanpan.engine.stream.OrderStream;
 import io.suanpan.engine.stream.Seeds;
 import io.suanpan.node.Main;
 import io.suanpan.node.SuanpanCommand;
+import io.suanpan.node.cli.Terminal;
 import io.suanpan.node.config.NodeSettings;
 import io.suanpan.standalone.compose.EngineOpening;
 import io.suanpan.standalone.compose.NodeEngine;
@@ -51,7 +52,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import io.suanpan.node.cli.Terminal;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -166,7 +166,7 @@ class EveryReaderTest {
         final List<String> members = Stream.concat(Stream.of("sequence", "state"), FIGURES.stream().map(name -> "order." + name)).toList();
         assertIterableEquals(done.values().stream().map(result -> text(result.sequence(), figures(result.order()))).toList(),
             Files.readAllLines(home.resolve("events")).stream().map(FlatJson::of)
-                .filter(event -> event.containsKey("request.commands.0.number") && !event.get("type").matches("decline|attempt_used"))
+                .filter(event -> event.containsKey("request.commands.0.number") && !event.get("type").matches("decline|attempt_used|channel_number"))
                 .map(event -> cells(event, members)).toList());
     }
 
@@ -175,6 +175,12 @@ class EveryReaderTest {
         assertIterableEquals(orders.entrySet().stream().map(order -> text(order.getKey(), figures(order.getValue()))).sorted().toList(),
             sql("select concat_ws(' ', coalesce(scope, '') || '/' || number, state, " + String.join(", ", FIGURES)
                 + ") as line from orders"));
+        assertIterableEquals(orders.entrySet().stream().flatMap(order -> order.getValue().payeeFigures().stream()
+            .map(payee -> text(order.getKey(), payee.account(), payee.amount(), payee.reserved(), payee.captured(), payee.fee(),
+                payee.refunded(), payee.feeRefunded(), payee.disputed(), payee.chargedBack(), payee.kept())))
+            .sorted().toList(), sql("""
+                select concat_ws(' ', coalesce(scope, '') || '/' || number, payee, amount, reserved, captured, fee, refunded, fee_refunded,
+                    disputed, charged_back, kept) as line from order_payees"""));
         assertEquals(List.of(text(sum(OrderRecord::captured), sum(OrderRecord::net), sum(OrderRecord::refunded))), sql("""
             select concat_ws(' ', sum(volume), sum(net), (select sum(refunded) from refund_rate where account_id > 1)) as line
             from volume_by_merchant where account_id > 1"""));

@@ -4,6 +4,7 @@ import io.suanpan.engine.command.Balances;
 import io.suanpan.engine.command.Names.Subject;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderTerms;
+import io.suanpan.engine.command.PayeeRecord;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.ring.OperatorLists.MovedAccount;
@@ -56,6 +57,11 @@ public final class ListWriter {
             out.endObject();
         }
         out.endArray();
+    }
+
+    /** Writes the payees of an order, each with its figures. */
+    public static void writePayees(final List<PayeeRecord> payees, final JsonBytes out) {
+        OrderWriter.writePayees(payees, out);
     }
 
     /** Writes an order of a list as an object, as {@code lookup_order} answers it. */

@@ -152,7 +152,7 @@ final class OrderWriter {
         out.endArray();
     }
 
-    private static void writePayees(final List<PayeeRecord> payees, final JsonBytes out) {
+    static void writePayees(final List<PayeeRecord> payees, final JsonBytes out) {
         out.name(Field.PAYEES.text()).startArray();
         for (final PayeeRecord payee : payees) {
             out.startObject().name(OrderMembers.ACCOUNT).unsigned(payee.account()).name(OrderMembers.AMOUNT).plain(payee.amount())

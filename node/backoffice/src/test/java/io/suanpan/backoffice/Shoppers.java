@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 /** Random lives of orders on the accounts of an {@link OrderStream}. Calls mix with the commands that pay a number, or name an id. */
 public final class Shoppers {
     private static final String RULE = "shop";
+    private static final String OWN_RULE = "seller";
     private static final int LEDGER = 156;
 
     private final RandomGenerator random;
@@ -47,6 +48,16 @@ public final class Shoppers {
             Fee.to(5, 5).withFixed(3).keptAtRefunds())).build();
     }
 
+    /** Sets a rule for one payee. Its second fee is a share, unlike that of the other payees. */
+    private static Command ownRule() {
+        return Command.of(Operation.SET_RULE).rule(OWN_RULE)
+            .fees(List.of(Fee.to(6, 2).withRatePpm(80_000).withFixed(5), Fee.to(7, 3).withRatePpm(250_000).asShareOf(1).withCover(1))).build();
+    }
+
+    private static OrderCall cart(final String number) {
+        return OrderCall.pay(number, List.of(new Party(1, 1_200)), List.of(new Party(4, 700, OWN_RULE), new Party(5, 300), new Party(3, 200)));
+    }
+
     /** Reads all orders that there can be so far. */
     public List<Command> lookups() {
         return IntStream.rangeClosed(1, numbers).mapToObj(n -> scoped(OrderCall.read(number(n)), n).build()).toList();
@@ -62,8 +73,13 @@ public final class Shoppers {
         final OrderCall split = OrderCall.pay(held, List.of(new Party(1, 1_000)), List.of(new Party(4, 700), new Party(5, 300)));
         final Fee banded = new Fee(6, 2, 9, 10_000, 0, 0, Rounding.DOWN, 0,
             List.of(new FeeBand(400, 0, 100_000, 0, 0), new FeeBand(900, 0, 5_000, 0, 0)));
-        numbers += 7;
-        return Stream.concat(Stream.of(Command.of(Operation.SET_RULE).rule("bands").fees(List.of(banded)).build()), Stream.of(
+        final String cart = number(9);
+        numbers += 9;
+        return Stream.concat(Stream.of(Command.of(Operation.SET_RULE).rule("bands").fees(List.of(banded)).build(), ownRule()), Stream.of(
+            cart(cart).rule("bands").authorize(0).channel(1, "au"), OrderCall.raise(cart, "T", 50).channel(1, "ra"),
+            OrderCall.release(cart, "V", 3).metadata(note).channel(1, "rl"), OrderCall.capture(cart, "1").channel(1, "ca"),
+            OrderCall.refund(cart, "R").amount(300).channel(1, "re"), OrderCall.failRefund(cart, "R"),
+            OrderCall.reverse(cart, "W").amount(70).channel(1, "rv"), OrderCall.dispute(cart, "D").amount(90).fee(15, 6).channel(1, "dp"),
             OrderCall.pay(held, 1, 3, 50).authorize(60), OrderCall.fail(held).attempt(1).metadata(note),
             split.attempt(2).rule("bands").code(1).authorize(1).metadata(note),
             ofParties(OrderCall.raise(held, "T", 100).timeout(1), note),
@@ -114,7 +130,7 @@ public final class Shoppers {
     }
 
     private OrderCall call(final String number, final String step) {
-        return switch (random.nextInt(41)) {
+        return switch (random.nextInt(46)) {
             case 0 -> OrderCall.capture(number, step).amount(part());
             case 1, 2 -> OrderCall.capture(number, step).amount(part()).notFinal();
             case 3 -> OrderCall.refund(number, step).attempt(attempt());
@@ -145,6 +161,10 @@ public final class Shoppers {
             case 38 -> fact(OrderCall.reverseAuthorization(number, step).amount(part()));
             case 39 -> OrderCall.reverse(number, "V").payer(1);
             case 40 -> OrderCall.capture(number, step).amount(part()).notFinal().attempt(2);
+            case 41 -> oneIn(2) ? cart(number) : cart(number).authorize(0);
+            case 42 -> OrderCall.release(number, step, 5);
+            case 43, 44 -> payment(number).channel(1, "ch-" + random.nextInt(200));
+            case 45 -> OrderCall.refund(number, step).channel(1, "re-" + random.nextInt(200));
             default -> payment(number);
         };
     }

@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 /** Database with the tables and the ready reports. It reads the files of an export, and replays only what follows them. */
 public final class Database implements AutoCloseable {
     /** Views that are defined by a file of SQL: the tables of holds and orders, and the ready reports. */
-    public static final List<String> VIEWS = List.of("holds", "orders", "volume_by_merchant", "decline_rate", "refund_rate",
-        "uncaptured_holds", "largest_movers", "repeated_references");
+    public static final List<String> VIEWS = List.of("holds", "orders", "order_payees", "volume_by_merchant", "decline_rate",
+        "refund_rate", "uncaptured_holds", "largest_movers", "repeated_references");
 
     private final Path temporary;
     private final Thread cleaner = new Thread(this::deleteTemporary, "sql-cleaner");

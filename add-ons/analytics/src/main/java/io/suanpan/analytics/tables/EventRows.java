@@ -11,6 +11,7 @@ import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderRecord;
+import io.suanpan.engine.command.PayeeRecord;
 import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.ledger.books.Posting;
 import io.suanpan.engine.ledger.books.PostingRole;
@@ -86,7 +87,13 @@ final class EventRows {
             .number(order.attempt()).id(view.id()).numberIf(order.code() != 0, order.code()).numberIf(order.payer() > 0, order.payer())
             .numberIf(order.payee() > 0, order.payee()).number(order.amount()).number(order.reserved()).number(order.captured())
             .number(order.fee()).number(order.net()).number(order.refunded()).number(order.feeRefunded()).number(order.disputed())
-            .number(order.chargedBack()).end();
+            .number(order.chargedBack()).number(order.payeeFigures().size()).end();
+        for (final PayeeRecord payee : order.payeeFigures()) {
+            stage.rows(Table.PAYEE_CHANGES).begin(order.ledger()).number(event.sequence()).number(view.sequence())
+                .numberIf(payee.account() > 0, payee.account()).text(payee.rule()).numberIf(payee.ruleVersion() != 0, payee.ruleVersion())
+                .number(payee.amount()).number(payee.reserved()).number(payee.captured()).number(payee.fee()).number(payee.refunded())
+                .number(payee.feeRefunded()).number(payee.disputed()).number(payee.chargedBack()).number(payee.kept()).end();
+        }
     }
 
     private void addPayment(final PaymentEvent payment, final List<Leg> made) {

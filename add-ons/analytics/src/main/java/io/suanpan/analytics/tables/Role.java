@@ -35,7 +35,8 @@ enum Role {
             case DISPUTE_FEE -> DISPUTE_FEE;
             case COVER -> COVER;
             case FEE, FEE_RETURN, FAILED_FEE_RETURN, PASSED_ON, NONE ->
-                (call.step() == OrderEvent.Kind.REFUND_FAILED && order.feeRoles().contains(call.role()))
+                (call.step() == OrderEvent.Kind.REFUND_FAILED
+                    && order.feeRoles().contains(OrderView.feeRole(call.role(), posting.userData32())))
                     || order.fees().contains(posting.id())
                     || order.fees().contains(posting.reference()) ? FEE : FEE_SHARE;
         };

@@ -35,7 +35,11 @@ public enum Table {
     ORDER_CHANGES(Layout.BY_LEDGER_AND_DATE, "amount", "sequence bigint, as_of_sequence bigint, time timestamptz, timestamp bigint, "
         + "scope varchar, number varchar, state varchar, reason varchar, attempt bigint, payment_id varchar, code bigint, payer bigint, "
         + "payee bigint, amount bigint, reserved bigint, captured bigint, fee bigint, net bigint, refunded bigint, fee_refunded bigint, "
-        + "disputed bigint, charged_back bigint"),
+        + "disputed bigint, charged_back bigint, payees bigint"),
+    /** Each payee of the orders in {@link #ORDER_CHANGES}, with its own figures. */
+    PAYEE_CHANGES(Layout.BY_LEDGER_AND_DATE, "amount", "sequence bigint, as_of_sequence bigint, payee bigint, rule varchar, "
+        + "rule_version bigint, amount bigint, reserved bigint, captured bigint, fee bigint, refunded bigint, fee_refunded bigint, "
+        + "disputed bigint, charged_back bigint, kept bigint"),
     /** Each account at the close of each book date. */
     CLOSING_BALANCES(Layout.BY_LEDGER_AND_DATE, "debits_posted", Table.BALANCES + ", unconfirmed bigint"),
     /** The ledger's own sums at each day-cut. */

@@ -33,5 +33,6 @@ select book_date, ledger, time, scope, number,
         when refunded < captured then 'partly_refunded'
         else 'refunded' end as state,
     if(state = 'authorized' and not is_open and captures > 0 and captured = 0, 'capture_failed', reason) as reason,
-    attempt, payment_id, code, payer, payee, amount, reserved, captured, fee, net, refunded, fee_refunded, disputed, charged_back
+    attempt, payment_id, code, payer, if(payees > 1, null, payee) as payee, -- order_payees has those of a cart
+    amount, reserved, captured, fee, net, refunded, fee_refunded, disputed, charged_back
 from present

@@ -77,7 +77,8 @@ class OrdersTest {
                 final OrderRecord order = found.order();
                 if (order != null) {
                     expected.add(List.of(lookup.order().scope(), lookup.order().number(), order.state().text(),
-                        found.reason() == null ? "" : found.reason().text(), order.attempt(), order.ledger(), order.payer(), order.payee(),
+                        found.reason() == null ? "" : found.reason().text(), order.attempt(), order.ledger(), order.payer(),
+                        order.payees().size() > 1 ? 0 : order.payee(),
                         order.amount(), order.reserved(), order.captured(), order.fee(), order.net(), order.refunded(), order.feeRefunded(),
                         order.disputed(), order.chargedBack()).toString());
                 }

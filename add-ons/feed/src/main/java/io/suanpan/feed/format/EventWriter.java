@@ -1,6 +1,5 @@
 package io.suanpan.feed.format;
 
-import io.suanpan.backoffice.events.AttemptEvent;
 import io.suanpan.backoffice.events.BookEvent;
 import io.suanpan.backoffice.events.ChangeEvent;
 import io.suanpan.backoffice.events.DayCutEvent;
@@ -8,6 +7,7 @@ import io.suanpan.backoffice.events.DeclineEvent;
 import io.suanpan.backoffice.events.ExpiryEvent;
 import io.suanpan.backoffice.events.OrderChangeEvent;
 import io.suanpan.backoffice.events.PaymentEvent;
+import io.suanpan.backoffice.events.RepeatEvent;
 import io.suanpan.backoffice.events.TombstoneEvent;
 import io.suanpan.backoffice.postings.Movement;
 import io.suanpan.engine.command.Balances;
@@ -28,6 +28,7 @@ import io.suanpan.engine.ledger.books.Posting;
 import io.suanpan.engine.ledger.orders.OrderView;
 import io.suanpan.text.CommandWriter;
 import io.suanpan.text.JsonBytes;
+import io.suanpan.text.ListWriter;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -76,9 +77,8 @@ public final class EventWriter {
             head("order_change", event);
             json.name("op").text(change.call().operation().text()).name("amount").unsigned(change.amount());
             step(change.call().operation(), change.call().order());
-        } else if (event instanceof AttemptEvent attempt) {
-            head("attempt_used", event);
-            json.name("op").text(attempt.operation().text());
+        } else if (event instanceof RepeatEvent repeat) {
+            repeat(repeat);
         } else {
             head("day_cut", event);
             dayCut((DayCutEvent) event);
@@ -125,7 +125,8 @@ public final class EventWriter {
     private void payment(final PaymentEvent payment) {
         final Movement first = payment.first();
         order(payment.operation(), payment.isEntry(), payment.id(), first.reference());
-        if (!first.posting().rule().isEmpty()) {
+        final boolean isOfOnePayee = payment.isCall() && first.posting().userData32() != 0;
+        if (!first.posting().rule().isEmpty() && !isOfOnePayee) {
             json.name("rule").escaped(first.posting().rule()).name("rule_version").plain(first.posting().ruleVersion());
         }
         if (payment.isCall()) {
@@ -152,10 +153,25 @@ public final class EventWriter {
         unlessEmpty("reference", reference);
     }
 
+    private void repeat(final RepeatEvent repeat) {
+        final OrderTerms terms = repeat.call().order();
+        final boolean addsNumber = terms.channel().channel() != 0;
+        head(addsNumber ? "channel_number" : "attempt_used", repeat);
+        json.name("op").text(repeat.call().operation().text());
+        if (addsNumber) {
+            unlessEmpty("scope", terms.scope());
+            json.name("number").escaped(terms.number());
+            step(repeat.call().operation(), terms);
+        }
+    }
+
     private void step(final Operation call, final OrderTerms terms) {
         unlessEmpty("step_number", terms.stepNumber());
         if (terms.attempt() != 0) {
             json.name(call == Operation.CLOSE_DISPUTE ? "round" : "attempt").plain(terms.attempt());
+        }
+        if (terms.channel().channel() != 0) {
+            json.name("channel").unsigned(terms.channel().channel()).name("channel_number").escaped(terms.channel().number());
         }
         if (!terms.metadata().isEmpty()) {
             json.name("metadata").startObject();
@@ -173,7 +189,11 @@ public final class EventWriter {
                 .name("reserved").unsigned(order.reserved()).name("captured").unsigned(order.captured()).name("fee").unsigned(order.fee())
                 .name("net").plain(order.net()).name("refunded").unsigned(order.refunded())
                 .name("fee_refunded").unsigned(order.feeRefunded()).name("disputed").unsigned(order.disputed())
-                .name("charged_back").unsigned(order.chargedBack()).endObject();
+                .name("charged_back").unsigned(order.chargedBack()).name("kept").plain(order.kept());
+            if (order.payeeFigures().size() > 1 || order.payeeFigures().stream().anyMatch(payee -> payee.ruleVersion() != 0)) {
+                ListWriter.writePayees(order.payeeFigures(), json);
+            }
+            json.endObject();
         }
     }
 
@@ -191,7 +211,7 @@ public final class EventWriter {
         if (first.userData64() != 0) {
             json.name("user_data_64").unsigned(first.userData64());
         }
-        if (first.userData32() != 0) {
+        if (first.userData32() != 0 && first.order() == null) { // that of a call only tells the payee of its leg
             json.name("user_data_32").plain(Integer.toUnsignedLong(first.userData32()));
         }
     }

@@ -266,7 +266,7 @@ public final class Orders {
         for (final Legs legs : List.of(order.legs, order.holds)) {
             for (int i = 0; i < legs.count(); i++) {
                 if (answers.isFee(legs.get(i))) {
-                    fees.put(new Id128(legs.get(i).idHi, legs.get(i).idLo), legs.get(i).role);
+                    fees.put(new Id128(legs.get(i).idHi, legs.get(i).idLo), OrderView.feeRole(legs.get(i).role, legs.get(i).payee));
                 }
             }
         }

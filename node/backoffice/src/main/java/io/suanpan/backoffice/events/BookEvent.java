@@ -5,7 +5,7 @@ import io.suanpan.engine.ledger.orders.OrderView;
 
 /** Event in the books. Every replay of the same commands gives the same events, in the order of sequence and index. */
 public sealed interface BookEvent
-    permits PaymentEvent, TombstoneEvent, ExpiryEvent, DeclineEvent, ChangeEvent, DayCutEvent, OrderChangeEvent, AttemptEvent {
+    permits PaymentEvent, TombstoneEvent, ExpiryEvent, DeclineEvent, ChangeEvent, DayCutEvent, OrderChangeEvent, RepeatEvent {
     /** Sequence of the first command. An expiry has that of the first command at or after its time. */
     long sequence();
 

@@ -116,7 +116,8 @@ final class EntryEvents {
         final int marks = ResultFrame.marks(results.frames().buffer(), results.frames().offset(at));
         final long sequence = sequence(at);
         if ((marks & ResultFrame.NOTED) != 0) {
-            events.add(new AttemptEvent(sequence, nextIndex(sequence), timestamp(at), bookDate, operation, new EventRequest(copy, at, 1)));
+            events.add(new RepeatEvent(sequence, nextIndex(sequence), timestamp(at), bookDate, orders.call(at),
+                new EventRequest(copy, at, 1)));
         }
         if ((marks & ResultFrame.REPLAYED) != 0 || code == ResultCode.RECALL_NEEDED) {
             return;

@@ -131,18 +131,22 @@ final class FirstOutcomes {
         });
     }
 
+    private static boolean isRepeat(final JsonValue event) {
+        return event.is("type", "attempt_used") || event.is("type", "channel_number");
+    }
+
     private void compareEvents(final List<Saved> chain, final List<JsonValue> answers) {
         final JsonValue last = chain.get(chain.size() - 1).outcomes().get(0);
         final String result = answers.stream().map(answer -> answer.at(Saved.RESULT).text())
             .filter(code -> !code.equals(ResultCode.LINKED_EVENT_FAILED.text())).findFirst().orElseThrow();
-        final ResultCode done = last.is("type", "attempt_used") ? ResultCode.EXISTS : ResultCode.OK;
+        final ResultCode done = isRepeat(last) ? ResultCode.EXISTS : ResultCode.OK;
         compare(Saved.RESULT, last.has(Saved.RESULT) ? last.at(Saved.RESULT).text() : done.text(), result);
         compare(Saved.BOOK_DATE, last.at(Saved.BOOK_DATE), ledger.bookDate() == 0 ? null : LocalDate.ofEpochDay(ledger.bookDate()));
         int at = 0;
         for (final Saved saved : chain) {
             final JsonValue event = saved.outcomes().get(0);
             final JsonValue answer = answers.get(at);
-            if (Saved.isCall(event) && !event.is("type", "attempt_used")) {
+            if (Saved.isCall(event) && !isRepeat(event)) {
                 Stream.of(event, event.at("order")).forEach(was -> compareMembers("", was, answer, OF_ORDER::contains));
             } else {
                 compareMembers("", event, answer, name -> name.equals("amount") || name.equals("rule_version"));
