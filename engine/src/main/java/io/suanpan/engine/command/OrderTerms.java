@@ -28,4 +28,9 @@ public record OrderTerms(
         payees = List.copyOf(payees);
         metadata = metadata.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(metadata));
     }
+
+    /** Name of the order. */
+    public OrderName name() {
+        return new OrderName(scope, number);
+    }
 }

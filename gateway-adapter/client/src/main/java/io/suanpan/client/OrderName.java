@@ -5,6 +5,10 @@ import io.suanpan.client.wire.Layout;
 import io.suanpan.client.wire.Message;
 import io.suanpan.client.wire.Operation;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Function;
 
 /**
  * Scope and number of an order, found by a number of its channel. Immutable.
@@ -26,7 +30,13 @@ public final class OrderName {
     /** Finds the order whose payment or step has a number of a {@linkplain OrderCommand#channel channel}. The answer is null if none has. */
     public static Request<OrderName> find(final long channel, final String channelNumber) {
         OrderCommand.requireChannel(channel, channelNumber);
-        return new Search(channel, channelNumber);
+        return new Search<>(channel, Collections.singletonList(channelNumber), names -> names.get(0));
+    }
+
+    /** The same for 1 to 4,095 numbers. The answer has an entry for each, in their order. */
+    public static Request<List<OrderName>> findAll(final long channel, final List<String> channelNumbers) {
+        channelNumbers.forEach(number -> OrderCommand.requireChannel(channel, number));
+        return new Search<>(channel, new ArrayList<>(channelNumbers), names -> names);
     }
 
     /** Scope of the order; null = none. */
@@ -44,23 +54,25 @@ public final class OrderName {
         return OrderRecord.read(scope, number);
     }
 
-    private static final class Search extends Request<OrderName> {
+    private static final class Search<T> extends Request<T> {
         private final long channel;
-        private final String channelNumber;
+        private final List<String> numbers;
+        private final Function<List<OrderName>, T> toAnswer;
 
-        Search(final long channel, final String channelNumber) {
+        Search(final long channel, final List<String> numbers, final Function<List<OrderName>, T> toAnswer) {
             this.channel = channel;
-            this.channelNumber = channelNumber;
+            this.numbers = numbers;
+            this.toAnswer = toAnswer;
         }
 
         @Override
         int commands() {
-            return 1;
+            return numbers.size();
         }
 
         @Override
         int references() {
-            return 1;
+            return numbers.size();
         }
 
         @Override
@@ -70,14 +82,20 @@ public final class OrderName {
 
         @Override
         void write(final Message message) {
-            final int at = message.add(Operation.FIND_ORDER);
-            message.frames().putLong(at + Layout.CALL_CHANNEL, channel);
-            message.attach(Layout.OF_CHANNEL_NUMBER, channelNumber);
+            for (final String number : numbers) {
+                final int at = message.add(Operation.FIND_ORDER);
+                message.frames().putLong(at + Layout.CALL_CHANNEL, channel);
+                message.attach(Layout.OF_CHANNEL_NUMBER, number);
+            }
         }
 
         @Override
-        OrderName read(final Answer answer, final int first, final boolean wasLost) {
-            return Read.isFound(answer, first) ? new OrderName(answer.frame(first)) : null;
+        T read(final Answer answer, final int first, final boolean wasLost) {
+            final List<OrderName> names = new ArrayList<>();
+            for (int i = first; i < first + numbers.size(); i++) {
+                names.add(Read.isFound(answer, i) ? new OrderName(answer.frame(i)) : null);
+            }
+            return toAnswer.apply(names);
         }
     }
 }

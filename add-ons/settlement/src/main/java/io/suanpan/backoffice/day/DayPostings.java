@@ -1,11 +1,11 @@
 package io.suanpan.backoffice.day;
 
 import io.suanpan.backoffice.parts.Workers;
-import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.StatementRow;
 import io.suanpan.client.TrialBalance;
+import io.suanpan.engine.command.OrderName;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.past.PostingRow;
 import io.suanpan.engine.past.PostingScan;

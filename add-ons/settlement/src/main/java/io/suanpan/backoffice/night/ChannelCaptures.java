@@ -1,6 +1,5 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.OrderSteps;
@@ -11,6 +10,7 @@ import io.suanpan.client.OrderState;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
+import io.suanpan.engine.command.OrderName;
 
 /**
  * Captures that only a channel's bill has: after the end of an authorization, or above what we have captured. They give a merchant

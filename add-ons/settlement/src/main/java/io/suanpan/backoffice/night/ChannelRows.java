@@ -2,7 +2,6 @@ package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.parts.Receiver;
-import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.reconcile.Movement;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.reconcile.ReconcileSettings;
@@ -18,6 +17,7 @@ import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import io.suanpan.client.Transfer;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.OrderName;
 import io.suanpan.engine.past.PostingRow;
 import java.io.IOException;
 import java.io.UncheckedIOException;

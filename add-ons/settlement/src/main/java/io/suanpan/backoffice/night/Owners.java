@@ -1,6 +1,5 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.settle.calculation.Claim;
@@ -12,6 +11,7 @@ import io.suanpan.client.OrderEvent;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Rule;
 import io.suanpan.client.Transfer;
+import io.suanpan.engine.command.OrderName;
 import java.time.LocalDate;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;

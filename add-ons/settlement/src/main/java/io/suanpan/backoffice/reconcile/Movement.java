@@ -1,13 +1,13 @@
 package io.suanpan.backoffice.reconcile;
 
 import io.suanpan.backoffice.parts.Receiver;
-import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.reconcile.bill.Bill;
 import io.suanpan.backoffice.reconcile.bill.KeyParts;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.OrderEvent;
+import io.suanpan.engine.command.OrderName;
 import io.suanpan.engine.ledger.books.PostingRole;
 import java.io.IOException;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.suanpan.backoffice.settle;
 
-import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.settle.calculation.Line;
 import io.suanpan.backoffice.settle.confirm.MerchantRows;
 import io.suanpan.backoffice.settle.plan.Codes;
@@ -16,6 +15,7 @@ import io.suanpan.client.OrderEvent;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.OrderName;
 import io.suanpan.engine.ledger.books.PostingRole;
 import io.suanpan.text.Html;
 import java.io.IOException;

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.Shoppers;
-import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.plan.Codes;
 import io.suanpan.backoffice.settle.stored.Books;
@@ -19,6 +18,7 @@ import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.OrderCall;
+import io.suanpan.engine.command.OrderName;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -99,7 +99,7 @@ class DayPostingsTest {
             final List<Result> results = engine.execute(batch);
             shoppers.onResults(results);
             IntStream.range(0, batch.size()).filter(n -> batch.get(n).order() != null && results.get(n).code() == ResultCode.OK)
-                .forEach(n -> calls.put(results.get(n).sequence(), OrderName.of(batch.get(n).order())));
+                .forEach(n -> calls.put(results.get(n).sequence(), batch.get(n).order().name()));
             if (i % 200 == 199) {
                 cut(2 * (i / 200 + 1));
             }

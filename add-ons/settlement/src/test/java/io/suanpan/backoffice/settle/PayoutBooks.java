@@ -1,12 +1,12 @@
 package io.suanpan.backoffice.settle;
 
-import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.PayoutView;
 import io.suanpan.client.Account;
 import io.suanpan.client.Statement;
 import io.suanpan.client.Transfer;
+import io.suanpan.engine.command.OrderName;
 import io.suanpan.text.JsonBytes;
 import java.util.List;
 import java.util.UUID;

@@ -128,14 +128,20 @@ final class EntryEvents {
         final OrderEvent.Kind kind = OrderEvent.Kind.of(operation, CommandFrame.flags(commands.buffer(), commands.offset(at)));
         if (code != ResultCode.OK) {
             events.add(new DeclineEvent(sequence, nextIndex(sequence), timestamp(at), bookDate, orders.call(at), false, code, 0,
-                results.result(at).figures(), order, request));
+                figuresOfCall(at), order, request));
         } else if (own.isEmpty()) {
             events.add(new OrderChangeEvent(sequence, nextIndex(sequence), timestamp(at), bookDate, orders.call(at),
-                results.result(at).amount(), order, kind, request));
+                results.order(at).stepAmount(), order, kind, request));
         } else {
             events.add(new PaymentEvent(sequence, nextIndex(sequence), operation, own.get(0).posting().paymentId(), false, own,
                 order, kind, request));
         }
+    }
+
+    /** A replay keeps no rows, so this reads only the frame. */
+    private Figures figuresOfCall(final int at) {
+        final long available = results.isOrder(at) ? results.order(at).available() : ResultFrame.NONE;
+        return available == ResultFrame.NONE ? null : new Figures(available, 0);
     }
 
     private void addPayment(final int first, final int legs, final Operation operation) {

@@ -2,10 +2,10 @@ package io.suanpan.backoffice.events;
 
 import io.suanpan.backoffice.past.PastStates;
 import io.suanpan.backoffice.postings.Movement;
-import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.postings.PostingReplay;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.OrderName;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.OrderWatch;

@@ -1,7 +1,7 @@
 package io.suanpan.backoffice.events;
 
-import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.engine.command.OrderName;
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.snapshot.StillState;
 import io.suanpan.snapshot.file.CatalogEntry;

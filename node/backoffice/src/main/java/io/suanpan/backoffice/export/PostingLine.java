@@ -1,10 +1,10 @@
 package io.suanpan.backoffice.export;
 
 import io.suanpan.backoffice.postings.Movement;
-import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.engine.command.Balances;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Names;
+import io.suanpan.engine.command.OrderName;
 import io.suanpan.engine.ledger.books.OrderPosting;
 import io.suanpan.engine.ledger.books.Posting;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.OrderCodec;
+import io.suanpan.engine.command.OrderName;
 import io.suanpan.engine.command.PaymentFrames;
 import io.suanpan.engine.ledger.HoldWalk;
 import io.suanpan.engine.ledger.Ledger;
@@ -99,7 +100,7 @@ final class EarlierHolds {
             if (Extension.ORDER_NUMBER.isAt(buffer, entry.offset(i))) {
                 final long call = CommandFrame.sequence(buffer, entry.offset(i)) - ReferenceFrames.distance(buffer, entry.offset(i));
                 for (final Id128 id : holds.getOrDefault(call, List.of())) {
-                    final OrderName order = OrderName.of(OrderCodec.terms(entry, i));
+                    final OrderName order = OrderCodec.terms(entry, i).name();
                     target.open().put(id, order.number());
                     target.orders().put(id, order);
                 }

@@ -2,6 +2,7 @@ package io.suanpan.backoffice.postings;
 
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderName;
 import io.suanpan.engine.ledger.books.Posting;
 import java.util.HashMap;
 import java.util.Map;
@@ -32,7 +33,7 @@ final class HoldReferences {
         if (posting.order() == null) {
             return ofHold;
         }
-        final OrderName own = OrderName.of(posting.order().terms());
+        final OrderName own = posting.order().terms().name();
         if (posting.kind() == Operation.HOLD) {
             orders.put(posting.id(), own);
         }

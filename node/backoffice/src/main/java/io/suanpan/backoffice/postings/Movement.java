@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.postings;
 
+import io.suanpan.engine.command.OrderName;
 import io.suanpan.engine.ledger.books.Posting;
 
 /**

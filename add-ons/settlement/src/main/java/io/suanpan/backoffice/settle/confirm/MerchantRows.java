@@ -2,9 +2,9 @@ package io.suanpan.backoffice.settle.confirm;
 
 import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.parts.Buckets;
-import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.StatementRow;
+import io.suanpan.engine.command.OrderName;
 import io.suanpan.engine.past.PostingRow;
 import java.io.Closeable;
 import java.io.IOException;

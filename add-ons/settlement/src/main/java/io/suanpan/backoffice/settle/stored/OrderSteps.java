@@ -1,6 +1,5 @@
 package io.suanpan.backoffice.settle.stored;
 
-import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.settle.plan.Codes;
 import io.suanpan.client.OrderEvent;
 import io.suanpan.client.OrderRecord;
@@ -8,6 +7,7 @@ import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.LegIds;
+import io.suanpan.engine.command.OrderName;
 import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.ledger.books.PostingRole;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 package io.suanpan.backoffice.settle.stored;
 
-import io.suanpan.backoffice.postings.OrderName;
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.calculation.Line;
 import io.suanpan.backoffice.settle.calculation.Terms;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
+import io.suanpan.engine.command.OrderName;
 import io.suanpan.text.JsonBytes;
 import java.math.BigInteger;
 import java.time.LocalDate;
