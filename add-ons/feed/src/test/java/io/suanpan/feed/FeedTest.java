@@ -93,7 +93,7 @@ class FeedTest {
             feed.await("the hold expires without a command", () -> feed.lines().stream().anyMatch(line -> line.contains("hold_expired")));
             books.order(300);
             books.shop(60);
-            books.run(OrderCall.cancel("unknown").build(), OrderCall.pay("late", 1, 2, 5).build());
+            books.run(OrderCall.cancel("unknown").build(), OrderCall.pay("late", 1, 2, 5).byChannel().build());
             books.send(OrderCall.pay("late", 1, 2, 5).channel(1, "ch_1").build());
             books.close();
             books.open();

@@ -130,7 +130,7 @@ public final class CommandWriter {
     private static boolean isWritten(final Operation operation, final Field field, final UnsafeBuffer buffer, final int offset) {
         final Fields fields = Fields.of(operation);
         return switch (field.type()) {
-            case REFERENCE, FEES, PARTIES -> false; // extensions have them
+            case REFERENCE, FEES, PARTIES, CHANNEL_NUMBER -> false; // extensions have them
             default -> fields.requires(field) || isGiven(field, buffer, offset)
                 || (field == fields.at(0) && field.type().isId() && operation.layout() != Operation.Layout.NAME);
         };

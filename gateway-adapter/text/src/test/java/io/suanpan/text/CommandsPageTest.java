@@ -29,7 +29,7 @@ class CommandsPageTest {
 
     private static List<String> names(final String cell) {
         final String spelt = cell.replace("*reference*", "`reference`, `attempt`")
-            .replace("accounts", "`debit_account_id`, `credit_account_id`")
+            .replace("*channel*", "`channel`, `channel_number`").replace("accounts", "`debit_account_id`, `credit_account_id`")
             .replace("one [subject](names.md)", "`account_id`, `ledger`, `account_code`, `transfer_code`")
             .replace("user data", "`user_data_128`, `user_data_64`, `user_data_32`");
         return Pattern.compile("`(\\w+)`").matcher(spelt).results().map(match -> match.group(1)).sorted().toList();
@@ -52,7 +52,8 @@ class CommandsPageTest {
         }
         for (final String[] row : table("| call | required | optional |")) {
             final String[] choices = row[2].split("(, and|, `payer` or)", 2);
-            final String others = (choices.length == 1 ? "" : row[2].substring(choices[0].length())) + row[3] + " `scope`";
+            final String others = (choices.length == 1 ? "" : row[2].substring(choices[0].length())) + row[3]
+                + (row[1].contains("find_order") ? "" : " `scope`");
             names(row[1]).forEach(call -> documented.put(call, List.of(names(choices[0]), names(others))));
         }
         for (final Operation operation : Stream.of(Operation.values()).filter(one -> !one.isOfNodes()).toList()) {
