@@ -145,8 +145,7 @@ final class OpenApiParts {
             case CHANNEL_NUMBER -> ref("ChannelNumber");
             case METADATA -> ref("Metadata");
             case FEES -> array(ref("Fee")) + ", \"maxItems\": " + Fee.MAX_FEES;
-            case PARTIES -> field == Field.PAYERS ? ref("Parties")
-                : array(ref("Party")) + ", \"minItems\": 1, \"maxItems\": " + OrderFrames.MOST_PAYEES;
+            case PARTIES -> ref(field == Field.PAYERS ? "Parties" : "Payees");
             // OpenAPI Generator's Java client does not compile with a set of an unnamed enum.
             case FLAGS -> array(ref("Flag") + ", \"pattern\": \"^(" + String.join("|", Description.flags(operation)) + ")$\"")
                 + ", \"uniqueItems\": true";
