@@ -124,6 +124,24 @@ class OldBooksTest {
             send(List.of(payment().merchantReference(number).build(), order(number, "shop-0"))).stream().map(Result::code).toList());
     }
 
+    /** The steps leave the row of the open hold as it is. So the only row that the floor cannot skip is the oldest one. */
+    @Test
+    void shouldFindTheStepsOfAnOrderWhoseNumberIsLost() throws IOException, RocksDBException {
+        final String number = "P9999999";
+        send(List.of(OrderCall.pay(number, 1, 2, 1_000).scope("shop-0").authorize(3_600).build()));
+        fill(300);
+        books.close();
+        replaceNumbers(ReferenceCatalog.empty(new IdHash(1)).store());
+        remake("");
+        books.open();
+        final List<Command> steps = List.of(OrderCall.capture(number, "C1").scope("shop-0").amount(400).notFinal().build(),
+            OrderCall.refund(number, "R1").scope("shop-0").amount(100).build());
+        assertEquals(List.of(ResultCode.OK, ResultCode.OK), send(steps).stream().map(Result::code).toList());
+        fill(3_000);
+
+        assertEquals(List.of(ResultCode.EXISTS, ResultCode.EXISTS), send(steps).stream().map(Result::code).toList());
+    }
+
     /** One half of the index is made while the numbers are lost, and the other while they are there. */
     @ParameterizedTest
     @ValueSource(strings = {".keys", ".marks"})
