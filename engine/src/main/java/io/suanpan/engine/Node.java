@@ -52,7 +52,7 @@ public class Node implements Submitter {
         return host.submit(batch, handler);
     }
 
-    /** Submits reads that this node answers alone. A member or standby may lag behind; a standalone node numbers them as commands. */
+    /** Submits reads that this node answers alone. A member or standby may lag behind; a standalone node cannot. */
     public Submission read(final CommandBatch batch, final ResultHandler handler) {
         return isStandalone() ? submit(batch, handler) : host.read(batch, handler);
     }

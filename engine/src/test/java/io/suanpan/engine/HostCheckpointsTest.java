@@ -4,13 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.suanpan.engine.command.Command;
-import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ring.Await;
 import org.junit.jupiter.api.Test;
 
 class HostCheckpointsTest {
-    private static final Command LOOKUP = Command.of(Operation.LOOKUP_ACCOUNT).id(1).build();
+    private static final Command COMMAND = SuanpanTest.account(1);
 
     /** Each names the digest of the one before; a wrong one would stop the engine. */
     @Test
@@ -20,7 +19,7 @@ class HostCheckpointsTest {
                 final long expected = 11L * round;
                 for (int i = 0; i < 10; i++) {
                     assertEquals(expected - 11, engine.host().checkpoint(10));
-                    engine.execute(LOOKUP);
+                    engine.execute(COMMAND);
                 }
                 Await.until("a checkpoint", () -> engine.host().checkpoint(10) == expected);
                 assertEquals(expected, engine.status().checkedSequence());
@@ -32,9 +31,9 @@ class HostCheckpointsTest {
     @Test
     void shouldSendNoneWhereNoneAreWanted() {
         try (Suanpan engine = open()) {
-            engine.execute(LOOKUP);
+            engine.execute(COMMAND);
             assertEquals(0, engine.host().checkpoint(0));
-            assertEquals(2, engine.execute(LOOKUP).sequence());
+            assertEquals(2, engine.execute(SuanpanTest.account(2)).sequence());
         }
     }
 

@@ -17,7 +17,6 @@ import java.util.TreeMap;
  */
 public final class BookSums implements AnswerListener {
     private final Map<Long, BalanceSums> ledgers = new TreeMap<>();
-    private long answered;
     private long accounts;
     private long versions;
     private long fingerprint;
@@ -26,7 +25,6 @@ public final class BookSums implements AnswerListener {
     @Override
     public void onAnswer(final Flight flight, final ResultBatch results) {
         for (int i = 0; i < results.count(); i++) {
-            answered++;
             if (results.resultCode(i) == ResultCode.OK.number()) {
                 final AccountResultDecoder account = results.account(i);
                 ledgers.computeIfAbsent(account.ledger(), number -> new BalanceSums())
@@ -43,11 +41,6 @@ public final class BookSums implements AnswerListener {
     @Override
     public void onUnknown(final Flight flight, final Throwable cause) {
         unknownCause = cause;
-    }
-
-    /** Reads that were answered. */
-    public long answered() {
-        return answered;
     }
 
     /** Accounts that were found. */

@@ -82,7 +82,7 @@ final class Audit {
         }
         report.check("versions = 2 × postings acknowledged", books.versions() == 2 * own.postings(),
             books.versions() + " = 2 × " + own.postings());
-        final long commands = answered + books.answered() - flow.sent(CallKind.READ_OLD::equals); // a node adds commands of its own
+        final long commands = answered - flow.sent(CallKind.READ_OLD::equals); // a node adds commands of its own
         report.check("last sequence ≥ commands acknowledged", status.sequence() >= commands, status.sequence() + " ≥ " + commands);
     }
 

@@ -1,5 +1,8 @@
 package io.suanpan.engine.host;
 
+import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.ring.ResultHandler;
+import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.Submitter;
 
 /** Supplier of ordered commands to a {@link LedgerHost}: the ring, or the way to a cluster's log. Thread-safe. */
@@ -10,6 +13,11 @@ public interface CommandSource extends Submitter {
     /** Whether the host's own ledger answers the batches. Otherwise the leader of a cluster does, which can be ahead. */
     default boolean isOwnLedger() {
         return false;
+    }
+
+    /** Submits a batch that {@linkplain LocalReads#areReads only reads}. A source that can do so answers it without numbering it. */
+    default Submission read(final CommandBatch batch, final ResultHandler handler) {
+        return submit(batch, handler);
     }
 
     /** Fault that stopped it; null = none. */

@@ -46,8 +46,6 @@ public final class LedgerHost implements Submitter, AutoCloseable {
     private final AtomicReference<Throwable> fault = new AtomicReference<>();
     /** Everybody who may use the history is inside. */
     private final Gate users = new Gate(() -> {});
-    /** Reads of a read-only standalone node. */
-    private final OpenAnswers readsBesideRing = new OpenAnswers();
     private final LedgerTasks tasks;
     private final HistoryReader reader;
     private final LocalReads reads;
@@ -58,6 +56,7 @@ public final class LedgerHost implements Submitter, AutoCloseable {
     private volatile LedgerProgress.Reading atStart = progress.read();
     private volatile CommandSource source;
     private volatile BooleanSupplier isReadOnly = () -> false;
+    private volatile boolean numbersReads;
     private volatile IntSupplier maxDaysAhead = () -> DayCuts.DAYS_AHEAD;
     private CompletableFuture<Result> checkpoint;
 
@@ -87,6 +86,16 @@ public final class LedgerHost implements Submitter, AutoCloseable {
     /** Sets the check whether a disk is almost full. It must return at once. */
     public void readOnly(final BooleanSupplier value) {
         isReadOnly = value;
+    }
+
+    /** Whether a disk is almost full. */
+    public boolean isReadOnly() {
+        return isReadOnly.getAsBoolean();
+    }
+
+    /** Lets each read take a sequence and a time from now on, as a command does. */
+    public void numberReads() {
+        numbersReads = true;
     }
 
     /** Sets the bound that {@link #submit} writes into day-cuts, see {@link DayCuts}; 0 days = none. */
@@ -142,16 +151,11 @@ public final class LedgerHost implements Submitter, AutoCloseable {
         if (progress.lineage().isClosed() && order.isOpen() && Resend.isNeeded(batch.buffer(), batch.operations())) {
             return Submission.READ_ONLY;
         }
-        if (isReadOnly.getAsBoolean() && order.isOpen()) {
-            if ((batch.operations() & Operation.BOOKINGS) != 0) {
-                return Submission.READ_ONLY;
-            }
-            if (order.isOwnLedger() && LocalReads.areReads(batch)) {
-                return readsBesideRing.submit(this::read, batch, handler); // beside the journal, so that they need no disk space
-            }
+        if (isReadOnly() && order.isOpen() && (batch.operations() & Operation.BOOKINGS) != 0) {
+            return Submission.READ_ONLY;
         }
         if (order.isOwnLedger()) {
-            return order.submit(batch, handler);
+            return LocalReads.areReads(batch) && (!numbersReads || isReadOnly()) ? order.read(batch, handler) : order.submit(batch, handler);
         }
         return reader.readAhead(batch) ? order.submit(batch, reader.completing(batch, handler)) : Submission.OVERLOADED;
     }
@@ -236,11 +240,6 @@ public final class LedgerHost implements Submitter, AutoCloseable {
             RingFault.suppress(fault.get(), cause);
         }
         return isFirst;
-    }
-
-    /** Answers the reads that {@link #submit} has sent beside the ring as unknown. Call it after {@link #fail}. */
-    public void giveUpReads() {
-        readsBesideRing.giveUp(fault.get());
     }
 
     /** First fault; null = none. */

@@ -70,9 +70,9 @@ public final class LocalReads {
         final int reads = batch.count() - batch.references();
         for (int i = 0; i < batch.count(); i++) {
             final int offset = i << CommandFrame.SHIFT;
-            if (FrameCheck.fault(batch.buffer(), offset, CommandFrame.BYTES) != null
-                || !(i < reads ? Operation.isRead(CommandFrame.operation(batch.buffer(), offset))
-                    : Extension.of(batch.buffer(), offset) != null)
+            if (!(i < reads ? Operation.isRead(CommandFrame.operation(batch.buffer(), offset))
+                : Extension.of(batch.buffer(), offset) != null)
+                || FrameCheck.fault(batch.buffer(), offset, CommandFrame.BYTES) != null
                 || (CommandFrame.flags(batch.buffer(), offset) & TransferFlags.LINKED) != 0) {
                 return false;
             }

@@ -2,12 +2,14 @@ package io.suanpan.engine.ledger;
 
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.Books;
+import io.suanpan.engine.ledger.books.FoundRecords;
 import io.suanpan.engine.ledger.books.PostingListener;
 import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.ledger.books.UnbalancedException;
@@ -149,7 +151,33 @@ public final class Ledger {
      * @param target  receives the rows of page reads, instead of {@link #rows()}
      */
     public void read(final FrameWindow frames, final FrameWindow results, final RowMemory target) {
-        judge.reads().read(frames, results, target, sequence, timestamp);
+        judge.reads().read(frames, results, target, sequence, timestamp, history == null ? null : history.history);
+    }
+
+    /**
+     * The same for a batch whose old records were searched before, so that it reads no disk. Like commands, the reads get
+     * {@code recall_needed} if that search was not enough. Moves both windows.
+     *
+     * @param frames  one whole batch: the {@code recall} of the search, if there was one, and then the reads
+     * @param results has a place for the {@code recall} too, which stays as it is
+     * @param found   what the search has found
+     */
+    public void read(final FrameWindow frames, final FrameWindow results, final FoundRecords found) {
+        final boolean hasHistory = books.retention.remembersAll();
+        if (hasHistory) {
+            judge.recalls().examine(frames, 0);
+        }
+        if (CommandFrame.operation(frames.buffer(), frames.offset(0)) == Operation.RECALL.number()) {
+            frames.skip(1);
+            results.skip(1);
+        }
+        if (hasHistory && judge.recalls().isNeeded()) {
+            refuse(frames, results, 0, results.count());
+            return;
+        }
+        books.recalledForReads = found;
+        judge.reads().read(frames, results, rows, sequence, timestamp, null);
+        books.recalledForReads = FoundRecords.NONE;
     }
 
     /**
@@ -162,7 +190,6 @@ public final class Ledger {
         history = new HistoryFeed(books, judge.timeline, target, timestamp);
         judge.recalls().history(target);
         judge.references().history(target);
-        judge.reads().history(target);
         feedHistory();
     }
 

@@ -25,7 +25,7 @@ public interface CommandLog extends AutoCloseable {
      *
      * @param frames         frames of the entry; valid only during this call
      * @param digestSequence last sequence that the ledger had applied when it published {@code digest}. It is at most
-     *                       the entry's first sequence - 1, and exactly that if all stages share a thread
+     *                       the entry's first sequence - 1
      * @param digest         state digest after {@code digestSequence}
      * @param bookDate       the ledger's book date at that time, as an epoch day; 0 before the first day-cut
      */

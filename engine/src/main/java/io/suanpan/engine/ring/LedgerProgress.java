@@ -6,6 +6,7 @@ import io.suanpan.engine.command.CodeNames;
 import io.suanpan.engine.command.LedgerTable;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.command.TableRows;
+import io.suanpan.engine.ledger.HoldWalk;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerMemory;
 import io.suanpan.engine.ledger.LedgerNames;
@@ -63,6 +64,7 @@ public final class LedgerProgress {
     private final AtomicLong lastToSearch = new AtomicLong(Long.MAX_VALUE);
     private final AtomicLong commands = new AtomicLong();
     private final AtomicLong paidQuickly = new AtomicLong();
+    private final AtomicLong nextExpiryNs = new AtomicLong(Long.MAX_VALUE);
     private volatile LedgerMemory memory;
     /** Changes only when tables grow, so it need not belong to the other values. */
     private volatile TableRows sizes = TableRows.NONE;
@@ -147,6 +149,7 @@ public final class LedgerProgress {
             rules = ledger.rules();
         }
         paidQuickly.lazySet(ledger.paidQuickly());
+        nextExpiryNs.lazySet(HoldWalk.nextExpiryNs(ledger));
         final long before = (long) VERSION.getOpaque(this);
         VERSION.setOpaque(this, before + 1);
         VarHandle.storeStoreFence();
@@ -222,6 +225,12 @@ public final class LedgerProgress {
     @Internal
     public long lastToSearch() {
         return lastToSearch.get();
+    }
+
+    /** {@link HoldWalk#nextExpiryNs}; never older than the published sequence. Any thread. */
+    @Internal
+    public long nextExpiryNs() {
+        return nextExpiryNs.get();
     }
 
     /** Last sequence less {@link Ledger#attached}, as it was a moment ago: it rises by one for each command. Any thread. */

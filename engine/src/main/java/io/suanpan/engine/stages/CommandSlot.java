@@ -1,5 +1,6 @@
 package io.suanpan.engine.stages;
 
+import io.suanpan.engine.ledger.books.FoundRecords;
 import io.suanpan.engine.ring.ResultHandler;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -26,6 +27,12 @@ final class CommandSlot {
 
     /** Number of commands that the node has put first. Their results are not for the handler. */
     int before;
+    /** Whether the batch only reads. Its first frame is then the place of a tick, and the others are not numbered. */
+    boolean isRead;
+    /** Old records of such a batch. The ledger's stage releases them. */
+    FoundRecords found;
+    /** Number of commands in the journal entry that begins here. The first stage writes it for each entry, and each batch of reads. */
+    int numbered;
 
     /** Removes the handler atomically, so that only one thread answers the batch; null = the slot has none. */
     ResultHandler takeHandler() {

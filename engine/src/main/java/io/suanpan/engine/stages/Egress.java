@@ -40,16 +40,18 @@ final class Egress {
         while (next <= last) {
             final long first = next;
             final int before = memory.slot(first).before;
+            final boolean isRead = memory.slot(first).isRead;
             final ResultHandler handler = take();
             if (handler == null) {
                 return; // the ring is abandoned, and no result may follow an unknown
             }
+            results.frames().skip(isRead ? before : 0); // a read has no results before its own
             if (recaller.isNeeded(results, handler)) {
                 recaller.repeat(memory, first, (int) (next - first), handler);
                 continue;
             }
             count(handler); // a batch that was repeated with old records counts once
-            results.frames().skip(before);
+            results.frames().skip(isRead ? 0 : before);
             if (!rows.isInUse()) {
                 handler.onResults(results);
                 continue;

@@ -11,6 +11,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.host.Gate;
+import io.suanpan.engine.ledger.books.FoundRecords;
 import io.suanpan.engine.ledger.recall.FrameIds;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
@@ -45,7 +46,7 @@ final class Ingress {
     }
 
     Submission submit(final CommandBatch batch, final ResultHandler handler) {
-        return submit(null, batch, null, handler);
+        return submit(null, batch, null, null, handler);
     }
 
     /**
@@ -53,8 +54,11 @@ final class Ingress {
      *
      * @param before  commands of the node itself, which become the first part of the batch; null = none
      * @param frameIds ids that the references of the batch lead to; null = the ledger calculates them
+     * @param found   old records of a batch that only reads, and takes no sequence; null = the batch is numbered
      */
-    Submission submit(final CommandBatch before, final CommandBatch batch, final FrameIds frameIds, final ResultHandler handler) {
+    Submission submit(
+        final CommandBatch before, final CommandBatch batch, final FrameIds frameIds, final FoundRecords found,
+        final ResultHandler handler) {
         Objects.requireNonNull(handler, "handler");
         if (!isWellFormed(batch)) {
             return Submission.MALFORMED;
@@ -63,7 +67,8 @@ final class Ingress {
             return Submission.STOPPED;
         }
         try {
-            final int countBefore = before == null ? 0 : before.count();
+            final int tick = found == null ? 0 : 1;
+            final int countBefore = tick + (before == null ? 0 : before.count());
             final int count = countBefore + batch.count();
             final long last = claim(count);
             if (last < 0) {
@@ -71,7 +76,7 @@ final class Ingress {
             }
             final long first = last - count + 1;
             if (before != null) {
-                write(before, first);
+                write(before, first + tick);
             }
             write(batch, first + countBefore);
             if (batch.references() > 0) {
@@ -82,6 +87,8 @@ final class Ingress {
             slot.count = count;
             slot.before = countBefore;
             slot.references = batch.references();
+            slot.isRead = found != null;
+            slot.found = found;
             slot.handler = handler;
             memory.slots.publish(first, last);
             return Submission.ACCEPTED;

@@ -67,9 +67,7 @@ public final class Ring implements CommandSource, AutoCloseable {
         this.ingress = new Ingress(memory, gate, this::wake, progress::rules, settings.claimTimeoutNs());
         this.recaller = new Recaller(settings.history(), progress, ingress, host.reader());
         this.egress = new Egress(memory, ledger.rows(), recaller, host);
-        final EntryIntake intake = new EntryIntake(
-            memory, settings.clock(), settings.entryCommands(), settings.intervalNs(), ledger.sequence(), ledger.timestamp(),
-            ledger.rules());
+        final EntryIntake intake = new EntryIntake(memory, log, host, settings);
         switch (settings.threadingMode()) {
             case SHARED -> shared(intake);
             case DEDICATED -> dedicated(intake);
@@ -90,7 +88,7 @@ public final class Ring implements CommandSource, AutoCloseable {
     private void dedicated(final EntryIntake intake) {
         final Sequence durable = new Sequence();
         final Sequence applied = new Sequence();
-        add(new JournalStage(memory, durable, () -> threads.get(1).wake(), intake, log, host.progress()));
+        add(new JournalStage(memory, durable, () -> threads.get(1).wake(), intake, log));
         add(new LedgerStage(memory, memory.slots.newBarrier(durable), applied, () -> threads.get(2).wake(), ledger, host));
         add(new Stage("egress", memory.slots.newBarrier(applied), answered) {
             @Override
@@ -128,7 +126,13 @@ public final class Ring implements CommandSource, AutoCloseable {
      */
     @Override
     public Submission submit(final CommandBatch batch, final ResultHandler handler) {
-        return gate.isClosed() ? ingress.submit(batch, handler) : recaller.submit(batch, handler);
+        return gate.isClosed() ? ingress.submit(batch, handler) : recaller.submit(batch, false, handler);
+    }
+
+    /** The reads keep their place among the batches, so they see all before them, and only when that is durable. */
+    @Override
+    public Submission read(final CommandBatch batch, final ResultHandler handler) {
+        return gate.isClosed() ? ingress.submit(batch, handler) : recaller.submit(batch, true, handler);
     }
 
     /**
@@ -215,7 +219,6 @@ public final class Ring implements CommandSource, AutoCloseable {
             LockSupport.parkNanos(1_000);
         }
         egress.abandon(host.fault());
-        host.giveUpReads();
         if (isFirst) {
             settings.faultHandler().accept(cause);
         }
@@ -301,7 +304,6 @@ public final class Ring implements CommandSource, AutoCloseable {
                 }
                 LockSupport.parkNanos(1_000);
             }
-            host.giveUpReads();
         }
     }
 }

@@ -1,14 +1,11 @@
 package io.suanpan.engine.stages;
 
 import com.lmax.disruptor.Sequence;
-import io.suanpan.engine.command.FrameWindow;
-import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.host.LedgerHost;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.log.CommandLog;
 import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.log.RecordHistory;
-import io.suanpan.engine.ring.LedgerProgress;
 import io.suanpan.engine.ring.ResultHandler;
 
 /** Stage that does all steps on one thread, entry by entry: number, journal, apply, answer. */
@@ -20,12 +17,11 @@ final class SharedStage extends Stage {
     private final EntryIntake intake;
     private final CommandLog log;
     private Ledger ledger;
-    private final LedgerProgress progress;
+    private final Applier applier;
     private final LedgerHost host;
     private final Egress egress;
     /** Null = the ledger has no history. */
     private final RecordHistory history;
-    private final FrameWindow results = new FrameWindow(ResultFrame.BYTES);
     private final boolean admitsCallers;
     private long entryNs;
 
@@ -37,7 +33,7 @@ final class SharedStage extends Stage {
         this.intake = intake;
         this.log = log;
         this.ledger = ledger;
-        this.progress = host.progress();
+        this.applier = new Applier(memory, host.progress());
         this.host = host;
         this.egress = egress;
         this.history = host.history();
@@ -93,22 +89,25 @@ final class SharedStage extends Stage {
     }
 
     private int answerEntry(final long first, final long available) {
-        final FrameWindow commands = intake.take(first, available);
-        if (commands == null) {
+        final long last = intake.end(first, available);
+        if (last < first) {
             return 0;
         }
+        final int count = (int) (last - first + 1);
         final long startNs = System.nanoTime();
-        final long last = first + commands.count() - 1;
-        log.append(commands, ledger.sequence(), ledger.digest(), ledger.bookDate());
+        final boolean hasEntry = intake.append(first, last);
         ledgerBusy(false);
-        log.commit();
-        ledgerBusy(commands.count() >= LONG_ENTRY);
-        ledger.apply(commands, memory.results(results, first, last));
-        progress.publish(ledger, 0);
-        entryNs = System.nanoTime() - startNs;
+        if (hasEntry) {
+            log.commit();
+        }
+        ledgerBusy(count >= LONG_ENTRY);
+        applier.apply(ledger, first, last);
+        if (hasEntry) { // a read does not show how fast the disk is
+            entryNs = System.nanoTime() - startNs;
+        }
         egress.answer(last);
         done.set(last);
-        return commands.count();
+        return count;
     }
 
     private void ledgerBusy(final boolean value) {

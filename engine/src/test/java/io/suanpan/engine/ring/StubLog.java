@@ -175,7 +175,7 @@ public final class StubLog implements CommandLog {
         appends++;
         onAppend.accept(appends);
         final long first = CommandFrame.sequence(frames.buffer(), frames.offset(0));
-        if (frames.count() < 1 || first != appended + 1 || digestSequence >= first || committed != appended) {
+        if (frames.count() < 1 || first != appended + 1 || digestSequence >= first) {
             throw new IllegalStateException("appended " + frames.count() + " commands from " + first + " with the digest of "
                 + digestSequence + ", where " + appended + " was the last and " + committed + " is committed");
         }

@@ -2,13 +2,17 @@ package io.suanpan.engine.stages;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.suanpan.engine.command.FrameWindow;
-import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.command.RowMemory;
+import io.suanpan.engine.host.LedgerHost;
+import io.suanpan.engine.log.NoLog;
+import io.suanpan.engine.ring.ThreadingMode;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class EntryIntakeTest {
     private final RingMemory memory = new RingMemory(16, () -> {});
-    private final EntryIntake intake = new EntryIntake(memory, () -> 1, 4, 0, 0, 0, RulesVersion.NEWEST);
+    private final EntryIntake intake = new EntryIntake(memory, new NoLog(), new LedgerHost(1, RowMemory.MAX_PAGE, () -> {}, null),
+        new RingSettings(16, 4, 0, 0, ThreadingMode.SHARED, null, () -> 1, List.of(), null, null, null, null));
 
     private void claimed(final int... counts) {
         for (final int count : counts) {
@@ -18,8 +22,7 @@ class EntryIntakeTest {
     }
 
     private int taken(final long first, final long available) {
-        final FrameWindow commands = intake.take(first, available);
-        return commands == null ? 0 : commands.count();
+        return (int) (intake.end(first, available) - first + 1);
     }
 
     @Test

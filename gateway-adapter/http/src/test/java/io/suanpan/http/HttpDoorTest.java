@@ -104,7 +104,7 @@ class HttpDoorTest {
         client.post(OPEN_TWO);
         client.post("{'op':'hold','id':'01932c07-209c-7f3e-8a5e-5d1f0a5b6c7d','debit_account_id':1,'credit_account_id':2,"
             + "'amount':5,'ledger':156,'code':1}");
-        assertEquals("{'op':'lookup_account','id':2,'result':'ok','sequence':4,'ledger':156,'code':1002,'flags':[],"
+        assertEquals("{'op':'lookup_account','id':2,'result':'ok','sequence':3,'ledger':156,'code':1002,'flags':[],"
             + "'user_data_128':'0','user_data_64':0,'user_data_32':0,'debits_pending':0,'debits_posted':0,'credits_pending':5,"
             + "'credits_posted':0,'credit_limit':0,'version':1,'timestamp':1001}", body(client.get("/v1/accounts/2")));
         final HttpResponse<String> hold = client.get("/v1/transfers/01932c07-209c-7f3e-8a5e-5d1f0a5b6c7d");
@@ -162,25 +162,25 @@ class HttpDoorTest {
         client.post("{'op':'transfer','id':7,'debit_account_id':1,'credit_account_id':2,'amount':9940,'ledger':156,'code':1}");
         client.post("{'op':'day_cut','book_date':'2026-11-12'}");
         assertEquals(
-            "{'op':'account_transfers','account_id':1,'result':'ok','sequence':6,'timestamp':1005,'transfers':[{'id':'7','sequence':4,"
+            "{'op':'account_transfers','account_id':1,'result':'ok','sequence':5,'timestamp':1004,'transfers':[{'id':'7','sequence':4,"
                 + "'kind':'transfer','debit_account_id':1,'credit_account_id':2,'amount':9940,'user_data_128':'0','user_data_64':0,'user_data_32':0,"
                 + "'ledger':156,'code':1,'flags':[],'book_date':'2026-11-11','timestamp':1003,"
                 + "'debits_pending':0,'debits_posted':9940,'credits_pending':0,'credits_posted':0}]}",
             body(client.get("/v1/accounts/1/transfers?from=1003&debits=true&limit=9")));
-        assertEquals("{'op':'account_transfers','account_id':1,'result':'ok','sequence':7,'timestamp':1006,'transfers':[]}",
+        assertEquals("{'op':'account_transfers','account_id':1,'result':'ok','sequence':5,'timestamp':1004,'transfers':[]}",
             body(client.get("/v1/accounts/1/transfers?from=1004")));
         assertEquals(
-            "{'op':'account_balances','account_id':1,'result':'ok','sequence':8,'timestamp':1007,'balances':[{'transfer_id':'7','sequence':4,"
+            "{'op':'account_balances','account_id':1,'result':'ok','sequence':5,'timestamp':1004,'balances':[{'transfer_id':'7','sequence':4,"
                 + "'timestamp':1003,'debits_pending':0,'debits_posted':9940,'credits_pending':0,'credits_posted':0}]}",
             body(client.get("/v1/accounts/1/balances?reversed=true")));
-        assertEquals("{'op':'balances_at','account_id':2,'result':'ok','sequence':9,'timestamp':1008,'book_date':'2026-11-11',"
+        assertEquals("{'op':'balances_at','account_id':2,'result':'ok','sequence':5,'timestamp':1004,'book_date':'2026-11-11',"
             + "'debits_pending':0,'debits_posted':0,'credits_pending':0,'credits_posted':9940}",
             body(client.get("/v1/accounts/2/balances-at?book_date=2026-11-11")));
         final String rows = "'rows':[{'ledger':156,'code':1001,'debits_pending':0,'debits_posted':9940,'credits_pending':0,'credits_posted':0},"
             + "{'ledger':156,'code':1002,'debits_pending':0,'debits_posted':0,'credits_pending':0,'credits_posted':9940}]}";
-        assertEquals("{'op':'trial_balance','result':'ok','sequence':10,'timestamp':1009,'book_date':null," + rows,
+        assertEquals("{'op':'trial_balance','result':'ok','sequence':5,'timestamp':1004,'book_date':null," + rows,
             body(client.get("/v1/trial-balance")));
-        assertEquals("{'op':'trial_balance','result':'ok','sequence':11,'timestamp':1010,'book_date':'2026-11-11'," + rows,
+        assertEquals("{'op':'trial_balance','result':'ok','sequence':5,'timestamp':1004,'book_date':'2026-11-11'," + rows,
             body(client.get("/v1/trial-balance?book_date=2026-11-11")));
     }
 

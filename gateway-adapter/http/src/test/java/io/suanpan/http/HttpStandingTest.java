@@ -95,10 +95,10 @@ class HttpStandingTest {
         final HttpResponse<String> read = client.get("/v1/trial-balance");
         assertEquals(200, read.statusCode());
         assertEquals("cluster+disk", header(read, "X-Suanpan-Durability"));
-        assertEquals("1", header(read, "X-Applied-Sequence"));
-        assertEquals("2", header(client.get("/v1/trial-balance?consistency=local"), "X-Applied-Sequence"));
-        assertEquals("3", header(client.get("/v1/accounts/1?consistency=linearizable"), "X-Applied-Sequence"));
-        assertEquals("4", header(client.post("{'op':'lookup_account','id':1}"), "X-Applied-Sequence"));
+        assertEquals("0", header(read, "X-Applied-Sequence"));
+        assertEquals("0", header(client.get("/v1/trial-balance?consistency=local"), "X-Applied-Sequence"));
+        assertEquals("2", header(client.get("/v1/accounts/1?consistency=linearizable"), "X-Applied-Sequence"));
+        assertEquals("2", header(client.post("{'op':'lookup_account','id':1}"), "X-Applied-Sequence"));
         assertEquals(404, client.get("/v1/accounts/1").statusCode());
     }
 

@@ -57,8 +57,8 @@ class SequenceWaitTest {
         assertEquals(1, sequence);
         final HttpResponse<String> read = client.get("/v1/accounts/1?min_sequence=" + sequence);
         assertEquals(200, read.statusCode());
-        assertEquals(2, read.headers().firstValueAsLong("X-Applied-Sequence").orElseThrow());
-        assertEquals(200, client.get("/v1/accounts/1?min_sequence=2&consistency=linearizable").statusCode());
+        assertEquals(1, read.headers().firstValueAsLong("X-Applied-Sequence").orElseThrow());
+        assertEquals(200, client.get("/v1/accounts/1?min_sequence=1&consistency=linearizable").statusCode());
     }
 
     @Test
@@ -91,11 +91,11 @@ class SequenceWaitTest {
         }
         Await.until("all wait", () -> underWay() == 3);
         assertFalse(reads.stream().anyMatch(CompletableFuture::isDone));
-        write();
         for (final CompletableFuture<HttpResponse<String>> read : reads) {
-            assertEquals(200, read.get().statusCode()); // each read takes the sequence that the next waits for
+            write();
+            assertEquals(200, read.get().statusCode());
         }
         Await.until("none is under way", () -> underWay() == 0);
-        Await.until("one write and three reads are answered", () -> engine.status().sequence() == 4);
+        assertEquals(3, engine.status().sequence());
     }
 }

@@ -103,7 +103,7 @@ class KeysTest {
         }
         assertEquals(1, keys.refused(Refusal.ROLE_TOO_LOW));
         assertTrue(keys.refused(Refusal.KEY_MISSING) > 0 && keys.refused(Refusal.KEY_UNKNOWN) > 0);
-        assertEquals(2, engine.status().sequence());
+        assertEquals(1, engine.status().sequence());
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
-import io.suanpan.client.Account;
+import io.suanpan.client.Command;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.SuanpanClient;
@@ -68,8 +68,9 @@ class SingleCallTest {
             TcpDoor door = new TcpDoor(new TcpContext().port(0), new Node(engine, Durability.MEMORY))) {
             assertDoesNotThrow(door::open);
             try (SuanpanClient client = SuanpanClient.connect("127.0.0.1:" + door.port())) {
-                Await.until("the port's thread has journaled", () -> client.execute(Account.read(numbers.incrementAndGet())) == null
-                    && journaling.stream().anyMatch(name -> name.startsWith("suanpan-tcp")));
+                Await.until("the port's thread has journaled",
+                    () -> client.execute(Command.openAccount(numbers.incrementAndGet()).ledger(156).code(1)) != null
+                        && journaling.stream().anyMatch(name -> name.startsWith("suanpan-tcp")));
             }
         }
     }

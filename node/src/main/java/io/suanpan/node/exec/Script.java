@@ -75,8 +75,12 @@ public final class Script {
         return this;
     }
 
-    /** Names the node that runs the script. Answers then show its references and names. A clock line ends its bound of day-cuts. */
+    /**
+     * Names the node that runs the script. Answers then show its references and names. A clock line ends its bound of day-cuts. Its reads
+     * are numbered, so that a script has the same answers in each release.
+     */
     public Script on(final Node node, final int maxDaysAhead) {
+        node.host().numberReads();
         answers.texts(() -> RecordTexts.of(node));
         node.host().maxDaysAhead(() -> clock != null && clock.isSet() ? 0 : maxDaysAhead);
         refusals = node.host()::refusal;

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.engine.log.Durability;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -173,6 +175,7 @@ class WorkedExamplesTest {
 
     private static String run(final Suanpan engine, final ScriptClock clock, final String script) throws Exception {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        new Node(engine, Durability.MEMORY).host().numberReads(); // as exec does
         new Script(engine::submit, clock, new ByteArrayInputStream(script.getBytes(UTF_8)), out).run();
         return out.toString(UTF_8);
     }

@@ -3,6 +3,7 @@ package io.suanpan.replication.service;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.command.Command;
@@ -11,6 +12,7 @@ import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.RowMemory;
 import io.suanpan.engine.ledger.Ledger;
+import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.model.Stamped;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.ring.LedgerProgress;
@@ -92,6 +94,7 @@ class ApplierPropertyTest {
             final AtomicLong clock = new AtomicLong();
             try (Suanpan suanpan = Suanpan.open(new SuanpanContext().ledger(stream.world().context()).clock(clock::get)
                 .maxDaysAhead(DayCuts.DAYS_AHEAD))) {
+                new Node(suanpan, Durability.MEMORY).host().numberReads();
                 for (long message = 1; applier.ledger().sequence() < COMMANDS; message++) {
                     final List<Stamped> batch = stream.batch();
                     clock.set(batch.get(0).timestamp());

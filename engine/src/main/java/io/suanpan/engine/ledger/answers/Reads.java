@@ -24,7 +24,6 @@ public final class Reads {
     private final Confinement confinement;
     private final Orders orders;
 
-    private RecordHistory history;
     /** Reads that are in no order of commands; null = the open batch has the current one. */
     private FrameWindow local;
     /** Index among them of the next number of an order. */
@@ -39,14 +38,14 @@ public final class Reads {
         bookReads = new BookReads(books, writer, confinement);
     }
 
-    /** Sets the history, where reads that are in no order of commands find old transfers. */
-    public void history(final RecordHistory value) {
-        history = value;
-    }
-
-    /** Answers reads that are in no order of commands, as of the one that was applied last. Frames without a result are extensions. */
+    /**
+     * Answers reads that are in no order of commands, as of the one that was applied last. Frames without a result are extensions.
+     *
+     * @param history finds old records; null = they were searched before
+     */
     public void read(
-        final FrameWindow frames, final FrameWindow results, final RowMemory rows, final long sequence, final long timestamp) {
+        final FrameWindow frames, final FrameWindow results, final RowMemory rows, final long sequence, final long timestamp,
+        final RecordHistory history) {
         confinement.enterReads(frames);
         local = frames;
         number = results.count();

@@ -38,6 +38,8 @@ public final class Books {
     public final ClosingTable closings;
     public final Postings postings;
     public final FormatOneBooks formatOne;
+    /** Old records that the current batch of reads sees. Commands see none, because their results must follow from the journal alone. */
+    public FoundRecords recalledForReads = FoundRecords.NONE;
     private final StateDigest digest = new StateDigest();
     private final UndoLog undo = new UndoLog();
     private final long[] sumAtBegin = new long[UndoLog.MOST_OPEN];

@@ -210,8 +210,7 @@ public final class Orders {
 
     /** Answers {@code lookup_order} or {@code find_order} of the open batch. Writes a result only if that is ok. */
     public ResultCode lookup(final int command, final UnsafeBuffer results, final int result, final RowMemory rows) {
-        return recalls.areLegsMissing() ? ResultCode.LEGS_EXHAUSTED
-            : lookup(batch.entry(), batch.orderNumber(command), results, result, rows, null);
+        return lookup(batch.entry(), batch.orderNumber(command), results, result, rows, null);
     }
 
     /**
@@ -223,6 +222,9 @@ public final class Orders {
     public ResultCode lookup(
         final FrameWindow frames, final int number, final UnsafeBuffer results, final int result, final RowMemory rows,
         final RecordHistory history) {
+        if (history == null && recalls.areLegsMissing()) {
+            return ResultCode.LEGS_EXHAUSTED;
+        }
         if (Extension.CHANNEL_NUMBER.isAt(frames.buffer(), frames.offset(number))) {
             return channelNumbers.find(frames, number, results, result, history);
         }

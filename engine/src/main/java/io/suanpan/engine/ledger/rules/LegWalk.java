@@ -134,17 +134,29 @@ public final class LegWalk {
     private boolean locate(final long lo, final long hi, final long floor) {
         records = books.records;
         record = idempotency.known(lo, hi, now);
-        if (record != IdIndex.NONE || history == null || !books.retention.mayBePast(lo, hi)) {
-            return record != IdIndex.NONE;
+        if (record != IdIndex.NONE) {
+            return true;
+        }
+        final long[] old = history == null ? books.recalledForReads.row(lo, hi) : search(lo, hi, floor);
+        if (old == null) {
+            return false;
+        }
+        records = past;
+        record = 0;
+        System.arraycopy(old, 0, past.words, past.at(0), RecordTable.ROW);
+        System.arraycopy(old, RecordTable.ROW, past.balances, past.balancesAt(0), RecordTable.BALANCES);
+        return true;
+    }
+
+    /** Null = the history has no row of the id that counts. */
+    private long[] search(final long lo, final long hi, final long floor) {
+        if (!books.retention.mayBePast(lo, hi)) {
+            return null;
         }
         final long ordinal = history.find(lo, hi, floor, Long.MAX_VALUE, row);
         if (ordinal == RecordHistory.LOST) {
             throw new StateException("history: it has lost records up to " + history.lost() + ", and this may be one of them");
         }
-        records = past;
-        record = 0;
-        System.arraycopy(row, 0, past.words, past.at(0), RecordTable.ROW);
-        System.arraycopy(row, RecordTable.ROW, past.balances, past.balancesAt(0), RecordTable.BALANCES);
-        return ordinal != 0 && books.retention.counts(row);
+        return ordinal != 0 && books.retention.counts(row) ? row : null;
     }
 }

@@ -88,8 +88,8 @@ class RestartPointTest {
             final SnapshotOutcome whole = node.snapshotter().request().get();
             complete = whole.facts().sequence();
             IntStream.range(160, 260).forEach(round -> payOrders(engine, round));
-            final List<Command> reads = Collections.nCopies(BATCH, Command.of(Operation.LOOKUP_ACCOUNT).id(1).build());
-            IntStream.range(0, 1_100).forEach(round -> engine.execute(reads));
+            final List<Command> repeats = Collections.nCopies(BATCH, Command.of(Operation.OPEN_ACCOUNT).id(1).ledger(156).code(1).build());
+            IntStream.range(0, 1_100).forEach(round -> engine.execute(repeats));
             Await.until("there is a restart point", () -> Files.exists(point));
             assertTrue(Files.size(point) < whole.bytes() / 4, Files.size(point) + " of " + whole.bytes() + " bytes");
             payOrders(engine, 260);
