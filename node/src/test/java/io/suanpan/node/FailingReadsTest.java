@@ -18,8 +18,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +43,7 @@ class FailingReadsTest extends FailingReads {
     private static final int MOST_SKIPPED = 4;
     /** A start that has met so many failures is retrying. */
     private static final int RETRIES = 20;
+    private static final Pattern STATE = Pattern.compile("\"state\":\"(\\w+)\"");
     private static final Pattern PAID = Pattern.compile("\"id\":1,[^}]*\"debits_posted\":(\\d+)");
 
     @Test
@@ -73,6 +77,14 @@ class FailingReadsTest extends FailingReads {
             report("start of a member", fault);
         }
         failWhileServing(Campaign.size(1, 1));
+        requireEachOrderOnce();
+    }
+
+    /** Other threads search for a member's large messages, and only the leader searches for reads. */
+    @Test
+    void shouldKnowOldOrdersOfAMember() throws IOException {
+        begin("cluster { member-id = 0, members = [\"" + OrdersThroughFailures.address() + "\"] }", MANY_ORDERS);
+        failAllReadsOfRows();
         requireEachOrderOnce();
     }
 
@@ -120,14 +132,19 @@ class FailingReadsTest extends FailingReads {
 
     /** When the disk works again, so must every request: damage would stay until somebody rebuilds the history. */
     private void failAllReadsOfRows() throws IOException {
-        recover();
         final Fault fault = new Fault("/data/history/*.sst", Access.READ, 0, true);
-        disk.suffer(fault);
-        Await.until("a read of rows fails", () -> {
-            pay(random.nextInt(OLD_ORDERS), 1);
-            return disk.failures() > 0;
-        });
-        report("node", fault);
+        for (final int count : new int[] {1, BATCH}) {
+            for (final IntConsumer request : List.<IntConsumer>of(first -> pay(first, count), first -> read(first, count))) {
+                recover();
+                restart(); // it empties the node's caches
+                disk.suffer(fault);
+                Await.until("a read of rows fails", () -> {
+                    request.accept(random.nextInt(OLD_ORDERS - count));
+                    return disk.failures() > 0;
+                });
+                report("node", fault);
+            }
+        }
         recover();
         assertTrue(node.get("/v1/transfers?reference=" + number(0)).contains("\"amount\":" + AMOUNT));
         assertFalse(node.output().contains("DAMAGED"));
@@ -150,14 +167,20 @@ class FailingReadsTest extends FailingReads {
     /** Asks for old orders in each way, and pays new ones. */
     private void request(final int olds, final int news) {
         pay(random.nextInt(olds), 1 + random.nextInt(2));
-        final String found = node.post("/v1/commands", "{'op':'lookup_order','number':'" + number(random.nextInt(olds)) + "'}");
-        assertTrue(found.isEmpty() || found.contains("\"state\":\"paid\""), found);
+        read(random.nextInt(olds), 1 + random.nextInt(2));
         final String postings = node.get("/v1/transfers?reference=" + number(random.nextInt(olds)));
         assertTrue(postings.isEmpty() || postings.contains("\"amount\":" + AMOUNT), postings);
         final List<String> page = readStatement();
         assertTrue(page.isEmpty() || page.equals(statement), () -> "the statement is " + page);
         sent += news;
         pay(sent - news, news);
+    }
+
+    /** Looks up orders that are paid. The node may fail to answer, but must not miss one. */
+    private void read(final int first, final int count) {
+        final String found = node.post("/v1/commands", IntStream.range(first, first + count)
+            .mapToObj(order -> "{'op':'lookup_order','number':'" + number(order) + "'}").collect(Collectors.joining(",", "[", "]")));
+        assertTrue(found.isEmpty() || all(STATE, found).equals(Collections.nCopies(count, "paid")), found);
     }
 
     /** The node must also have its answers on the disk, so it starts again first. */

@@ -136,6 +136,8 @@ public enum RuleChange {
     OLD_STEP_HAS_NO_COPY(7),
     /** Our capture takes again what has gone back too much of a fee on top. A failure notes what it leaves overpaid. */
     FEE_ON_TOP_FOLLOWS_SUMS(7),
+    /** A cluster's log can have messages of reads, which only the leader answers. They take no sequence. */
+    READS_TAKE_NO_SEQUENCE(8),
     /** Books without a date take no velocity limit, because its use would never start again. */
     LIMIT_NEEDS_DATE(8),
     /** A day-cut from a direct client of a cluster has the default bound of nodes, not one of a year. */

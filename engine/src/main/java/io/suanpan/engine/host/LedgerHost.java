@@ -154,10 +154,12 @@ public final class LedgerHost implements Submitter, AutoCloseable {
         if (isReadOnly() && order.isOpen() && (batch.operations() & Operation.BOOKINGS) != 0) {
             return Submission.READ_ONLY;
         }
-        if (order.isOwnLedger()) {
-            return LocalReads.areReads(batch) && (!numbersReads || isReadOnly()) ? order.read(batch, handler) : order.submit(batch, handler);
+        final boolean isRead = LocalReads.areReads(batch) && (!numbersReads || isReadOnly());
+        if (!order.isOwnLedger() && !reader.readAhead(batch)) {
+            return Submission.OVERLOADED;
         }
-        return reader.readAhead(batch) ? order.submit(batch, reader.completing(batch, handler)) : Submission.OVERLOADED;
+        final ResultHandler whole = order.isOwnLedger() ? handler : reader.completing(batch, handler);
+        return isRead ? order.read(batch, whole) : order.submit(batch, whole);
     }
 
     /** Gives day-cuts their bound. Refuses what the rules do not know, because a cluster would refuse other batches with it. */

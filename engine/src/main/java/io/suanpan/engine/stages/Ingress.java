@@ -34,10 +34,13 @@ final class Ingress {
     private final Runnable onFull;
     private final Supplier<RulesVersion> rules;
     private final long claimTimeoutNs;
+    /** Places that stay free before a batch of reads. */
+    private final int tickPlaces;
     private final LongAdder overloaded = new LongAdder();
 
     Ingress(final RingMemory memory, final Gate gate, final Runnable onFull, final Supplier<RulesVersion> rules,
-        final long claimTimeoutNs) {
+        final long claimTimeoutNs, final int tickPlaces) {
+        this.tickPlaces = tickPlaces;
         this.memory = memory;
         this.gate = gate;
         this.onFull = onFull;
@@ -67,7 +70,7 @@ final class Ingress {
             return Submission.STOPPED;
         }
         try {
-            final int tick = found == null ? 0 : 1;
+            final int tick = found == null ? 0 : tickPlaces;
             final int countBefore = tick + (before == null ? 0 : before.count());
             final int count = countBefore + batch.count();
             final long last = claim(count);

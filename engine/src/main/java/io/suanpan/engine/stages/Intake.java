@@ -5,6 +5,7 @@ import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.host.Gate;
+import io.suanpan.engine.ledger.books.FoundRecords;
 import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.Submitter;
@@ -38,12 +39,22 @@ public final class Intake implements Submitter {
         }
         memory = new RingMemory(capacity, () -> {});
         memory.slots.addGatingSequences(freed);
-        ingress = new Ingress(memory, gate, () -> {}, () -> RulesVersion.NEWEST, claimTimeoutNs); // the cluster knows its rules
+        ingress = new Ingress(memory, gate, () -> {}, () -> RulesVersion.NEWEST, claimTimeoutNs, 0); // the cluster knows its rules
     }
 
     @Override
     public Submission submit(final CommandBatch batch, final ResultHandler handler) {
         return ingress.submit(batch, handler);
+    }
+
+    /** Submits a batch that only reads, and notes that for {@link #isRead}. */
+    public Submission read(final CommandBatch batch, final ResultHandler handler) {
+        return ingress.submit(null, batch, null, FoundRecords.NONE, handler);
+    }
+
+    /** Whether the batch that starts at a ring sequence has come through {@link #read}. */
+    public boolean isRead(final long first) {
+        return memory.slot(first).isRead;
     }
 
     /** Refuses further batches. Accepted ones stay. */

@@ -64,7 +64,7 @@ public final class Ring implements CommandSource, AutoCloseable {
         this.memory = new RingMemory(settings.commands(), ringFirst);
         ledger.frameIdsOf(memory.commands, memory.frameIds);
         ledger.omitResultsOfExtensions();
-        this.ingress = new Ingress(memory, gate, this::wake, progress::rules, settings.claimTimeoutNs());
+        this.ingress = new Ingress(memory, gate, this::wake, progress::rules, settings.claimTimeoutNs(), 1);
         this.recaller = new Recaller(settings.history(), progress, ingress, host.reader());
         this.egress = new Egress(memory, ledger.rows(), recaller, host);
         final EntryIntake intake = new EntryIntake(memory, log, host, settings);

@@ -4,6 +4,7 @@ import io.suanpan.access.AccessKey;
 import io.suanpan.access.Keys;
 import io.suanpan.access.Role;
 import io.suanpan.engine.command.CommandBatch;
+import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.host.CommandSource;
 import io.suanpan.engine.host.Resend;
 import io.suanpan.engine.ledger.LedgerContext;
@@ -96,6 +97,13 @@ public final class MemberNode extends WatchedNode {
                 return Submission.READ_ONLY;
             }
             return holdsPayments() && Resend.areChanges(batch.operations()) ? Submission.OVERLOADED : client.submit(batch, handler);
+        }
+
+        @Override
+        public Submission read(final CommandBatch batch, final ResultHandler handler) {
+            // Before its first command, a ledger need not have the cluster's rules.
+            final boolean isKnown = host().progress().commands() > 0 && host().rules().has(RuleChange.READS_TAKE_NO_SEQUENCE);
+            return isKnown && !peers.isSiteReplaced() ? client.read(batch, handler) : submit(batch, handler);
         }
 
         @Override

@@ -77,6 +77,7 @@ class RolesTest {
     private static final int BASE_PORT = 28_100;
     private static final String FIRST = "ORDER-1";
     private static final int BATCH = 5_000;
+    private static final long READS = 100;
     private static final int ORDERS = 350_000;
 
     private final Map<Role, WatchedNode> nodes = new ConcurrentHashMap<>();
@@ -227,6 +228,32 @@ class RolesTest {
         assertEquals(List.of(Id128.of(7)), nodes.get(role).search(FIRST));
         final TransferRecord found = read(role, Command.of(Operation.LOOKUP_TRANSFER).id(7).build()).transfer();
         assertEquals(FIRST, nodes.get(role).reference(found.timestamp()));
+    }
+
+    /** Meanwhile the nodes number only their own commands, such as checkpoints, which make no records. */
+    @Order(1)
+    @ParameterizedTest
+    @EnumSource
+    void shouldWriteNothingForReadsOfOldOrders(final Role role) {
+        final long first = role == Role.STANDALONE ? 2_000 : 2_000 + ORDERS;
+        paid(role);
+        final long records = records(role);
+        final long sequence = nodes.get(role).status().sequence();
+        for (long id = first + role.ordinal() * READS; id < first + (role.ordinal() + 1) * READS; id++) {
+            final Command transfer = Command.of(Operation.LOOKUP_TRANSFER).id(id).build();
+            final List<Result> results = send(writer(role), OrderCall.read("SALE").scope(role.name()).build(), transfer);
+            assertEquals(List.of(OrderState.PAID, 100L), List.of(results.get(0).order().state(), results.get(1).transfer().amount()));
+            assertEquals(100, read(role, transfer).transfer().amount());
+        }
+        assertEquals(records, records(role));
+        assertTrue(nodes.get(role).status().sequence() - sequence < READS);
+    }
+
+    /** Number of records that a node's history has got. */
+    private long records(final Role role) {
+        final CompletableFuture<Long> records = new CompletableFuture<>();
+        nodes.get(role).host().onLedger(ledger -> records.complete(ledger.memoryAfter() + ledger.transfers()));
+        return records.join();
     }
 
     @Order(1)

@@ -55,7 +55,9 @@ final class AnswerDelivery {
             return true;
         }
         if (message.kind() == EgressMessage.ROWS || message.kind() == EgressMessage.LEGS) {
-            collector.onRows(message, buffer);
+            if (correlationId == inFlight.oldest()) {
+                collector.onRows(message, buffer);
+            }
             return true;
         }
         if (correlationId > inFlight.oldest()) {
@@ -78,7 +80,7 @@ final class AnswerDelivery {
         frames.wrap(buffer, message.framesOffset(), answered * ResultFrame.BYTES);
         results.frames().wrap(frames, answered);
         final int rows = results.rowCount();
-        if (!collector.isComplete(message.firstSequence(), rows)) {
+        if (!collector.isComplete(message, rows)) {
             return false;
         }
         if (rows > 0 && collector.isOverrun()) {
@@ -91,7 +93,9 @@ final class AnswerDelivery {
             return true;
         }
         seen.onResults(message.identity(), frames, answered);
-        status.onAnswered(message.firstSequence() + count - 1, count);
+        status.onAnswered(
+            inFlight.is(correlationId, InFlight.READS) ? ResultFrame.sequence(frames, 0) : message.firstSequence() + count - 1,
+            count);
         handOver(buffer, message.framesOffset(), inFlight.first(correlationId), count, answered == count);
         return true;
     }

@@ -205,7 +205,9 @@ final class ClientAgent implements ClusterSession.Events {
         if (prepared != correlationId) {
             prepared = correlationId;
             intake.commands(frames, inFlight.first(correlationId), inFlight.count(correlationId));
-            if (seen.takesPackedMessages()) {
+            if (inFlight.is(correlationId, InFlight.READS)) {
+                preparedBytes = IngressMessage.putReads(message, correlationId, frames, packer);
+            } else if (seen.takesPackedMessages()) {
                 preparedBytes = IngressMessage.putPacked(message, correlationId, frames, packer);
             } else {
                 preparedBytes = IngressMessage.putCommandsHeader(message, 0, correlationId, frames.count());

@@ -86,7 +86,19 @@ public final class ClusterClient implements Submitter, AutoCloseable {
         if (fullMember() != DiskNotice.NONE && (batch.operations() & Operation.BOOKINGS) != 0) {
             return Submission.READ_ONLY;
         }
-        final Submission submission = intake.submit(batch, handler);
+        return waking(intake.submit(batch, handler));
+    }
+
+    /**
+     * Submits a batch of reads, none of them linked, that take no sequence. The cluster's rules must have
+     * {@code RuleChange.READS_TAKE_NO_SEQUENCE}.
+     */
+    @Internal
+    public Submission read(final CommandBatch batch, final ResultHandler handler) {
+        return waking(intake.read(batch, handler));
+    }
+
+    private Submission waking(final Submission submission) {
         if (sleeps) { // the claim was atomic: either the client's thread sees it, or this one sees the sleep
             LockSupport.unpark(thread);
         } else if (member != null) {

@@ -11,6 +11,8 @@ package io.suanpan.replication.client;
 final class InFlight {
     /** The message has a control batch: it is sent alone, and has no id by which a repetition could be recognised. */
     static final int CONTROL = 1;
+    /** The message has only reads that take no sequence. */
+    static final int READS = 2;
     /** The message was offered to a session. */
     static final int SENT = 4;
     /** The message was offered to a session more than once. */

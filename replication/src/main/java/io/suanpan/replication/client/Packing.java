@@ -9,8 +9,8 @@ import io.suanpan.engine.stages.Intake;
 /**
  * Decides which waiting batches go into one message. It takes all of them, up to a number of commands, and only as many
  * page reads as their rows have room for. A batch with control commands is sent alone, for two reasons: the session may
- * lack the role for it, which must not affect other batches; and such commands have no id, see {@link AnswerDelivery}. Agent's
- * thread only; allocates nothing.
+ * lack the role for it, which must not affect other batches; and such commands have no id, see {@link AnswerDelivery}. Reads
+ * that take no sequence have messages of their own. Agent's thread only; allocates nothing.
  */
 final class Packing {
     private final Intake intake;
@@ -49,7 +49,7 @@ final class Packing {
                 break;
             }
             look(count);
-            if (taken > 0 && (hasControl || messageRowsTaken + rows > messageRows)) {
+            if (taken > 0 && (hasControl || intake.isRead(next) != intake.isRead(first) || messageRowsTaken + rows > messageRows)) {
                 break;
             }
             messageRowsTaken += rows;
@@ -59,8 +59,7 @@ final class Packing {
         if (next == first) {
             return false;
         }
-        inFlight.add(first, (int) (next - first),
-            isAlone ? InFlight.CONTROL : 0, nowNs);
+        inFlight.add(first, (int) (next - first), (isAlone ? InFlight.CONTROL : 0) | (intake.isRead(first) ? InFlight.READS : 0), nowNs);
         return true;
     }
 

@@ -12,6 +12,7 @@ import org.agrona.DirectBuffer;
 final class RowCollector {
     private final RowMemory rows;
     private final int capacity;
+    private long correlationId;
     private long firstSequence;
     private long count;
 
@@ -26,6 +27,10 @@ final class RowCollector {
     }
 
     void onRows(final EgressMessage message, final DirectBuffer buffer) {
+        if (message.correlationId() != correlationId) {
+            reset();
+            correlationId = message.correlationId();
+        }
         if (message.firstSequence() < firstSequence) {
             return;
         }
@@ -41,8 +46,8 @@ final class RowCollector {
     }
 
     /** Whether all rows of an application have arrived. */
-    boolean isComplete(final long first, final int expected) {
-        return expected == 0 || (firstSequence == first && count == expected);
+    boolean isComplete(final EgressMessage results, final int expected) {
+        return expected == 0 || (correlationId == results.correlationId() && firstSequence == results.firstSequence() && count == expected);
     }
 
     /** Whether there were more rows than the memory can hold. */

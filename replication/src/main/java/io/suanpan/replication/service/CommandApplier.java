@@ -14,6 +14,7 @@ import io.suanpan.engine.host.BooksCheck;
 import io.suanpan.engine.host.BooksMark;
 import io.suanpan.engine.host.Resend;
 import io.suanpan.engine.keys.Signatures;
+import io.suanpan.engine.ledger.HoldWalk;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.log.Numbering;
 import io.suanpan.engine.metrics.ResultCounts;
@@ -62,6 +63,7 @@ public final class CommandApplier {
     private final UnsafeBuffer results = new UnsafeBuffer(answer, EgressMessage.HEADER_BYTES,
         EgressMessage.MAX_BYTES - EgressMessage.HEADER_BYTES);
     private final FrameWindow resultWindow = new FrameWindow(ResultFrame.BYTES);
+    private final CommandBatch tick = CommandBatch.onHeap(1);
     private final ResultCounts counts;
     private final RowAnswers rowAnswers = new RowAnswers();
     private final ResultBatch withRows;
@@ -148,9 +150,17 @@ public final class CommandApplier {
             return;
         }
         message.wrap(buffer, offset, length);
+        if (message.refusal() == null && message.hasReads() && ledger.rules().has(RuleChange.READS_TAKE_NO_SEQUENCE)) {
+            tickIfDue(timestampNs, logPosition);
+            if (!caller.wantsAnswers()) {
+                return;
+            }
+        }
         final MessageRefusal refusal = receive(prepared.take(buffer, offset, length), caller.principal());
         if (refusal == null && operations == UPGRADE && CommandFrame.idLo(commands, 0) <= ledger.rules().number()) {
             progress.publish(ledger, logPosition); // only for builds that lack these rules: they stop here
+        } else if (refusal == null && message.hasReads()) {
+            read(logPosition, caller);
         } else if (refusal == null) {
             apply(timestampNs, logPosition, caller);
         } else if (caller.principal() == Principal.NODE) {
@@ -268,6 +278,33 @@ public final class CommandApplier {
         if (caller.wantsAnswers()) {
             answer(answered, ledger.sequence() - count + 1, caller);
         }
+        ledger.rows().freeAll();
+    }
+
+    /** Only a command lets a hold expire. The decision needs no frames, so only the node that answers them must unpack them. */
+    private void tickIfDue(final long timestampNs, final long logPosition) {
+        if (Math.max(timestampNs, ledger.timestamp() + 1) >= HoldWalk.nextExpiryNs(ledger)) {
+            tick.clear().lookup(Operation.LOOKUP_ACCOUNT);
+            timestamp = timestampNs;
+            positionAfter = logPosition;
+            applyEntry(commandWindow.wrap(tick.buffer(), 1), resultWindow.wrap(results, 1));
+        }
+        progress.publish(ledger, logPosition);
+    }
+
+    /** Answers reads from the state at their place in the log, which they leave as it is. */
+    private void read(final long logPosition, final MessageSender caller) {
+        final MessageBatches batches = received.batches;
+        int answered = 0;
+        for (int batch = 0; batch < batches.count(); batch++) {
+            final int reads = batches.firstReference(batch) - batches.start(batch);
+            commandWindow.wrap(commands, batches.start(batch + 1)).skip(batches.start(batch));
+            resultWindow.wrap(results, answered + reads).skip(answered);
+            ledger.read(commandWindow, resultWindow, ledger.rows());
+            answered += reads;
+        }
+        counts.add(resultWindow.wrap(results, answered));
+        answer(answered, logPosition, caller);
         ledger.rows().freeAll();
     }
 

@@ -213,7 +213,7 @@ public final class LedgerService implements ClusteredService {
             snapshots.start(ledger, history, cluster.logPosition());
             feed.start(ledger.sequence(), ledger.digest());
             applier = new CommandApplier(ledger, feed, host.progress(), host.results(), new LoggedSettings(context.ledger()));
-            preview = new LogPreview(applier, host.reader(), this::isOfOwnPorts);
+            preview = new LogPreview(applier, host.reader(), this::isOfOwnPorts, () -> role == Cluster.Role.LEADER);
             cluster.forEachClientSession(sessions::open);
             onStarted.run();
         } catch (final RuntimeException | Error e) {

@@ -12,6 +12,7 @@ import io.suanpan.engine.host.HistoryReader;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.replication.wire.IngressMessage;
 import java.util.Arrays;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
@@ -35,6 +36,7 @@ public final class LogPreview implements AutoCloseable {
 
     private final Ledger ledger;
     private final LongPredicate isOfOwnPorts;
+    private final BooleanSupplier answers;
     private final Preparer[] preparers = new Preparer[PREPARERS];
     /** Position after the message of each preparer. */
     private final long[] ends = new long[PREPARERS];
@@ -61,8 +63,11 @@ public final class LogPreview implements AutoCloseable {
      * Begins to supply an applier. Its threads inherit the caller's cores.
      *
      * @param isOfOwnPorts tells the session of this node's own ports, which have read the old records of its messages
+     * @param answers      tells whether this node answers messages. Otherwise it skips those of reads
      */
-    public LogPreview(final CommandApplier applier, final HistoryReader reader, final LongPredicate isOfOwnPorts) {
+    public LogPreview(
+        final CommandApplier applier, final HistoryReader reader, final LongPredicate isOfOwnPorts, final BooleanSupplier answers) {
+        this.answers = answers;
         this.isOfOwnPorts = isOfOwnPorts;
         ledger = applier.ledger();
         Arrays.setAll(preparers, i -> new Preparer(reader));
@@ -175,7 +180,8 @@ public final class LogPreview implements AutoCloseable {
         }
         final int frames = message.wrap(buffer, offset + AeronCluster.SESSION_HEADER_LENGTH, IngressMessage.HEADER_BYTES).count();
         isCached = isOfOwnPorts.test(session.wrapAndApplyHeader(buffer, offset, messageHeader).clusterSessionId());
-        return frames <= MOST_FRAMES && (frames >= LEAST_FRAMES || (position < expectedUpTo && !isCached));
+        return frames <= MOST_FRAMES && (frames >= LEAST_FRAMES || (position < expectedUpTo && !isCached))
+            && (!message.hasReads() || answers.getAsBoolean());
     }
 
     private int claim() {

@@ -6,6 +6,7 @@ import io.suanpan.engine.check.VersionCheck;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OperationKind;
 import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
@@ -28,6 +29,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class ReceivedMessage {
     private static final int REFERENCE = Operation.REFERENCE.number();
+    private static final int READS = OperationKind.READ.operations() | OperationKind.AUDIT.operations() | Operations.bit(REFERENCE);
     private static final long UNSIFTED = -1;
 
     final UnsafeBuffer commands;
@@ -71,7 +73,8 @@ final class ReceivedMessage {
     void read(final IngressMessage message, final RulesVersion active) {
         final boolean isRead = (!message.isPacked() || active.has(RuleChange.PACKED_MESSAGES)) && message.readFrames(frames);
         check(isRead ? message.count() : 0, active);
-        if (message.findings() != 0 && message.findings() != batches.references()) {
+        if ((message.findings() != 0 && message.findings() != batches.references())
+            || (message.hasReads() && !(active.has(RuleChange.READS_TAKE_NO_SEQUENCE) && (operations & ~READS) == 0))) {
             operations = 0;
         }
     }

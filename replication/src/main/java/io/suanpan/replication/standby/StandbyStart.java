@@ -151,7 +151,7 @@ final class StandbyStart {
         feed.start(ledger.sequence(), ledger.digest());
         final CommandApplier applier = new CommandApplier(ledger, feed, host.progress(), host.results(),
             new LoggedSettings(context.ledger()));
-        final LogPreview preview = new LogPreview(applier, host.reader(), session -> false);
+        final LogPreview preview = new LogPreview(applier, host.reader(), session -> false, () -> false);
         return new Begun(new LogReader(applier, preview::onNext, principals), preview, feed, history, expiry, position);
     }
 }

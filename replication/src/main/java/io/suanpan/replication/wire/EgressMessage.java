@@ -21,7 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *      20    4  code: the number of the {@link MessageRefusal}; 0 otherwise
  *      24    8  {@link #RESULTS}, {@link #ROWS}: sequence of the last command of the message that is answered, minus the
  *               number of commands before it: the sequence of the first one, unless old records came between them;
- *               0 otherwise
+ *               for {@link IngressMessage#READS}, the position after that message in the log; 0 otherwise
  *      32    8  {@link #RESULTS}: identity of the ledger, if it has one; 0 otherwise
  *      40       {@link #RESULTS}: result frames, one for each command. The references of an {@link IngressMessage#PACKED}
  *               message have none

@@ -16,7 +16,7 @@ import org.agrona.MutableDirectBuffer;
  *  offset size
  *       0    4  magic {@link #MAGIC}
  *       4    2  version {@link #VERSION}
- *       6    2  kind: {@link #COMMANDS} or {@link #PACKED}
+ *       6    2  kind: {@link #COMMANDS}, {@link #PACKED} or {@link #READS}
  *       8    8  correlation id: chosen by the client, never 0, rises by 1 from message to message
  *      16    4  count of command frames
  *      20    4  count of findings; 0, unless the kind is {@link #PACKED}
@@ -39,6 +39,8 @@ public final class IngressMessage {
     public static final int COMMANDS = 1;
     /** As {@link #COMMANDS}, with {@link PackedFrames}. Rules without {@code RuleChange.PACKED_MESSAGES} refuse it. */
     public static final int PACKED = 2;
+    /** As {@link #PACKED}, with reads that take no sequence. Rules without {@code RuleChange.READS_TAKE_NO_SEQUENCE} refuse it. */
+    public static final int READS = 3;
     /** Bytes before the frames. */
     public static final int HEADER_BYTES = 32;
     /** Most command frames in one message. */
@@ -92,6 +94,14 @@ public final class IngressMessage {
         return packer.pack(frames, target, HEADER_BYTES);
     }
 
+    /** The same for a message of the kind {@link #READS}. */
+    public static int putReads(
+        final MutableDirectBuffer target, final long correlationId, final FrameWindow frames, final PackedFrames packer) {
+        final int bytes = putPacked(target, correlationId, frames, packer);
+        target.putShort(KIND_OFFSET, (short) READS, ORDER);
+        return bytes;
+    }
+
     /**
      * Moves the flyweight over a message. Call {@link #refusal()} before anything else.
      *
@@ -135,9 +145,14 @@ public final class IngressMessage {
         return buffer.getInt(offset + COUNT_OFFSET, ORDER);
     }
 
-    /** Whether the kind is {@link #PACKED}. */
+    /** Whether the frames are packed. */
     public boolean isPacked() {
-        return unsignedShort(KIND_OFFSET) == PACKED;
+        return unsignedShort(KIND_OFFSET) == PACKED || hasReads();
+    }
+
+    /** Whether the kind is {@link #READS}. */
+    public boolean hasReads() {
+        return unsignedShort(KIND_OFFSET) == READS;
     }
 
     /** Reads the command frames of either kind into {@link PackedFrames#frames}. Returns false if they cannot be unpacked. */

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.access.Role;
+import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
@@ -112,6 +113,28 @@ class ClusterClientTest {
         assertEquals(5, client.status().answered());
         assertEquals(0, client.status().inFlight());
         assertEquals(5, client.status().lastSequence());
+    }
+
+    /** The rows of both kinds of messages are told apart by numbers that have nothing in common. */
+    @Test
+    void shouldSendReadsWithoutASequenceInMessagesOfTheirOwn() {
+        open();
+        cluster.answersAtOnce = true;
+        final CommandBatch page = new CommandBatch(1);
+        Command.of(Operation.ACCOUNT_TRANSFERS).id(1).flags(PageFlags.DEBITS).rowLimit(9).build().encode(page);
+        final List<Answer> pages = List.of(new Answer(), new Answer(), new Answer(), new Answer());
+        submit(transfers(10, 1));
+        client.read(page, pages.get(0));
+        client.read(page, pages.get(1));
+        submit(transfers(11, 1));
+        client.submit(page, pages.get(2));
+        client.read(page, pages.get(3));
+        work();
+
+        assertEquals(List.of(false, false, true, false, true),
+            cluster.sent.stream().map(sent -> FakeCluster.message(sent).hasReads()).toList());
+        assertEquals(List.of(1, 1, 2, 2), pages.stream().map(answer -> answer.results().get(0).page().transfers().size()).toList());
+        assertEquals(List.of(5L, 5L), List.of(cluster.ledger().sequence(), client.status().lastSequence()));
     }
 
     @Test

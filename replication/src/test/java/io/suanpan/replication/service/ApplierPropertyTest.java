@@ -3,7 +3,6 @@ package io.suanpan.replication.service;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
 import io.suanpan.engine.command.Command;
@@ -11,8 +10,8 @@ import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.RowMemory;
+import io.suanpan.engine.host.LocalReads;
 import io.suanpan.engine.ledger.Ledger;
-import io.suanpan.engine.log.Durability;
 import io.suanpan.engine.model.Stamped;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.ring.LedgerProgress;
@@ -20,6 +19,7 @@ import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.CommandStream;
+import io.suanpan.engine.stream.OrderStream;
 import io.suanpan.engine.stream.Seeds;
 import io.suanpan.replication.wire.EgressMessage;
 import java.util.ArrayList;
@@ -94,12 +94,12 @@ class ApplierPropertyTest {
             final AtomicLong clock = new AtomicLong();
             try (Suanpan suanpan = Suanpan.open(new SuanpanContext().ledger(stream.world().context()).clock(clock::get)
                 .maxDaysAhead(DayCuts.DAYS_AHEAD))) {
-                new Node(suanpan, Durability.MEMORY).host().numberReads();
                 for (long message = 1; applier.ledger().sequence() < COMMANDS; message++) {
                     final List<Stamped> batch = stream.batch();
                     clock.set(batch.get(0).timestamp());
                     final ResultBatch expected = submit(suanpan, commands(batch));
-                    final UnsafeBuffer bytes = Messages.of(message, List.of(commands(batch)));
+                    final UnsafeBuffer plain = Messages.of(message, List.of(commands(batch)));
+                    final UnsafeBuffer bytes = LocalReads.areReads(OrderStream.frames(commands(batch))) ? Messages.reads(plain) : plain;
                     applier.onMessage(bytes, 0, bytes.capacity(), clock.get(), message, hearing);
                     assertSame(expected, hearing.take(), "seed " + seed + ", message " + message);
                 }

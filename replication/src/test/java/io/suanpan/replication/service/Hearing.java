@@ -10,9 +10,21 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class Hearing implements MessageSender {
     private final long principal;
     private final List<UnsafeBuffer> answers = new ArrayList<>();
+    private boolean wantsAnswers = true;
 
     Hearing(final long principal) {
         this.principal = principal;
+    }
+
+    /** Lets it be the session of a follower. */
+    Hearing deaf() {
+        wantsAnswers = false;
+        return this;
+    }
+
+    @Override
+    public boolean wantsAnswers() {
+        return wantsAnswers;
     }
 
     @Override

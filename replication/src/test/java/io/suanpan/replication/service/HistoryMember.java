@@ -49,7 +49,7 @@ final class HistoryMember {
 
     /** Lets the applier use the messages that a preview has prepared. */
     LogPreview preview() {
-        return new LogPreview(applier, host.reader(), session -> false);
+        return new LogPreview(applier, host.reader(), session -> false, () -> true);
     }
 
     /** Ledger without a history that has replayed the journal. */

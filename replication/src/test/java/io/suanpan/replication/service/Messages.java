@@ -47,6 +47,14 @@ final class Messages {
             new PackedFrames(message.count())));
     }
 
+    /** The same message, as one of reads that take no sequence. */
+    static UnsafeBuffer reads(final UnsafeBuffer plain) {
+        final IngressMessage message = new IngressMessage().wrap(plain, 0, plain.capacity());
+        final UnsafeBuffer target = new UnsafeBuffer(new byte[plain.capacity()]);
+        return new UnsafeBuffer(target, 0, IngressMessage.putReads(target, message.correlationId(), frames(plain),
+            new PackedFrames(message.count())));
+    }
+
     /** The same message as a member of format 3 sends it, with the findings that no history knows any of its order numbers. */
     static UnsafeBuffer found(final UnsafeBuffer plain, final Lineage books) {
         final UnsafeBuffer packed = packed(plain);

@@ -12,9 +12,11 @@ import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Figures;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.HoldStatus;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.LegIds;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderCall;
 import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.ReferenceIds;
 import io.suanpan.engine.command.Result;
@@ -29,6 +31,7 @@ import io.suanpan.engine.ledger.recall.IdSieve;
 import io.suanpan.engine.state.StateException;
 import io.suanpan.replication.wire.EgressMessage;
 import io.suanpan.replication.wire.IngressMessage;
+import io.suanpan.replication.wire.MessageRefusal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -70,7 +73,14 @@ class OldRecordsTest {
     /** Sends a message to both members, which give the same answer. Only one of them prepares it on another thread. */
     private List<Result> send(final List<List<Command>> batches) {
         final UnsafeBuffer plain = Messages.of(++messages, batches);
-        final UnsafeBuffer message = packs ? Messages.packed(plain) : plain;
+        return send(packs ? Messages.packed(plain) : plain);
+    }
+
+    private List<Result> sendReads(final List<List<Command>> batches) {
+        return send(Messages.reads(Messages.of(++messages, batches)));
+    }
+
+    private List<Result> send(final UnsafeBuffer message) {
         one.history.force(); // the other one writes as late as it may
         one.applier.prepared(early == null ? one.prepare(message) : early);
         early = null;
@@ -325,6 +335,49 @@ class OldRecordsTest {
         assertTrue(reader.sequence() > MANY);
         assertEquals(one.ledger.sequence(), reader.sequence());
         assertEquals(one.ledger.digest(), reader.digest());
+    }
+
+    @Test
+    void shouldAnswerAMessageOfReadsWithoutWriting() {
+        send(List.of(List.of(open(1), open(2), transfer(7))));
+        payOthers(1_000_000);
+        final List<Object> before = List.of(one.journal.size(), one.ledger.digest(), one.ledger.transfers());
+
+        final List<Result> results = sendReads(List.of(List.of(OrderCall.read("N").build(), lookup(7)), List.of(lookup(8), lookup(7))));
+
+        assertEquals(List.of(ResultCode.NOT_FOUND, ResultCode.OK, ResultCode.NOT_FOUND, ResultCode.OK), codes(results));
+        assertEquals(one.ledger.sequence(), results.get(3).sequence());
+        assertEquals(before, List.of(one.journal.size(), one.ledger.digest(), one.ledger.transfers()));
+    }
+
+    @Test
+    void shouldLetADueHoldExpireBeforeReadsAlsoWhereNobodyAnswersThem() {
+        send(List.of(List.of(open(1), open(2), 
+            Command.of(Operation.HOLD).id(7).debitAccountId(1).creditAccountId(2).amount(5).ledger(156).code(1).timeoutS(2).build())));
+        assertEquals(HoldStatus.HELD, sendReads(List.of(List.of(lookup(7)))).get(0).transfer().status());
+        messages += 2;
+        final UnsafeBuffer reads = Messages.reads(Messages.of(messages, lookup(7)));
+        final Hearing follower = new Hearing(Principal.ANYONE).deaf();
+
+        one.applier.onMessage(reads, 0, reads.capacity(), messages * 1_000_000_000L, messages, new Hearing(Principal.ANYONE));
+        other.applier.onMessage(reads, 0, reads.capacity(), messages * 1_000_000_000L, messages, follower);
+
+        assertEquals(List.of(HoldStatus.EXPIRED, List.of()), List.of(read(7).transfer().status(), follower.take()));
+        assertArrayEquals(one.journal.toArray(), other.journal.toArray());
+        assertEquals(one.ledger.digest(), one.replayed().digest());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V7, LOOKUP_ACCOUNT", "V8, OPEN_ACCOUNT"})
+    void shouldRefuseAMessageOfReadsUnderOldRulesOrWithAChange(final RulesVersion rules, final Operation operation) {
+        one.ledger.rules(rules);
+        final UnsafeBuffer reads = Messages.reads(Messages.of(1, operation.isRead() ? Command.of(operation).id(1).build() : open(1)));
+        final Hearing hearing = new Hearing(Principal.ANYONE);
+
+        one.applier.onMessage(reads, 0, reads.capacity(), 1, 1, hearing);
+
+        assertEquals(MessageRefusal.MALFORMED, hearing.takeOne().refusal());
+        assertEquals(List.of(), one.journal);
     }
 
     /** Reads of one member are in no log, so they change nothing in its memory. */
