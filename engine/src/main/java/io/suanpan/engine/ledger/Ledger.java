@@ -175,9 +175,14 @@ public final class Ledger {
             refuse(frames, results, 0, results.count());
             return;
         }
-        books.recalledForReads = found;
+        books.oldRows.recalled(found);
         judge.reads().read(frames, results, rows, sequence, timestamp, null);
-        books.recalledForReads = FoundRecords.NONE;
+        books.oldRows.recalled(FoundRecords.NONE);
+    }
+
+    /** Lets searches of the history on this thread use the results of another. No result depends on it. Between two entries. */
+    public void searchedAhead(final FoundRecords found) {
+        books.oldRows.searchedAhead(found);
     }
 
     /**

@@ -28,6 +28,7 @@ public final class MapHistory implements RecordHistory {
     private long damaged;
     private long found;
     private long reads;
+    private long searches;
     private boolean wasReadAhead;
     private long keptSinceNs;
     private long unreadableNs;
@@ -115,6 +116,11 @@ public final class MapHistory implements RecordHistory {
         return wasReadAhead;
     }
 
+    /** Number of all searches. */
+    public synchronized long searches() {
+        return searches;
+    }
+
     /** Number of searches that found a row. */
     public synchronized long found() {
         return found;
@@ -187,6 +193,7 @@ public final class MapHistory implements RecordHistory {
 
     @Override
     public synchronized long find(final long idLo, final long idHi, final long upTo, final long[] row) {
+        searches++;
         final List<Long> all = ordinals.getOrDefault(new Id128(idHi, idLo), List.of());
         for (int i = all.size() - 1; i >= 0; i--) {
             if (all.get(i) <= Math.min(written, upTo)) {

@@ -253,6 +253,7 @@ public final class CommandApplier {
         received = next;
         commands = next.commands;
         operations = next.operations();
+        ledger.searchedAhead(next.found);
     }
 
     /** Whether the active rules know these operations. Members of another build decide alike, because the build does not count. */

@@ -55,7 +55,6 @@ public final class LogPreview implements AutoCloseable {
     private long seenPosition;
     /** Preparer that gets the further fragments of a message. */
     private int open = NONE;
-    private boolean isCached;
     private long recordsRead;
     private long expectedUpTo;
 
@@ -165,7 +164,7 @@ public final class LogPreview implements AutoCloseable {
             preparers[open].append(termBuffer, offset + skipped, length - skipped);
             if ((flags & FrameDescriptor.END_FRAG_FLAG) != 0) {
                 ends[open] = end;
-                preparers[open].begin(ledger, isCached);
+                preparers[open].begin(ledger);
                 open = NONE;
             }
         }
@@ -179,7 +178,7 @@ public final class LogPreview implements AutoCloseable {
             return false;
         }
         final int frames = message.wrap(buffer, offset + AeronCluster.SESSION_HEADER_LENGTH, IngressMessage.HEADER_BYTES).count();
-        isCached = isOfOwnPorts.test(session.wrapAndApplyHeader(buffer, offset, messageHeader).clusterSessionId());
+        final boolean isCached = isOfOwnPorts.test(session.wrapAndApplyHeader(buffer, offset, messageHeader).clusterSessionId());
         return frames <= MOST_FRAMES && (frames >= LEAST_FRAMES || (position < expectedUpTo && !isCached))
             && (!message.hasReads() || answers.getAsBoolean());
     }

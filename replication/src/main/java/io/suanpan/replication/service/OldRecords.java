@@ -22,7 +22,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * this class inserts the record before the command. The journal then contains both. A standalone node does the same
  * before it submits a batch.
  *
- * <p>Every member reads its own history, and all find the same records. If a history differs, the digest of its member
+ * <p>Every member reads its own history, mostly ahead by a {@link Preparer}, and all find the same records.
+ * If a history differs, the digest of its member
  * differs too, and the next checkpoint stops that member.
  *
  * <p>Owned by the thread that applies commands. Allocates nothing after construction.

@@ -3,6 +3,7 @@ package io.suanpan.replication.service;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.host.HistoryReader;
 import io.suanpan.engine.ledger.Ledger;
+import io.suanpan.engine.ledger.books.FoundRecords;
 import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.Retention;
 import io.suanpan.engine.ledger.recall.IdSieve;
@@ -10,6 +11,7 @@ import io.suanpan.engine.ledger.recall.NamedRecords;
 import io.suanpan.engine.ledger.recall.Recalls;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.replication.wire.IngressMessage;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -19,14 +21,19 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Thread that turns one message at a time into a {@link ReceivedMessage}, and brings its old records into the history's cache. The ledger's
- * thread calls all methods, and never waits for it. Allocates only when it grows, and for records that it reads.
+ * Thread that turns one message at a time into a {@link ReceivedMessage}, with its old records. The ledger's thread calls all methods. It
+ * waits only for old records, which it would have to read itself. Allocates only when it grows, and for records that it reads.
  */
 final class Preparer implements AutoCloseable {
-    /** The thread owns all other fields while it is {@link #WORKING}, and the ledger's thread does otherwise. */
+    /** The thread owns all other fields while it is {@link #WORKING} or {@link #SEARCHING}; otherwise the ledger's thread does. */
     private enum State {
-        FREE, WAITING, WORKING, READY
+        FREE, WAITING, WORKING, SEARCHING, READY
     }
+
+    /** Results that it keeps for each frame, and for any message. The ledger's thread finds further ones in the history's cache. */
+    private static final int RESULTS_A_FRAME = 4;
+    private static final int LEAST_RESULTS = 1_024;
+    private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(20);
 
     private final HistoryReader reader;
     private final AtomicReference<State> state = new AtomicReference<>(State.FREE);
@@ -40,7 +47,8 @@ final class Preparer implements AutoCloseable {
 
     private ReceivedMessage received = new ReceivedMessage(1);
     private int length;
-    private boolean readsRecords;
+    /** Whether the current frame has an old record. Only then is it costly to learn that a further id has none. */
+    private boolean isOld;
     // The ledger as it was when the message was passed on.
     private RulesVersion rules;
     private boolean hasOlderRecords;
@@ -58,7 +66,7 @@ final class Preparer implements AutoCloseable {
     /** Forgets the last message, so that it can take another. Returns false if the thread still works on it. */
     boolean clear() {
         final State now = state.get();
-        if (now == State.WORKING || !state.compareAndSet(now, State.FREE)) {
+        if (now == State.WORKING || now == State.SEARCHING || !state.compareAndSet(now, State.FREE)) {
             return false;
         }
         length = 0;
@@ -71,9 +79,8 @@ final class Preparer implements AutoCloseable {
         length += count;
     }
 
-    /** Lets the thread begin with the whole message, whose old records may be in the cache already. */
-    void begin(final Ledger ledger, final boolean isCached) {
-        readsRecords = !isCached;
+    /** Lets the thread begin with the whole message. */
+    void begin(final Ledger ledger) {
         final Recalls recalls = ledger.recalls();
         rules = ledger.rules();
         if (recalls != null) {
@@ -91,7 +98,12 @@ final class Preparer implements AutoCloseable {
 
     /** Returns the result once, if it is ready and belongs to these bytes; otherwise null. It is valid until the next {@link #begin}. */
     ReceivedMessage take(final DirectBuffer buffer, final int offset, final int count) {
-        final boolean isUsable = isReady() && count == length && hasBytes(buffer, offset);
+        final State now = state.get();
+        final boolean isOwn = (now == State.READY || now == State.SEARCHING) && count == length && hasBytes(buffer, offset);
+        while (isOwn && state.get() == State.SEARCHING) {
+            LockSupport.parkNanos(PAUSE_NS);
+        }
+        final boolean isUsable = isOwn && isReady();
         return clear() && isUsable ? received : null;
     }
 
@@ -114,7 +126,12 @@ final class Preparer implements AutoCloseable {
     private void run() {
         while (!isClosed) {
             if (state.compareAndSet(State.WAITING, State.WORKING)) {
-                state.set(prepare() ? State.READY : State.FREE);
+                boolean isPrepared = false;
+                try {
+                    isPrepared = prepare();
+                } finally { // also after an Error, because the ledger's thread may wait
+                    state.set(isPrepared ? State.READY : State.FREE);
+                }
             } else {
                 LockSupport.park();
             }
@@ -142,12 +159,14 @@ final class Preparer implements AutoCloseable {
         if (upTo == 0) { // all records are in memory
             return;
         }
+        upTo = Math.min(upTo, history.written());
         received.sift(history, pastNs);
-        for (int batch = 0; readsRecords && batch < received.batches.count(); batch++) {
+        for (int batch = 0; batch < received.batches.count(); batch++) {
             received.named.begin(rules, hasOlderRecords, finder, found);
             for (int group = received.batches.start(batch); group < received.batches.start(batch + 1); group += IdSieve.GROUP) {
                 for (int rest = received.sifted(group); rest != 0; rest &= rest - 1) {
                     final int index = group + Integer.numberOfTrailingZeros(rest);
+                    isOld = false;
                     received.named.visit(received.window, index, received.ids, index);
                 }
             }
@@ -155,7 +174,20 @@ final class Preparer implements AutoCloseable {
     }
 
     private int find(final long idLo, final long idHi) {
-        if (!Retention.mayBePast(idLo, idHi, pastNs) || history.find(idLo, idHi, received.named.floor(), upTo, record) <= 0) {
+        if (!Retention.mayBePast(idLo, idHi, pastNs)) {
+            return RecordRows.UNKNOWN;
+        }
+        final long floor = received.named.floor();
+        final long ordinal = history.find(idLo, idHi, floor, upTo, record);
+        if (ordinal > 0 && received.found.size() == 0) {
+            received.found = new FoundRecords(upTo);
+            state.set(State.SEARCHING);
+        }
+        isOld |= ordinal > 0;
+        if (isOld && ordinal != RecordHistory.LOST && received.found.size() < LEAST_RESULTS + RESULTS_A_FRAME * message.count()) {
+            received.found.add(idLo, idHi, floor, ordinal > 0 ? record.clone() : null);
+        }
+        if (ordinal <= 0) {
             return RecordRows.UNKNOWN;
         }
         received.named.onOld();

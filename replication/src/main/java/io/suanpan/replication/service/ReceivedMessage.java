@@ -10,6 +10,7 @@ import io.suanpan.engine.command.OperationKind;
 import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.ledger.books.FoundRecords;
 import io.suanpan.engine.ledger.recall.FrameIds;
 import io.suanpan.engine.ledger.recall.IdSieve;
 import io.suanpan.engine.ledger.recall.NamedRecords;
@@ -41,6 +42,8 @@ final class ReceivedMessage {
     final NumberFloors floors;
     final NamedRecords named;
 
+    /** Old records that a search ahead of the ledger has found. */
+    FoundRecords found = FoundRecords.NONE;
     private final PackedFrames frames;
     private final PreparedIds preparer = new PreparedIds();
     private final IdSieve sieve = new IdSieve();
@@ -83,6 +86,7 @@ final class ReceivedMessage {
     void check(final int count, final RulesVersion active) {
         rules = active;
         hasIds = false;
+        found = FoundRecords.NONE;
         siftedUpTo = UNSIFTED;
         window.wrap(commands, count);
         operations = checkFrames(count << CommandFrame.SHIFT);

@@ -41,7 +41,7 @@ final class HistoryMember {
     CommandApplier.Prepared prepare(final UnsafeBuffer message) {
         try (Preparer preparer = new Preparer(host.reader())) {
             preparer.append(message, 0, message.capacity());
-            preparer.begin(ledger, false);
+            preparer.begin(ledger);
             Await.until("the message is prepared", preparer::isReady);
             return preparer::take;
         }

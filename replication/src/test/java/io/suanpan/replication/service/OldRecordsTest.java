@@ -216,6 +216,46 @@ class OldRecordsTest {
         assertArrayEquals(one.journal.toArray(), other.journal.toArray());
     }
 
+    @Test
+    void shouldNotSearchAgainWhatAnotherThreadHasFound() {
+        final Command refund = OrderCall.refund("N", "R").scope("shop").amount(1).build();
+        send(List.of(List.of(open(1), open(2), OrderCall.pay("N", 1, 2, 5).scope("shop").build()), List.of(refund)));
+        payOthers(1_000_000);
+        payOthers(2_000_000);
+        one.history.force();
+        for (final UnsafeBuffer message : List.of(Messages.reads(Messages.of(++messages, OrderCall.read("N").scope("shop").build())),
+            Messages.of(++messages, refund))) {
+            one.applier.prepared(one.prepare(message));
+            final long searches = one.history.searches();
+            final Hearing hearing = new Hearing(Principal.ANYONE);
+
+            one.applier.onMessage(message, 0, message.capacity(), messages * 1_000_000_000L, messages, hearing);
+
+            assertEquals(searches, one.history.searches());
+            final UnsafeBuffer answer = hearing.take().getLast();
+            assertEquals(
+                (new IngressMessage().wrap(message, 0, message.capacity()).hasReads() ? ResultCode.OK : ResultCode.EXISTS).number(),
+                ResultFrame.resultCode(answer, EgressMessage.HEADER_BYTES));
+        }
+    }
+
+    /** The other thread has found the payment without its refund. Both have left memory since. */
+    @Test
+    void shouldNotTrustRecordsThatWereFoundTooEarly() {
+        send(List.of(List.of(open(1), open(2), transfer(7))));
+        payOthers(1_000_000);
+        one.history.force();
+        final List<List<Command>> second = List.of(List.of(refund(9, 7, 3)));
+        final CommandApplier.Prepared stale = one.prepare(Messages.of(50, second));
+        send(List.of(List.of(refund(8, 7, 3))));
+        LongStream.of(2_000_000, 3_000_000, 4_000_000).forEach(this::payOthers);
+        messages = 49;
+        early = stale;
+
+        assertEquals(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, send(second).get(0).code());
+        assertArrayEquals(one.journal.toArray(), other.journal.toArray());
+    }
+
     /** A leader can lose its lead, so that the next one puts another message at the same position. */
     @Test
     void shouldNotApplyAPreparedMessageThatTheLogLacks() {
@@ -352,7 +392,7 @@ class OldRecordsTest {
 
     @Test
     void shouldLetADueHoldExpireBeforeReadsAlsoWhereNobodyAnswersThem() {
-        send(List.of(List.of(open(1), open(2), 
+        send(List.of(List.of(open(1), open(2),
             Command.of(Operation.HOLD).id(7).debitAccountId(1).creditAccountId(2).amount(5).ledger(156).code(1).timeoutS(2).build())));
         assertEquals(HoldStatus.HELD, sendReads(List.of(List.of(lookup(7)))).get(0).transfer().status());
         messages += 2;

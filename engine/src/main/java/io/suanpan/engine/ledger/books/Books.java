@@ -38,8 +38,7 @@ public final class Books {
     public final ClosingTable closings;
     public final Postings postings;
     public final FormatOneBooks formatOne;
-    /** Old records that the current batch of reads sees. Commands see none, because their results must follow from the journal alone. */
-    public FoundRecords recalledForReads = FoundRecords.NONE;
+    public final OldRows oldRows;
     private final StateDigest digest = new StateDigest();
     private final UndoLog undo = new UndoLog();
     private final long[] sumAtBegin = new long[UndoLog.MOST_OPEN];
@@ -63,6 +62,7 @@ public final class Books {
         velocities = new VelocityTable(sizes.velocities());
         ids = new IdIndex(records, undo, sizes.recordRows() + sizes.holds());
         retention = new Retention(sizes, records);
+        oldRows = new OldRows(records, retention);
         dates = new BookDates(undo);
         closings = new ClosingTable(sizes.closings(), accounts, digest, undo);
         postings = new Postings(sizes, accounts, records, retention, undo);

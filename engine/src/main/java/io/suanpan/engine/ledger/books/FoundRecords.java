@@ -10,39 +10,52 @@ import java.util.Objects;
  */
 public final class FoundRecords {
     /** Result of a search that has found nothing. Never add to it. */
-    public static final FoundRecords NONE = new FoundRecords();
+    public static final FoundRecords NONE = new FoundRecords(0);
 
+    /** Last row of the history that the search has covered. */
+    final long upTo;
     /** Open addressing, at most half full. */
     private Found[] places = new Found[1];
     private int size;
 
+    /** Result of the search for one id, with a floor. Its row is null if it has found none. */
     @SuppressWarnings("ArrayRecordComponent") // nobody compares results
-    private record Found(long idLo, long idHi, long[] row) {}
+    record Found(long idLo, long idHi, long floor, long[] row) {}
+
+    /** Begins a search of a history up to a row, which it has written. */
+    public FoundRecords(final long upTo) {
+        this.upTo = upTo;
+    }
 
     /** Takes over rows that a batch of reads sees as if they were recalled. */
     public static FoundRecords of(final List<long[]> rows) {
-        final FoundRecords found = rows.isEmpty() ? NONE : new FoundRecords();
+        final FoundRecords found = rows.isEmpty() ? NONE : new FoundRecords(0);
         for (int i = 0; i < rows.size(); i++) {
             final long[] row = rows.get(i);
             FormatOneBooks.endIfOpen(row);
-            found.add(new Found(row[RecordTable.ID_LO], row[RecordTable.ID_HI], row));
+            found.add(row[RecordTable.ID_LO], row[RecordTable.ID_HI], 0, row);
         }
         return found;
     }
 
-    /** Row of an id; null = there is none. */
-    public long[] row(final long idLo, final long idHi) {
-        final Found found = size == 0 ? null : places[placeOf(idLo, idHi)];
-        return found == null ? null : found.row;
-    }
-
-    private void add(final Found found) {
+    /** Notes the result of a search that has not failed. Keeps the row; null = the id has none. */
+    public void add(final long idLo, final long idHi, final long floor, final long[] row) {
         if (2 * ++size > places.length) {
             final Found[] before = places;
             places = new Found[4 * before.length];
             Arrays.stream(before).filter(Objects::nonNull).forEach(this::put);
         }
-        put(found);
+        put(new Found(idLo, idHi, floor, row));
+    }
+
+    /** Number of results that were added. */
+    public int size() {
+        return size;
+    }
+
+    /** Null = nothing is known of the id. */
+    Found of(final long idLo, final long idHi) {
+        return size == 0 ? null : places[placeOf(idLo, idHi)];
     }
 
     private void put(final Found found) {

@@ -13,7 +13,6 @@ import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.Retention;
 import io.suanpan.engine.log.RecordHistory;
-import io.suanpan.engine.state.StateException;
 import io.suanpan.engine.wire.KeptOutcomes;
 import io.suanpan.engine.wire.RecordFrames;
 import java.util.function.IntToLongFunction;
@@ -55,7 +54,6 @@ public final class Recalls {
     private boolean isNeeded;
     private boolean areLegsMissing;
     private int weight;
-    private long recordsRead;
     /** Whether the history is known to lack records that the ledger has made. */
     private boolean forgets;
     /** Results that decide which batches need the history; null = this ledger decides. */
@@ -264,9 +262,9 @@ public final class Recalls {
         return books.retention.pastNs();
     }
 
-    /** Number of records that {@link #findNeeded} has read from the history. No part of the state. */
+    /** Number of records that commands and reads have needed from the history. No part of the state. */
     public long recordsRead() {
-        return recordsRead;
+        return books.oldRows.rowsFound();
     }
 
     /** Last record that a {@code recall} names if {@link #findNeeded} was asked for all ids that may need it. */
@@ -285,12 +283,7 @@ public final class Recalls {
         lastWords = row;
         lastAt = 0;
         if (known == IdIndex.NONE) {
-            final long ordinal = history.find(idLo, idHi, floor, Long.MAX_VALUE, row);
-            if (ordinal == RecordHistory.LOST) {
-                throw new StateException("history: it has lost records up to " + history.lost() + ", and a command may need one of them");
-            }
-            recordsRead += Long.signum(ordinal);
-            return ordinal != 0 && books.retention.counts(row);
+            return books.oldRows.find(history, idLo, idHi, floor, row);
         }
         final RecordTable records = books.records;
         System.arraycopy(records.words, records.at(known), row, 0, RecordTable.ROW);

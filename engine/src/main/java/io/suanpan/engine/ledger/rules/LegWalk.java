@@ -9,7 +9,6 @@ import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.log.RecordHistory;
-import io.suanpan.engine.state.StateException;
 
 /**
  * Iterator over the legs of a payment. No record lists them: the id of leg n follows from the id of leg 1, and each leg says whether
@@ -137,7 +136,7 @@ public final class LegWalk {
         if (record != IdIndex.NONE) {
             return true;
         }
-        final long[] old = history == null ? books.recalledForReads.row(lo, hi) : search(lo, hi, floor);
+        final long[] old = history == null ? books.oldRows.recalled(lo, hi) : search(lo, hi, floor);
         if (old == null) {
             return false;
         }
@@ -150,13 +149,6 @@ public final class LegWalk {
 
     /** Null = the history has no row of the id that counts. */
     private long[] search(final long lo, final long hi, final long floor) {
-        if (!books.retention.mayBePast(lo, hi)) {
-            return null;
-        }
-        final long ordinal = history.find(lo, hi, floor, Long.MAX_VALUE, row);
-        if (ordinal == RecordHistory.LOST) {
-            throw new StateException("history: it has lost records up to " + history.lost() + ", and this may be one of them");
-        }
-        return ordinal != 0 && books.retention.counts(row) ? row : null;
+        return books.retention.mayBePast(lo, hi) && books.oldRows.find(history, lo, hi, floor, row) ? row : null;
     }
 }
