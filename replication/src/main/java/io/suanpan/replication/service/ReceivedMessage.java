@@ -6,9 +6,11 @@ import io.suanpan.engine.check.VersionCheck;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OperationKind;
 import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.ledger.books.FoundRecords;
 import io.suanpan.engine.ledger.recall.FrameIds;
 import io.suanpan.engine.ledger.recall.IdSieve;
 import io.suanpan.engine.ledger.recall.NamedRecords;
@@ -28,6 +30,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class ReceivedMessage {
     private static final int REFERENCE = Operation.REFERENCE.number();
+    private static final int READS = OperationKind.READ.operations() | OperationKind.AUDIT.operations() | Operations.bit(REFERENCE);
     private static final long UNSIFTED = -1;
 
     final UnsafeBuffer commands;
@@ -39,6 +42,8 @@ final class ReceivedMessage {
     final NumberFloors floors;
     final NamedRecords named;
 
+    /** Old records that a search ahead of the ledger has found. */
+    FoundRecords found = FoundRecords.NONE;
     private final PackedFrames frames;
     private final PreparedIds preparer = new PreparedIds();
     private final IdSieve sieve = new IdSieve();
@@ -71,7 +76,8 @@ final class ReceivedMessage {
     void read(final IngressMessage message, final RulesVersion active) {
         final boolean isRead = (!message.isPacked() || active.has(RuleChange.PACKED_MESSAGES)) && message.readFrames(frames);
         check(isRead ? message.count() : 0, active);
-        if (message.findings() != 0 && message.findings() != batches.references()) {
+        if ((message.findings() != 0 && message.findings() != batches.references())
+            || (message.hasReads() && !(active.has(RuleChange.READS_TAKE_NO_SEQUENCE) && (operations & ~READS) == 0))) {
             operations = 0;
         }
     }
@@ -80,6 +86,7 @@ final class ReceivedMessage {
     void check(final int count, final RulesVersion active) {
         rules = active;
         hasIds = false;
+        found = FoundRecords.NONE;
         siftedUpTo = UNSIFTED;
         window.wrap(commands, count);
         operations = checkFrames(count << CommandFrame.SHIFT);

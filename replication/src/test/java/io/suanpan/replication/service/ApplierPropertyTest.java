@@ -10,6 +10,7 @@ import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.RowMemory;
+import io.suanpan.engine.host.LocalReads;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.model.Stamped;
 import io.suanpan.engine.ring.Await;
@@ -18,6 +19,7 @@ import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.CommandStream;
+import io.suanpan.engine.stream.OrderStream;
 import io.suanpan.engine.stream.Seeds;
 import io.suanpan.replication.wire.EgressMessage;
 import java.util.ArrayList;
@@ -96,7 +98,8 @@ class ApplierPropertyTest {
                     final List<Stamped> batch = stream.batch();
                     clock.set(batch.get(0).timestamp());
                     final ResultBatch expected = submit(suanpan, commands(batch));
-                    final UnsafeBuffer bytes = Messages.of(message, List.of(commands(batch)));
+                    final UnsafeBuffer plain = Messages.of(message, List.of(commands(batch)));
+                    final UnsafeBuffer bytes = LocalReads.areReads(OrderStream.frames(commands(batch))) ? Messages.reads(plain) : plain;
                     applier.onMessage(bytes, 0, bytes.capacity(), clock.get(), message, hearing);
                     assertSame(expected, hearing.take(), "seed " + seed + ", message " + message);
                 }

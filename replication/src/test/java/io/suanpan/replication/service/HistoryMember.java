@@ -41,7 +41,7 @@ final class HistoryMember {
     CommandApplier.Prepared prepare(final UnsafeBuffer message) {
         try (Preparer preparer = new Preparer(host.reader())) {
             preparer.append(message, 0, message.capacity());
-            preparer.begin(ledger, false);
+            preparer.begin(ledger);
             Await.until("the message is prepared", preparer::isReady);
             return preparer::take;
         }
@@ -49,7 +49,7 @@ final class HistoryMember {
 
     /** Lets the applier use the messages that a preview has prepared. */
     LogPreview preview() {
-        return new LogPreview(applier, host.reader(), session -> false);
+        return new LogPreview(applier, host.reader(), session -> false, () -> true);
     }
 
     /** Ledger without a history that has replayed the journal. */
