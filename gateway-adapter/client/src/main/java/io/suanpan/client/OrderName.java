@@ -5,10 +5,6 @@ import io.suanpan.client.wire.Layout;
 import io.suanpan.client.wire.Message;
 import io.suanpan.client.wire.Operation;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.function.Function;
 
 /**
  * Scope and number of an order, found by a number of its channel. Immutable.
@@ -30,13 +26,7 @@ public final class OrderName {
     /** Finds the order whose payment or step has a number of a {@linkplain OrderCommand#channel channel}; null = none has. */
     public static Request<OrderName> find(final long channel, final String channelNumber) {
         OrderCommand.requireChannel(channel, channelNumber);
-        return new Search<>(channel, Collections.singletonList(channelNumber), names -> names.get(0));
-    }
-
-    /** The same for 1 to 4,095 numbers. The answer has an entry for each, in their order. */
-    public static Request<List<OrderName>> findAll(final long channel, final List<String> channelNumbers) {
-        channelNumbers.forEach(number -> OrderCommand.requireChannel(channel, number));
-        return new Search<>(channel, new ArrayList<>(channelNumbers), names -> names);
+        return new Search(channel, channelNumber);
     }
 
     /** Scope of the order; null = none. */
@@ -54,25 +44,23 @@ public final class OrderName {
         return OrderRecord.read(scope, number);
     }
 
-    private static final class Search<T> extends Request<T> {
+    private static final class Search extends Request<OrderName> {
         private final long channel;
-        private final List<String> numbers;
-        private final Function<List<OrderName>, T> toAnswer;
+        private final String channelNumber;
 
-        Search(final long channel, final List<String> numbers, final Function<List<OrderName>, T> toAnswer) {
+        Search(final long channel, final String channelNumber) {
             this.channel = channel;
-            this.numbers = numbers;
-            this.toAnswer = toAnswer;
+            this.channelNumber = channelNumber;
         }
 
         @Override
         int commands() {
-            return numbers.size();
+            return 1;
         }
 
         @Override
         int references() {
-            return numbers.size();
+            return 1;
         }
 
         @Override
@@ -82,20 +70,14 @@ public final class OrderName {
 
         @Override
         void write(final Message message) {
-            for (final String number : numbers) {
-                final int at = message.add(Operation.FIND_ORDER);
-                message.frames().putLong(at + Layout.CALL_CHANNEL, channel);
-                message.attach(Layout.OF_CHANNEL_NUMBER, number);
-            }
+            final int at = message.add(Operation.FIND_ORDER);
+            message.frames().putLong(at + Layout.CALL_CHANNEL, channel);
+            message.attach(Layout.OF_CHANNEL_NUMBER, channelNumber);
         }
 
         @Override
-        T read(final Answer answer, final int first, final boolean wasLost) {
-            final List<OrderName> names = new ArrayList<>();
-            for (int i = first; i < first + numbers.size(); i++) {
-                names.add(Read.isFound(answer, i) ? new OrderName(answer.frame(i)) : null);
-            }
-            return toAnswer.apply(names);
+        OrderName read(final Answer answer, final int first, final boolean wasLost) {
+            return Read.isFound(answer, first) ? new OrderName(answer.frame(first)) : null;
         }
     }
 }

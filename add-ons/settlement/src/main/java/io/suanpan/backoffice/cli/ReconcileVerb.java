@@ -4,7 +4,6 @@ import io.suanpan.backoffice.export.LineFormat;
 import io.suanpan.backoffice.export.PostingExport;
 import io.suanpan.backoffice.export.Selection;
 import io.suanpan.backoffice.export.WholeFile;
-import io.suanpan.backoffice.reconcile.JournalNumbers;
 import io.suanpan.backoffice.reconcile.ReconcileSettings;
 import io.suanpan.backoffice.reconcile.Reconciliation;
 import io.suanpan.backoffice.reconcile.Summary;
@@ -123,10 +122,6 @@ public final class ReconcileVerb extends Verb {
             WholeFile differenceFile = differences == null ? null : new WholeFile(differences);
             WholeFile correctionFile = corrections == null ? null : new WholeFile(corrections)) {
             final Reconciliation reconciliation = new Reconciliation(context, progress);
-            if (ours == null) {
-                reconciliation
-                    .channelNumbers(new JournalNumbers(JournalChoice.states(journal.files()), matching.account(), matching.epochDay()));
-            }
             if (differenceFile != null) {
                 reconciliation.differences(differenceFile.stream(), sheetFormat());
             }

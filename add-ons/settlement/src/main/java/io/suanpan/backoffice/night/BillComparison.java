@@ -47,7 +47,6 @@ final class BillComparison implements CarryOver.Earlier {
     private final String settings;
     private final ReconcileProgress progress;
     private final boolean skipsBills;
-    private final BookedNumbers numbers;
     /** The control total asks again. */
     private final Map<List<?>, Integer> standing = new HashMap<>();
     /** Lines of the date's {@link ChannelExceptions}. */
@@ -68,7 +67,6 @@ final class BillComparison implements CarryOver.Earlier {
         this.settings = settings;
         this.progress = progress;
         channel = reconciliation.channel();
-        numbers = new BookedNumbers(books, channel.account());
         results = reconciliation.results();
         date = reconciliation.next();
     }
@@ -104,7 +102,7 @@ final class BillComparison implements CarryOver.Earlier {
             final ChannelRows rows = new ChannelRows(books, channel, siblings, date, days, repeats, total, progress);
             final BillShare share = channel.shops() == null ? BillShare.ALL : BillShare.read(channel.shops(), channel.cluster());
             final Summary summary = new Reconciliation(matching, progress).carryOver(carryOver, total.orders, repeatedRows, share)
-                .channelNumbers(numbers).run(rows, format(), files);
+                .run(rows, format(), files);
             requireWhole(files);
             total.require(summary.sums(), this);
             channel.rules().book(books, channel, date, summary.sums());
@@ -149,7 +147,7 @@ final class BillComparison implements CarryOver.Earlier {
     private Bill format() {
         final Bill format = channel.format().bill(channel.money().currency());
         format.askAboutOtherCurrencies((order, hasOurAmount) -> {
-            final boolean isOurs = !reconciliation.orders().payments(KeyParts.NONE, numbers.ourNumber(order)).isEmpty();
+            final boolean isOurs = !reconciliation.orders().payments(KeyParts.NONE, order).isEmpty();
             if (isOurs && !hasOurAmount) {
                 exceptions.add(ChannelExceptions.OTHER_CURRENCY + ' ' + order);
             }

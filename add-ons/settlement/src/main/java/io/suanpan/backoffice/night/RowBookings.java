@@ -31,7 +31,6 @@ final class RowBookings {
     private final Books books;
     private final Channel channel;
     private final BillOrders orders;
-    private final BookedNumbers numbers;
     private final Owners owners;
     private final ChannelPayments payments;
     private final ChannelReconciliation reconciliation;
@@ -78,7 +77,6 @@ final class RowBookings {
         this.books = books;
         this.channel = reconciliation.channel();
         this.orders = reconciliation.orders();
-        this.numbers = new BookedNumbers(books, channel.account());
         this.owners = owners;
         this.payments = new ChannelPayments(books, reconciliation, report);
         this.reconciliation = reconciliation;
@@ -215,7 +213,7 @@ final class RowBookings {
         final List<OrderEvent> made = found.done(OrderEvent.Kind.REFUND).toList();
         final boolean isInDoubt = made.stream().anyMatch(step -> step.amount() == -item.owed() || item.orderNo().equals(step.number()))
             || order.refunded() > made.stream().mapToLong(OrderEvent::amount).sum() || order.net() + order.fee() != order.captured()
-            || hasShrunk(found) || stepOfRow(item, found, OrderEvent.Kind.REFUND) != null;
+            || hasShrunk(found);
         return isInDoubt || !ReferenceFrames.isValid(item.orderNo()) ? null
             : fromItsSellers(OrderCommand.refund(found.number(), item.orderNo()).amount(-item.owed()).byChannel().includesFees(), item,
                 found, unconfirmed);
@@ -242,8 +240,7 @@ final class RowBookings {
         final Map<String, Long> taken = found.done(OrderEvent.Kind.DISPUTE)
             .collect(Collectors.toMap(OrderEvent::number, step -> step.amount() - won(outcome(found, step.number()))));
         final List<String> same = taken.keySet().stream().filter(each -> taken.get(each) == amount).toList();
-        final String number = Objects.requireNonNullElse(stepOfRow(item, found, OrderEvent.Kind.DISPUTE),
-            ReferenceFrames.isValid(item.lackingNo()) ? item.lackingNo() : item.id().toString());
+        final String number = ReferenceFrames.isValid(item.lackingNo()) ? item.lackingNo() : item.id().toString();
         if (item.kind() == Kind.CHARGEBACK_REVERSAL) {
             final String ended = same.size() == 1 ? same.get(0) : number;
             return taken.getOrDefault(ended, 0L) < amount ? null : nextOutcome(found, ended, amount, taken.get(ended) == amount);
@@ -260,16 +257,10 @@ final class RowBookings {
         return fromItsSellers(isBeyond ? call.despiteRefunds() : call, item, found, unconfirmed);
     }
 
-    /** Our number of the step of a kind that has the channel's number of a row; null = there is none. */
-    private String stepOfRow(final OpenItem item, final BillOrders.Found found, final OrderEvent.Kind kind) {
-        final OrderEvent event = numbers.event(found.order(), item.lackingNo());
-        return event != null && event.kind() == kind ? event.number() : null;
-    }
-
     /** A call takes from all captures of a cart, or from one seller. Null = the row concerns some sellers, so it needs transfers. */
     private OrderCommand fromItsSellers(final OrderCommand call, final OpenItem item, final BillOrders.Found found,
         final Set<UUID> unconfirmed) {
-        numbers.label(call.payer(channel.account()), found.order(), item.lackingNo());
+        call.payer(channel.account());
         final List<OrderEvent> likely = owners.captures(item, found, unconfirmed);
         if (!found.isCart() || likely.size() == found.sales().count()) {
             return call;

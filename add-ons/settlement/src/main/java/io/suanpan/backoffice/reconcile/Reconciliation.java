@@ -33,8 +33,6 @@ public final class Reconciliation {
     private final BillSums sums = new BillSums();
     /** Null = rows that belong to no order are only added up. */
     private CarryOver openItems;
-    /** Null = the rows keep their numbers. */
-    private ChannelNumbers channelNumbers;
     private BillShare share = BillShare.ALL;
     private OrderControls controls = new OrderControls();
     private RepeatedRows repeats = new RepeatedRows(new long[0]);
@@ -53,12 +51,6 @@ public final class Reconciliation {
     public Reconciliation(final ReconcileSettings context, final ReconcileProgress progress) {
         this.context = context;
         this.progress = progress;
-    }
-
-    /** Finds the orders of rows that have only the channel's number, unless the numbers are compared in other fields. */
-    public Reconciliation channelNumbers(final ChannelNumbers numbers) {
-        channelNumbers = context.keys().comparesReferences() ? numbers : null;
-        return this;
     }
 
     /** Also writes the differences, as a table with a header. The stream is not closed. */
@@ -204,9 +196,6 @@ public final class Reconciliation {
     private final class FileRows {
         private final Partitions target;
         private final BillSums ownSums = new BillSums();
-        /** Rows that wait for our numbers. */
-        private final List<BillRow> untranslated = new ArrayList<>();
-        private Bill bill;
         private BillTotals ownTotals;
         private long count;
         private long ofOthers;
@@ -218,44 +207,27 @@ public final class Reconciliation {
         }
 
         FileRows read(final BillFile file) throws IOException {
-            bill = file.format();
             expectedBytes = file.path().toFile().length();
             try (InputFile text = file.format().open(file.path())) {
                 final BillTotals all = DateCheck.read(file.format(), file.date(), text, row -> onRow(row, text));
-                translate(text);
                 ownTotals = new BillTotals(all.rows() - ofOthers, share.isFirst() ? all.fees() : null, all.ignored() + ofOthers);
             }
             return this;
         }
 
         private void onRow(final BillRow row, final InputFile text) {
-            if (!share.has(row)) {
+            if (share.has(row)) {
+                add(row, text);
+            } else {
                 ofOthers += row.kind().isOfOrder() ? 1 : 0;
                 if (share.isFirst()) {
                     ownSums.onDue(row);
                 }
-            } else if (untranslated.isEmpty() && !needsTranslation(row)) {
-                add(row, text);
-            } else {
-                untranslated.add(row);
             }
             if (++count % ROWS_A_REPORT == 0) {
-                translate(text);
                 onRead(text.bytes() - reportedBytes, text.totalBytes() - expectedBytes);
                 reportedBytes = text.bytes();
                 expectedBytes = text.totalBytes();
-            }
-        }
-
-        private boolean needsTranslation(final BillRow row) {
-            return channelNumbers != null && ChannelNumbers.concern(row);
-        }
-
-        /** The rows keep their order. */
-        private void translate(final InputFile text) {
-            if (!untranslated.isEmpty()) {
-                channelNumbers.translate(untranslated, bill).forEach(row -> add(row, text));
-                untranslated.clear();
             }
         }
 

@@ -99,23 +99,6 @@ class ReconcileVerbTest {
         assertEquals(1, runFor("2026-11-25", "--bill", Files.writeString(bill, rows).toString(), "--format", "stripe"));
     }
 
-    @Test
-    void shouldFindOrdersByTheNumbersOfTheirChannel() throws Exception {
-        assertEquals(List.of("ok", "exists", "ok", "ok", "ok"), results("""
-            {"op":"pay_order","scope":"a","number":"7","payer":10010001,"payee":20010001,"amount":900}
-            {"op":"pay_order","scope":"a","number":"7","payer":10010001,"payee":20010001,"amount":900,"channel":10010001,"channel_number":"ch_1"}
-            {"op":"pay_order","scope":"b","number":"7","payer":10010001,"payee":20010001,"amount":500,"channel":10010001,"channel_number":"ch_2"}
-            {"op":"refund_order","scope":"a","order_number":"7","number":"R","amount":90,"channel":10010001,"channel_number":"re_1"}
-            {"op":"dispute_order","scope":"b","order_number":"7","number":"D","amount":300,"channel":10010001,"channel_number":"dp_1"}
-            """));
-        final String rows = "source_id,reporting_category,gross,currency\nre_1,refund,-0.9,cny\ndp_1,dispute,-3,cny\n";
-        final Path bill = Files.writeString(directory.resolve("bill.csv"), rows + "ch_1,charge,9,cny\nch_2,charge,5,cny\n");
-        assertEquals(0, runFor("2026-11-25", "--bill", bill.toString(), "--format", "stripe"), () -> out.toString() + err);
-
-        Files.writeString(bill, rows + "ch_1,charge,5,cny\nch_2,charge,9,cny\n");
-        assertEquals(1, runFor("2026-11-25", "--bill", bill.toString(), "--format", "stripe"));
-    }
-
     /** The sale has 9.00. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

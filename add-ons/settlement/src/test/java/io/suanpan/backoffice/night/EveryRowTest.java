@@ -11,7 +11,6 @@ import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderRecord;
-import io.suanpan.client.Reason;
 import io.suanpan.client.Statement;
 import io.suanpan.client.Transfer;
 import io.suanpan.engine.acts.NightNote;
@@ -66,29 +65,6 @@ class EveryRowTest {
         shop.cut();
         assertEquals(NightReport.Outcome.DONE, night(1).outcome());
         assertEquals(List.of(List.of(), 600L), List.of(shop.items(), shop.held()));
-    }
-
-    @Test
-    void shouldFindOrdersByTheNumbersOfTheirChannelAndBookEachOnce() throws IOException {
-        night(0, SALE);
-        shop.send(OrderCommand.pay("7", Shop.CHANNEL, Shop.MERCHANT, 2_000).scope("a").channel(Shop.CHANNEL, "ch_2"));
-        shop.send(OrderCommand.refund("7", "R").scope("a").amount(100).channel(Shop.CHANNEL, "re_1"));
-        shop.send(OrderCommand.dispute("7", "D").scope("a").amount(200).channel(Shop.CHANNEL, "dp_1"));
-        shop.cut();
-
-        night(1, "ch_2,,charge,20.00,0", "re_1,ch_2,refund,-1.00,0", "dp_1,ch_2,dispute,-2.00,0", "dp_2,ch_2,dispute,-3.00,0",
-            "re_2,ch_2,refund,-0.50,0");
-        assertEquals(900 + 1_350, shop.held());
-        for (final OrderCommand notice : List.of(OrderCommand.dispute("7", "E").amount(300).channel(Shop.CHANNEL, "dp_2"),
-            OrderCommand.refund("7", "S").amount(50).byChannel().channel(Shop.CHANNEL, "re_2"))) {
-            assertEquals(Reason.CHANNEL_NUMBER_TAKEN, shop.client.execute(notice.scope("a")).reason());
-        }
-
-        shop.cut();
-        night(2, "dp_1,ch_2,dispute_reversal,2.00,0");
-        shop.cut();
-        night(3);
-        assertEquals(List.of(List.of(), 900L + 1_550), List.of(shop.items(), shop.held()));
     }
 
     /** The later refund is in no bill yet, but has left the account. */

@@ -6,7 +6,6 @@ import io.suanpan.client.Batch;
 import io.suanpan.client.Chain;
 import io.suanpan.client.Command;
 import io.suanpan.client.OrderCommand;
-import io.suanpan.client.OrderName;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
@@ -123,11 +122,6 @@ public final class Books implements Records {
     /** Order of a scope, which can be null; null = there is none. */
     public OrderRecord order(final String scope, final String number) {
         return read(OrderRecord.readIfShown(scope, number));
-    }
-
-    /** Orders that have some numbers of a channel, in their order; null = none has it. */
-    public List<OrderName> findOrders(final long channel, final List<String> numbers) {
-        return inBatches(numbers, some -> read(OrderName.findAll(channel, some)));
     }
 
     /** Sends a call on an order. Returns why it was not done; null = it was. */
