@@ -309,7 +309,7 @@ public enum ResultCode {
                 "add includes_fees: true if the amount has the surcharge, else false. For a dispute, give the channel's amount";
             case SCOPE_MUST_BE_LOWERCASE -> "write the UUID of the scope in lowercase";
             case RULE_HAS_SURCHARGE -> "payees with their own rules share no surcharge; use rules without on_top";
-            case CHANNEL_NUMBER_TAKEN -> "this movement is already booked under another number; find_order tells its order";
+            case CHANNEL_NUMBER_TAKEN -> "another payment or step has this channel_number; find_order tells its order";
             case EXISTS_WITH_DIFFERENT_CHANNEL_NUMBER -> "the channel has made a second movement; book it under a new number";
             default -> null;
         };

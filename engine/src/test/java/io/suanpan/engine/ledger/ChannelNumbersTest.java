@@ -56,6 +56,8 @@ final class ChannelNumbersTest {
         open(1);
         assertEquals(ResultCode.OK, code(pay("A").channel(CARD, "7")));
         assertEquals(ResultCode.PARTY_NOT_FOUND, code(pay("B").channel(BANK, "7")));
+        assertEquals(ResultCode.OK, code(pay("C")));
+        assertEquals(ResultCode.EXISTS_WITH_DIFFERENT_CHANNEL_NUMBER, code(pay("C").channel(BANK, "8")));
         assertEquals(ResultCode.OK, code(OrderCall.pay("B", SHOP, BANK, 10).scope("out").channel(BANK, "7")));
 
         assertEquals(new OrderName("", "A"), apply(OrderCall.find(CARD, "7")).found());
@@ -108,6 +110,20 @@ final class ChannelNumbersTest {
     }
 
     @Test
+    void shouldLetOnlyAKeyForTheChannelsFactsTakeOrProbeANumber() {
+        open(1);
+        apply(pay("A").channel(CARD, "used"));
+        for (final String number : List.of("used", "free")) {
+            rig.confine(Bounds.parse("accounts=1,3"));
+            assertEquals(ResultCode.OUT_OF_BOUNDS, code(pay("B").channel(CARD, number)));
+            rig.confine(Bounds.parse("accounts=2,3 channel-facts"));
+            assertEquals(ResultCode.OUT_OF_BOUNDS, code(OrderCall.pay("B", BANK, SHOP, 10).channel(CARD, number)));
+        }
+        rig.confine(Bounds.parse("accounts=1,3 channel-facts"));
+        assertEquals(ResultCode.OK, code(pay("B").channel(CARD, "free")));
+    }
+
+    @Test
     void shouldKnowEveryNumberAtAnyAge() {
         OrderOracleTest.forSeeds(ChannelNumbersTest.class, 6, seed -> {
             final Random random = new Random(seed);
@@ -116,7 +132,8 @@ final class ChannelNumbersTest {
             final List<OrderName> orders = new ArrayList<>();
             for (int i = 0; i < 400; i++) {
                 final String number = "n".repeat(random.nextBoolean() ? 0 : 45) + random.nextInt(150);
-                final OrderName order = orders.isEmpty() || random.nextBoolean() ? name(random, i) : orders.get(random.nextInt(orders.size()));
+                final OrderName order = orders.isEmpty() || random.nextBoolean() ? name(random, i)
+                    : orders.get(random.nextInt(orders.size()));
                 final OrderCall call = orders.contains(order) ? OrderCall.refund(order.number(), "R" + i).amount(1) : pay(order.number());
                 final boolean isLate = random.nextBoolean();
                 if (isLate) {
@@ -124,7 +141,8 @@ final class ChannelNumbersTest {
                     rig.apply(Stream.generate(this::transfer).limit(1L + random.nextInt(100)).toList());
                 }
                 final ResultCode code = code(inScope(call, order).channel(CARD, number));
-                assertEquals(owners.containsKey(number) ? ResultCode.CHANNEL_NUMBER_TAKEN : isLate ? ResultCode.EXISTS : ResultCode.OK, code);
+                assertEquals(owners.containsKey(number) ? ResultCode.CHANNEL_NUMBER_TAKEN : isLate ? ResultCode.EXISTS : ResultCode.OK,
+                    code);
                 owners.putIfAbsent(number, order);
                 if ((isLate || code == ResultCode.OK) && !orders.contains(order)) {
                     orders.add(order);
@@ -151,7 +169,8 @@ final class ChannelNumbersTest {
         rig = new OrderRig(OrderOracle.withHistory(), posting -> {}, seed, 128);
         rig.ledger().rules(RulesVersion.NEWEST);
         rig.prepare(seed % 2 != 0);
-        rig.apply(LongStream.rangeClosed(1, 6).mapToObj(id -> Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(156).code(1).build()).toList());
+        rig.apply(
+            LongStream.rangeClosed(1, 6).mapToObj(id -> Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(156).code(1).build()).toList());
     }
 
     private Command transfer() {

@@ -119,7 +119,7 @@ public enum Reason {
     SCOPE_MUST_BE_LOWERCASE(152, true, "write the UUID of the scope in lowercase"),
     SURCHARGE_IS_FIXED(153, false),
     RULE_HAS_SURCHARGE(154, false, "payees with their own rules share no surcharge; use rules without on_top"),
-    CHANNEL_NUMBER_TAKEN(155, false, "this movement is already booked under another number; find_order tells its order"),
+    CHANNEL_NUMBER_TAKEN(155, false, "another payment or step has this channel_number; find_order tells its order"),
     EXISTS_WITH_DIFFERENT_CHANNEL_NUMBER(156, true, "the channel has made a second movement; book it under a new number"),
     NOT_FOUND(200, false),
     ACCOUNTS_EXHAUSTED(201, false),

@@ -65,15 +65,14 @@ final class ChannelNumbers {
 
     /** Judges whether the call's event can get its number. An attempt to pay has the parties of the call. */
     ResultCode judge() {
-        final long channel = call.step.channel;
-        if (channel == 0) {
+        if (call.step.channel == 0) {
             return ResultCode.OK;
         }
         takeIds();
         if (idempotency.known(ids.lo(0), ids.hi(), call.now) != IdIndex.NONE) {
             return ResultCode.CHANNEL_NUMBER_TAKEN;
         }
-        if (payers().indexOf(channel) < 0 && payees().indexOf(channel) < 0) {
+        if (!isOfParty()) {
             return ResultCode.PARTY_NOT_FOUND;
         }
         takeName();
@@ -90,7 +89,7 @@ final class ChannelNumbers {
         if (call.step.channel == 0 || event.hasChannelNumberOf(call.step)) {
             return ResultCode.EXISTS;
         }
-        if (event.channel != 0) {
+        if (event.channel != 0 || !isOfParty()) { // a decline would say that no money has moved
             return ResultCode.EXISTS_WITH_DIFFERENT_CHANNEL_NUMBER;
         }
         return order.needsIds || event.equals(order.plainRefund) || !writer.areNotesFree() ? ResultCode.ORDER_NEEDS_IDS : judge();
@@ -192,6 +191,10 @@ final class ChannelNumbers {
         name.putByte(length, END_OF_NUMBER);
         name.putBytes(length + 1, buffer, call.offset + OrderFrames.SCOPE, ofScope);
         notes = Math.ceilDiv(length + 1 + ofScope, NAME_BYTES);
+    }
+
+    private boolean isOfParty() {
+        return payers().indexOf(call.step.channel) >= 0 || payees().indexOf(call.step.channel) >= 0;
     }
 
     private Side payers() {

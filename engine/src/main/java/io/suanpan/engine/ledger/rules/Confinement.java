@@ -278,8 +278,14 @@ public final class Confinement {
         if (call == Operation.FIND_ORDER) {
             return hasId(OrderFrames.channel(buffer, offset));
         }
-        return allowsScope(buffer, offset + OrderFrames.SCOPE) && allowsRule(buffer, offset)
+        return allowsScope(buffer, offset + OrderFrames.SCOPE) && allowsRule(buffer, offset) && allowsChannel(buffer, offset)
             && (call != Operation.PAY_ORDER || allowsRulesOfPayees(buffer, offset)) && allowsFact(call, buffer, offset);
+    }
+
+    /** All shops share a channel's numbers, and one that takes a number keeps all others from booking its movement. */
+    private boolean allowsChannel(final UnsafeBuffer buffer, final int offset) {
+        final long channel = OrderFrames.channel(buffer, offset);
+        return channel == 0 || (hasId(channel) && keeps(Bound.CHANNEL_FACTS, bounds.has(Bound.CHANNEL_FACTS)));
     }
 
     /** Returns true if the key may use the scope at an offset. */
