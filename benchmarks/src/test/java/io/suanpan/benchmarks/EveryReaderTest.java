@@ -166,7 +166,8 @@ class EveryReaderTest {
         final List<String> members = Stream.concat(Stream.of("sequence", "state"), FIGURES.stream().map(name -> "order." + name)).toList();
         assertIterableEquals(done.values().stream().map(result -> text(result.sequence(), figures(result.order()))).toList(),
             Files.readAllLines(home.resolve("events")).stream().map(FlatJson::of)
-                .filter(event -> event.containsKey("request.commands.0.number") && !event.get("type").matches("decline|attempt_used|channel_number"))
+                .filter(event -> event.containsKey("request.commands.0.number")
+                    && !event.get("type").matches("decline|attempt_used|channel_number"))
                 .map(event -> cells(event, members)).toList());
     }
 

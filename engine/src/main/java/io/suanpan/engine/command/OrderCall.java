@@ -34,8 +34,10 @@ public final class OrderCall {
 
     private OrderCall(final Operation operation, final String number, final String stepNumber) {
         final boolean isStep = operation.fields().has(Field.ORDER_NUMBER);
-        require(operation == Operation.FIND_ORDER || ReferenceFrames.isValid(number), isStep ? Field.ORDER_NUMBER : Field.NUMBER, ReferenceFrames.RULE);
-        require(!isStep || ReferenceFrames.isValid(stepNumber), Field.NUMBER, ReferenceFrames.RULE);
+        require(operation == Operation.FIND_ORDER || ReferenceFrames.isValid(number), isStep ? Field.ORDER_NUMBER : Field.NUMBER,
+            ReferenceFrames.RULE);
+        require(!isStep || ReferenceFrames.isValid(stepNumber), Field.NUMBER,
+            ReferenceFrames.RULE);
         this.operation = operation;
         this.number = number;
         this.stepNumber = stepNumber;

@@ -248,7 +248,7 @@ final class OwnRulesTest {
         final String number = "S" + index;
         final String earlier = "S" + random.nextInt(index + 1);
         final long payee = SELLER + random.nextInt(SELLERS);
-        final long amount = 1 + random.nextInt(random.nextBoolean() ? 40 : 3_000);
+        final long amount = 1L + random.nextInt(random.nextBoolean() ? 40 : 3_000);
         final OrderCall call = switch (random.nextInt(16)) {
             case 0, 1, 2 -> OrderCall.capture("A", number).amount(amount).notFinal();
             case 3 -> OrderCall.capture("A", number).amount(amount).notFinal().byChannel();
@@ -273,7 +273,8 @@ final class OwnRulesTest {
         rig = new OrderRig(OrderOracle.withHistory().accounts(64), posting -> {}, seed, 128);
         rig.ledger().rules(RulesVersion.NEWEST);
         rig.prepare(seed % 2 == 0);
-        rig.apply(LongStream.rangeClosed(1, 59).mapToObj(id -> Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(156).code(1).build()).toList());
+        rig.apply(
+            LongStream.rangeClosed(1, 59).mapToObj(id -> Command.of(Operation.OPEN_ACCOUNT).id(id).ledger(156).code(1).build()).toList());
         rule("tenth", Fee.to(PLATFORM, 2).withRatePpm(100_000), Fee.to(AGENT, 3).withRatePpm(200_000).asShareOf(1));
         rule("flat", Fee.to(PLATFORM, 2).withFixed(30));
     }
@@ -287,7 +288,8 @@ final class OwnRulesTest {
     }
 
     private void rule(final String name, final Fee... fees) {
-        assertEquals(ResultCode.OK, rig.apply(List.of(Command.of(Operation.SET_RULE).rule(name).fees(List.of(fees)).build())).get(0).code());
+        assertEquals(ResultCode.OK,
+            rig.apply(List.of(Command.of(Operation.SET_RULE).rule(name).fees(List.of(fees)).build())).get(0).code());
     }
 
     private static OrderCall cart(final String number) {

@@ -17,43 +17,44 @@ class OrderMembersTest {
     private final CommandBatch batch = new CommandBatch(12);
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        PAY                                              | payee: is missing; pay_order needs it, or payees
-        PAY,'payee':0                                    | payee: must be an integer from 1 to
-        PAY,'payee':2,'payees':[{'account':2,'amount':5}] | payee: cannot be combined with payees
-        PAY,'payees':[]                                  | payees: must be an array of objects with account and amount
-        PAY,'payees':[{'account':2,'amount':4}]          | payees: their amounts must add up to amount, which is 5; they add up to 4
-        PAY,'payees':[{'account':2}]                     | payees: party 1: amount: is missing
-        PAY,'payees':[{'account':2,'amount':0}]          | payees: party 1: amount: must be an integer from 1
-        PAY,'payees':[{'id':2}]                          | payees: party 1: id: unknown field
-        PAY,'payees':[{'account':2,'account':3}]         | payees: party 1: account: appears twice
-        PAY,'payees':[{'account':2,'amount':5,'rule':7}] | payees: party 1: rule: must be 1 to 32 bytes
-        'op':'refund_order',STEP,'amount':5,'payees':[{'account':2,'amount':5,'rule':'a'}] | payees: only the payees of pay_order have a rule
-        PAY,'payee':2,'channel_number':'ch'              | channel: is missing
-        PAY,'payee':2,'channel':1                        | channel_number: is missing
-        PAY,'payee':2,'channel':1,'channel_number':7     | channel_number: must be a string
-        'op':'find_order','channel':1,'channel_number':'' | channel_number: must be 1 to 48 bytes
-        'op':'release_order',STEP                        | payee: is missing
-        PAY,'payee':2,'attempt':65537                    | attempt: must be an integer from 1 to 32
-        PAY,'payee':2,'timeout_s':5                      | timeout_s: only an authorization can expire
-        PAY,'payee':2,'ledger':5                         | ledger: is not a field of pay_order
-        PAY,'metadata':{'a':1}                           | metadata: must be an object of strings
-        PAY,'metadata':{'a':'\\t'}                       | metadata: must be an object of strings
-        PAY,'metadata':{'a':'1','a':'2'}                 | metadata: a: appears twice
-        'op':'cancel_order','number':1001                | number: must be a string
-        'op':'refund_order','order_number':'1'           | number: is missing
-        'op':'refund_order',STEP,'amount':0              | amount: must be at least 1
-        'op':'refund_order',STEP,'fees':[]               | fees: must be proportional or none
-        'op':'refund_order',STEP,'payees':[{'account':2,'amount':5}] | amount: is missing
-        'op':'refund_order',STEP,'amount':5,'payee':2,'payees':[{'account':2,'amount':5}] | payee: cannot be combined with payees
-        'op':'refund_order',STEP,'amount':1,'includes_fees':true | includes_fees: describes the amount of a fact of the channel
-        'op':'reverse_order',STEP,'includes_fees':true   | includes_fees: describes the amount of a fact of the channel; add an amount
-        'op':'reverse_order',STEP,'amount':0             | amount: must be at least 1
-        'op':'reverse_order',STEP,'final':false          | final: is not a field of reverse_order
-        PAY,'payees':[{'account':2,'amount':5}],'by_channel':true,'includes_fees':true | includes_fees: must be false beside payers
-        'op':'close_dispute',STEP,'outcome':'open'       | outcome: must be won or lost
-        'op':'set_rule','fees':[{'kept':1}]              | fees: fee 1: kept: must be true or false
-        """)
+    @CsvSource(delimiter = '|', quoteCharacter = '`',
+        textBlock = """
+            PAY                                              | payee: is missing; pay_order needs it, or payees
+            PAY,'payee':0                                    | payee: must be an integer from 1 to
+            PAY,'payee':2,'payees':[{'account':2,'amount':5}] | payee: cannot be combined with payees
+            PAY,'payees':[]                                  | payees: must be an array of objects with account and amount
+            PAY,'payees':[{'account':2,'amount':4}]          | payees: their amounts must add up to amount, which is 5; they add up to 4
+            PAY,'payees':[{'account':2}]                     | payees: party 1: amount: is missing
+            PAY,'payees':[{'account':2,'amount':0}]          | payees: party 1: amount: must be an integer from 1
+            PAY,'payees':[{'id':2}]                          | payees: party 1: id: unknown field
+            PAY,'payees':[{'account':2,'account':3}]         | payees: party 1: account: appears twice
+            PAY,'payees':[{'account':2,'amount':5,'rule':7}] | payees: party 1: rule: must be 1 to 32 bytes
+            'op':'refund_order',STEP,'amount':5,'payees':[{'account':2,'amount':5,'rule':'a'}] | payees: only the payees of pay_order have a rule
+            PAY,'payee':2,'channel_number':'ch'              | channel: is missing
+            PAY,'payee':2,'channel':1                        | channel_number: is missing
+            PAY,'payee':2,'channel':1,'channel_number':7     | channel_number: must be a string
+            'op':'find_order','channel':1,'channel_number':'' | channel_number: must be 1 to 48 bytes
+            'op':'release_order',STEP                        | payee: is missing
+            PAY,'payee':2,'attempt':65537                    | attempt: must be an integer from 1 to 32
+            PAY,'payee':2,'timeout_s':5                      | timeout_s: only an authorization can expire
+            PAY,'payee':2,'ledger':5                         | ledger: is not a field of pay_order
+            PAY,'metadata':{'a':1}                           | metadata: must be an object of strings
+            PAY,'metadata':{'a':'\\t'}                       | metadata: must be an object of strings
+            PAY,'metadata':{'a':'1','a':'2'}                 | metadata: a: appears twice
+            'op':'cancel_order','number':1001                | number: must be a string
+            'op':'refund_order','order_number':'1'           | number: is missing
+            'op':'refund_order',STEP,'amount':0              | amount: must be at least 1
+            'op':'refund_order',STEP,'fees':[]               | fees: must be proportional or none
+            'op':'refund_order',STEP,'payees':[{'account':2,'amount':5}] | amount: is missing
+            'op':'refund_order',STEP,'amount':5,'payee':2,'payees':[{'account':2,'amount':5}] | payee: cannot be combined with payees
+            'op':'refund_order',STEP,'amount':1,'includes_fees':true | includes_fees: describes the amount of a fact of the channel
+            'op':'reverse_order',STEP,'includes_fees':true   | includes_fees: describes the amount of a fact of the channel; add an amount
+            'op':'reverse_order',STEP,'amount':0             | amount: must be at least 1
+            'op':'reverse_order',STEP,'final':false          | final: is not a field of reverse_order
+            PAY,'payees':[{'account':2,'amount':5}],'by_channel':true,'includes_fees':true | includes_fees: must be false beside payers
+            'op':'close_dispute',STEP,'outcome':'open'       | outcome: must be won or lost
+            'op':'set_rule','fees':[{'kept':1}]              | fees: fee 1: kept: must be true or false
+            """)
     void shouldNamePlaceAndRule(final String members, final String start) {
         final String fault = fault("{" + members.replace("PAY", PAY).replace("STEP", "'order_number':'1','number':'2'") + "}");
         assertTrue(fault.startsWith(start), fault);

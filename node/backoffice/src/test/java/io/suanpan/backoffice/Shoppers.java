@@ -51,11 +51,13 @@ public final class Shoppers {
     /** Sets a rule for one payee. Its second fee is a share, unlike that of the other payees. */
     private static Command ownRule() {
         return Command.of(Operation.SET_RULE).rule(OWN_RULE)
-            .fees(List.of(Fee.to(6, 2).withRatePpm(80_000).withFixed(5), Fee.to(7, 3).withRatePpm(250_000).asShareOf(1).withCover(1))).build();
+            .fees(List.of(Fee.to(6, 2).withRatePpm(80_000).withFixed(5), Fee.to(7, 3).withRatePpm(250_000).asShareOf(1).withCover(1)))
+            .build();
     }
 
     private static OrderCall cart(final String number) {
-        return OrderCall.pay(number, List.of(new Party(1, 1_200)), List.of(new Party(4, 700, OWN_RULE), new Party(5, 300), new Party(3, 200)));
+        return OrderCall.pay(number, List.of(new Party(1, 1_200)),
+            List.of(new Party(4, 700, OWN_RULE), new Party(5, 300), new Party(3, 200)));
     }
 
     /** Reads all orders that there can be so far. */
