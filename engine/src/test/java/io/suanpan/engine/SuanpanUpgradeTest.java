@@ -102,7 +102,7 @@ class SuanpanUpgradeTest {
 
     @Test
     void shouldGiveEachOperationItsKindWhateverItsNumber() {
-        assertEquals(List.of(20, 21, 22, 23, 24, 25, 30, 31, 38),
+        assertEquals(List.of(20, 21, 22, 23, 24, 25, 30, 31, 38, 48),
             Stream.of(Operation.values()).filter(Operation::isRead).map(Operation::number).toList());
         assertEquals(0b1_1111_1110 | 1 << 27 | 1 << 29, Operation.BOOKINGS);
         assertEquals((1 << 26) - 2, RulesVersion.V2.operations(), "the released rules know the operations 1 to 25, and never more");

@@ -111,7 +111,7 @@ class CommandCodecTest {
             }
         }
         assertTrue(accepted > WILD_FRAMES / 100, "accepted " + accepted);
-        seen.addAll(EnumSet.range(FrameFault.SCOPE_TEXT, FrameFault.PARTY_OUT_OF_RANGE)); // CallFramesTest sees these
+        seen.addAll(EnumSet.range(FrameFault.SCOPE_TEXT, FrameFault.CHANNEL_NUMBER_TEXT)); // CallFramesTest sees these
         assertEquals(EnumSet.complementOf(EnumSet.of(FrameFault.TRUNCATED)), seen);
     }
 

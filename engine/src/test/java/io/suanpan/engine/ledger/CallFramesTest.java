@@ -127,7 +127,7 @@ class CallFramesTest {
     void shouldRefuseOrAnswerEachFlippedBit() {
         final CommandBatch whole = batch(
             ALL.stream().map(call -> call.toBuilder().flags(call.flags() | TransferFlags.DRY_RUN).build()).toList());
-        final Set<FrameFault> unseen = EnumSet.range(FrameFault.SCOPE_TEXT, FrameFault.PARTY_OUT_OF_RANGE);
+        final Set<FrameFault> unseen = EnumSet.range(FrameFault.SCOPE_TEXT, FrameFault.CHANNEL_NUMBER_TEXT);
         int answered = 0;
         for (int bit = 0; bit < whole.count() * CommandFrame.BYTES * Byte.SIZE; bit++) {
             final int at = bit / Byte.SIZE;

@@ -6,6 +6,7 @@ import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
+import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderCodec;
 import io.suanpan.engine.wire.Extension;
 import io.suanpan.engine.wire.ReferenceFrames;
@@ -60,7 +61,8 @@ public final class TextFuzz {
             }
             if (Extension.of(buffer, offset) == null) {
                 commands.add(Command.decode(buffer, offset));
-            } else if (Extension.ORDER_NUMBER.isAt(buffer, offset)) {
+            } else if (Extension.ORDER_NUMBER.isAt(buffer, offset)
+                || commands.get(i - ReferenceFrames.distance(buffer, offset)).operation() == Operation.FIND_ORDER) {
                 commands.set(i - ReferenceFrames.distance(buffer, offset),
                     OrderCodec.decode(new FrameWindow(CommandFrame.BYTES).wrap(buffer, batch.count()), i));
             }
