@@ -49,6 +49,7 @@ class ReleasedAnswersTest {
     private static final String END = "\n====\n";
     /** Members that version 5 has added to the answers under all rules. */
     private static final Pattern LATER_MEMBERS = Pattern.compile(",\"(next_attempt|kept)\":-?\\d+|,\"arrived\":false");
+    private static final Pattern FIGURES_OF_PAYEE = Pattern.compile("(\\{\"account\":\\d+,\"amount\":\"?\\d+\"?),\"reserved\":[^}]*");
 
     @TempDir
     private Path home;
@@ -86,7 +87,8 @@ class ReleasedAnswersTest {
 
     /** Removes the members that a release did not have. */
     private static String asOf(final Release release, final String answers) {
-        final String plain = answers.replace(",\"detail\":\"" + ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED.advice() + '"', "");
+        final String plain = FIGURES_OF_PAYEE.matcher(answers).replaceAll("$1")
+            .replace(",\"detail\":\"" + ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED.advice() + '"', "");
         return RulesVersion.of(release.format()).has(RuleChange.TRUE_FIGURES) ? plain : LATER_MEMBERS.matcher(plain).replaceAll("");
     }
 

@@ -6,6 +6,7 @@ import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.ResultBatch;
+import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -77,6 +78,13 @@ final class Connection implements AutoCloseable {
         final ResultBatch results = new ResultBatch(rows);
         final int firstRow = results.frames().wrap(new UnsafeBuffer(body), header.getShort()).bytes();
         rows.buffer().putBytes(0, body, firstRow, body.length - firstRow);
+        int row = 0;
+        for (int i = 0; i < results.count(); i++) {
+            if (results.hasRows(i)) { // the protocol does not say where the rows of a cart's call begin
+                ResultFrame.rowPosition(results.frames().buffer(), results.frames().offset(i), row);
+                row += results.rows(i).count();
+            }
+        }
         return results.toList();
     }
 
