@@ -172,7 +172,7 @@ abstract class ConfinedKeyChecks {
     void shouldKeepLocalReadsWithinBounds() throws IOException {
         awaitFollowers();
         final List<String[]> reads = table("bounds.table", "2").stream()
-            .filter(row -> row[1].matches("(lookup_|account_|balances_|trial_).*") && !row[1].endsWith("2070")).toList();
+            .filter(row -> row[1].matches("(lookup_|find_|account_|balances_|trial_).*") && !row[1].endsWith("2070")).toList();
         ports.forEach(each -> require(reads, row -> overTcp(each, row, KeyedPorts.LOCAL)));
     }
 
@@ -212,7 +212,7 @@ abstract class ConfinedKeyChecks {
     @Order(3)
     void shouldGiveAKeyWithOnlyAccountsOrOnlyScopesNothingElse() throws IOException {
         for (final String[] row : table("bounds.table", "3").stream().filter(row -> !row[2].equals(KeyedPorts.REFUSED)).toList()) {
-            final boolean isRead = row[1].matches("(lookup_|account_|balances_|trial_).*");
+            final boolean isRead = row[1].matches("(lookup_|find_|account_|balances_|trial_).*");
             for (final String key : isRead ? List.of("blind") : List.of("no-scopes", "no-accounts")) {
                 final String cure = key.equals("no-scopes") ? "but no --scopes" : "but no --accounts";
                 final String overTcp = overTcp(ports.get(0), new String[] {key, row[1]}, 0);
