@@ -177,6 +177,9 @@ final class Drill implements AutoCloseable {
                 final int more = own.nextBoolean() ? 0 : own.nextInt(MOST_PARTS);
                 final List<Command> batch = new ArrayList<>(stream.sales(more * SALES_A_PART));
                 IntStream.rangeClosed(0, more).forEach(part -> batch.addAll(stream.batch(RulesVersion.NEWEST)));
+                if (batch.stream().allMatch(command -> command.operation().isRead())) {
+                    batch.addAll(stream.sales(1)); // the model follows the journal, which has no batch of only reads
+                }
                 final List<Result> results = client.send(batch);
                 stream.onResults(results);
                 order = IntStream.range(0, batch.size()).filter(i -> isPaidOrder(batch.get(i), results.get(i))).mapToObj(batch::get)
