@@ -88,7 +88,7 @@ public final class LedgerHost implements Submitter, AutoCloseable {
         isReadOnly = value;
     }
 
-    /** Whether a disk is almost full. */
+    /** Returns true if a disk is almost full. */
     public boolean isReadOnly() {
         return isReadOnly.getAsBoolean();
     }

@@ -27,7 +27,7 @@ final class CommandSlot {
 
     /** Number of commands that the node has put first. Their results are not for the handler. */
     int before;
-    /** Whether the batch only reads. In a {@link Ring}, its first frame is then the place of a tick. */
+    /** True if the batch only reads. In a {@link Ring}, its first frame is then the place of a tick. */
     boolean isRead;
     /** Old records of such a batch. The ledger's stage releases them. */
     FoundRecords found;

@@ -52,7 +52,7 @@ public final class Intake implements Submitter {
         return ingress.submit(null, batch, null, FoundRecords.NONE, handler);
     }
 
-    /** Whether the batch that starts at a ring sequence has come through {@link #read}. */
+    /** Returns true if the batch that starts at a ring sequence has come through {@link #read}. */
     public boolean isRead(final long first) {
         return memory.slot(first).isRead;
     }

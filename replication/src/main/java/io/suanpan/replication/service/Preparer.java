@@ -47,7 +47,7 @@ final class Preparer implements AutoCloseable {
 
     private ReceivedMessage received = new ReceivedMessage(1);
     private int length;
-    /** Whether the current frame has an old record. Only then is it costly to learn that a further id has none. */
+    /** True if the current frame has an old record. Only then is it costly to learn that a further id has none. */
     private boolean isOld;
     // The ledger as it was when the message was passed on.
     private RulesVersion rules;

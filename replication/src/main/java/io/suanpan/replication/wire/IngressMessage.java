@@ -145,12 +145,12 @@ public final class IngressMessage {
         return buffer.getInt(offset + COUNT_OFFSET, ORDER);
     }
 
-    /** Whether the frames are packed. */
+    /** True if the frames are packed. */
     public boolean isPacked() {
         return unsignedShort(KIND_OFFSET) == PACKED || hasReads();
     }
 
-    /** Whether the kind is {@link #READS}. */
+    /** True if the kind is {@link #READS}. */
     public boolean hasReads() {
         return unsignedShort(KIND_OFFSET) == READS;
     }
