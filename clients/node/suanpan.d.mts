@@ -289,6 +289,10 @@ export interface RefundOrder extends OfStep {
 export interface CancelOrder extends OfOrder, Change {
     /** Needed only after the channel has failed a cancellation: the next_attempt of the answer. */
     attempt?: number;
+    /** Account of the channel that has given the channel_number. It is a payer or a payee of the order. */
+    channel?: Integer;
+    /** Number that the channel has given to this movement. It is booked only once. A repeat of the call can add it. */
+    channel_number?: string;
 }
 
 export interface DisputeOrder extends OfStep {
@@ -416,6 +420,8 @@ export interface ReleaseOrder extends OfOrder, Change {
 export interface FindOrder {
     channel: Integer;
     channel_number: string;
+    /** True = the answer is the id of the first posting of the step that has the number, instead of its order. */
+    posting?: boolean;
 }
 
 export interface OrderPayee {

@@ -394,6 +394,10 @@ class RefundOrder(OfStep, total=False):
 class CancelOrder(OfOrder, Change, total=False):
     attempt: int
     """Needed only after the channel has failed a cancellation: the next_attempt of the answer."""
+    channel: int
+    """Account of the channel that has given the channel_number. It is a payer or a payee of the order."""
+    channel_number: str
+    """Number that the channel has given to this movement. It is booked only once. A repeat of the call can add it."""
 
 
 class DisputeOrder(OfStep, total=False):
@@ -543,9 +547,14 @@ class ReleaseOrder(_ReleaseOrder, total=False):
     """Number that the channel has given to this movement. It is booked only once. A repeat of the call can add it."""
 
 
-class FindOrder(TypedDict):
+class _FindOrder(TypedDict):
     channel: int
     channel_number: str
+
+
+class FindOrder(_FindOrder, total=False):
+    posting: bool
+    """True = the answer is the id of the first posting of the step that has the number, instead of its order."""
 
 
 class _OrderPayee(TypedDict):

@@ -165,6 +165,8 @@ public enum Field {
     CHANNEL(FieldType.U63, OrderFrames.CHANNEL),
     /** Number that the channel has given to this movement. It is booked only once. A repeat of the call can add it. */
     CHANNEL_NUMBER(FieldType.CHANNEL_NUMBER),
+    /** True = the answer is the id of the first posting of the step that has the number, instead of its order. */
+    POSTING(FieldType.IF_TRUE, OrderFrames.FINDS_POSTING),
     /** Time of a script's clock. */
     AT_NS(FieldType.CLOCK),
     /** Last record up to which the history was read. */

@@ -104,7 +104,7 @@ public enum Operation {
         Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.AMOUNT, Field.KEPT_FEES, Field.BY_CHANNEL).and(Fields.OF_PARTY)
             .and(Field.PAYEES, Field.INCLUDES_FEES)),
     /** Undoes an order for ever, even if it has not arrived. */
-    CANCEL_ORDER(35, OperationKind.BOOKING, Layout.ORDER, Fields.OF_ORDER.and(Field.CANCEL_ATTEMPT)),
+    CANCEL_ORDER(35, OperationKind.BOOKING, Layout.ORDER, Fields.OF_ORDER.and(Field.CANCEL_ATTEMPT).and(Fields.OF_CHANNEL)),
     /** Takes all or part of an order back from its payees, until the dispute is closed. */
     DISPUTE_ORDER(36, OperationKind.BOOKING, Layout.ORDER,
         Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.AMOUNT, Field.FEE, Field.FEE_ACCOUNT, Field.DESPITE_REFUNDS).and(Fields.OF_PARTY)),
@@ -135,7 +135,7 @@ public enum Operation {
     RELEASE_ORDER(47, OperationKind.BOOKING, Layout.ORDER,
         Fields.OF_STEP.needs(Field.STEP_PAYEE).and(Field.METADATA).and(Fields.OF_CHANNEL)),
     /** Finds the scope and the number of the order that has a number of its channel. */
-    FIND_ORDER(48, OperationKind.READ, Layout.ORDER, Fields.of().needs(Field.CHANNEL).needs(Field.CHANNEL_NUMBER));
+    FIND_ORDER(48, OperationKind.READ, Layout.ORDER, Fields.of().needs(Field.CHANNEL).needs(Field.CHANNEL_NUMBER).and(Field.POSTING));
 
     /** SBE message that carries an operation. */
     public enum Layout {

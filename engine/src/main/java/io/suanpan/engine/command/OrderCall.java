@@ -148,6 +148,12 @@ public final class OrderCall {
         return new OrderCall(Operation.FIND_ORDER, "", "").channel(channelAccount, channelNumber);
     }
 
+    /** Lets {@link #find} answer the first posting of the step that has the number, as {@link Result#id()}. */
+    public OrderCall posting() {
+        flags |= OrderFrames.FINDS_POSTING;
+        return with(Field.POSTING);
+    }
+
     /** Gives a payment or a step the number that its channel uses. Such a number is booked only once. A repeat of a call can add it. */
     public OrderCall channel(final long account, final String channelNumber) {
         require(OrderFrames.isChannelNumber(channelNumber), Field.CHANNEL_NUMBER, OrderFrames.CHANNEL_NUMBER_RULE);

@@ -12,8 +12,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>One thread; allocates nothing after construction.
  */
 public final class ChannelIds {
-    /** Most notes of one number. They have the name of the order. */
+    /** Most notes of one number that have the name of its order. */
     public static final int MOST_NOTES = 3;
+    /** Note that leads to the step with the number. An attempt to pay has none. */
+    public static final int STEP_NOTE = MOST_NOTES;
 
     private static final long VERSION_8_TO_4 = 0x8000L ^ 0x4000L;
 

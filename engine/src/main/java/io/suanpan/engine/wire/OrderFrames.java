@@ -33,6 +33,8 @@ public final class OrderFrames {
     public static final int RETURN_FEE = 1 << 8;
     /** Flag of a payment, capture or refund: the channel has already made it. The records that take its money have it too. */
     public static final int BY_CHANNEL = 1 << 8;
+    /** Flag of {@code find_order}: it asks for the first posting of the step. */
+    public static final int FINDS_POSTING = 1 << 3;
 
     public static final int STEP_PAYEE = FrameMemory.HEADER + OrderCommandEncoder.stepPayeeEncodingOffset();
     public static final int CHANNEL = FrameMemory.HEADER + OrderCommandEncoder.channelEncodingOffset();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.engine.command.AccountFlags;
 import io.suanpan.engine.command.Command;
+import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderCall;
 import io.suanpan.engine.command.OrderEvent;
@@ -82,6 +83,54 @@ final class ChannelNumbersTest {
     }
 
     @Test
+    void shouldLetOnlyTheFirstCaptureShareTheNumberOfItsAuthorization() {
+        open(1);
+        apply(pay("A").authorize(0).channel(CARD, "ch_1"));
+        apply(pay("B").authorize(0));
+        assertEquals(ResultCode.NOT_FOUND, code(OrderCall.find(CARD, "ch_1").posting()));
+        assertEquals(ResultCode.CHANNEL_NUMBER_TAKEN, code(OrderCall.capture("B", "C").channel(CARD, "ch_1")));
+
+        final Result first = apply(capture("A", "C").channel(CARD, "ch_1"));
+
+        assertEquals(List.of(ResultCode.OK, first.id()), List.of(first.code(), apply(OrderCall.find(CARD, "ch_1").posting()).id()));
+        assertEquals(ResultCode.EXISTS, code(capture("A", "C").channel(CARD, "ch_1")));
+        assertEquals(ResultCode.CHANNEL_NUMBER_TAKEN, code(capture("A", "D").byChannel().channel(CARD, "ch_1")));
+        assertEquals(ResultCode.CHANNEL_NUMBER_TAKEN, code(OrderCall.refund("A", "R").channel(CARD, "ch_1")));
+        assertEquals(ResultCode.OK, code(OrderCall.failCapture("A", "C")));
+        assertEquals(ResultCode.CHANNEL_NUMBER_TAKEN, code(capture("A", "C").attempt(2).byChannel().channel(CARD, "ch_1")));
+        assertEquals(List.of("ch_1", "ch_1", ""), numbers("A"));
+    }
+
+    @Test
+    void shouldLetARepeatAddTheNumberThatAnAuthorizationAndItsCaptureShare() {
+        open(1);
+        apply(pay("A").authorize(0).channel(CARD, "ch_1"));
+        apply(capture("A", "C"));
+        apply(capture("A", "D"));
+        apply(pay("B").authorize(0));
+        apply(capture("B", "C").channel(CARD, "ch_2"));
+
+        assertEquals(ResultCode.CHANNEL_NUMBER_TAKEN, code(capture("A", "D").channel(CARD, "ch_1")));
+        assertEquals(ResultCode.EXISTS, code(capture("A", "C").channel(CARD, "ch_1")));
+        assertEquals(ResultCode.EXISTS, code(pay("B").authorize(0).channel(CARD, "ch_2")));
+        assertEquals(List.of(List.of("ch_1", "ch_1", ""), List.of("ch_2", "ch_2")), List.of(numbers("A"), numbers("B")));
+    }
+
+    @Test
+    void shouldGiveACancellationANumber() {
+        open(1);
+        List.of(pay("A"), pay("B"), pay("C"), OrderCall.cancel("B")).forEach(this::apply);
+
+        assertEquals(ResultCode.OK, code(OrderCall.cancel("A").channel(CARD, "re_1")));
+        assertEquals(ResultCode.EXISTS, code(OrderCall.cancel("A").channel(CARD, "re_1")));
+        assertEquals(ResultCode.EXISTS_WITH_DIFFERENT_CHANNEL_NUMBER, code(OrderCall.cancel("A").channel(CARD, "re_2")));
+        assertEquals(ResultCode.CHANNEL_NUMBER_TAKEN, code(OrderCall.cancel("C").channel(CARD, "re_1")));
+        assertEquals(ResultCode.PARTY_NOT_FOUND, code(OrderCall.cancel("D").channel(CARD, "re_3")));
+        assertEquals(apply(OrderCall.cancel("B").channel(CARD, "re_2")).id(), apply(OrderCall.find(CARD, "re_2").posting()).id());
+        assertEquals(List.of(List.of("", "re_1"), List.of("", "re_2"), List.of("")), List.of(numbers("A"), numbers("B"), numbers("C")));
+    }
+
+    @Test
     void shouldGiveNoNumberToADeclineOrABrokenChain() {
         open(1);
         rig.apply(List.of(Command.of(Operation.FREEZE).id(SHOP).flags(AccountFlags.CREDIT_FROZEN).build()));
@@ -129,6 +178,7 @@ final class ChannelNumbersTest {
             final Random random = new Random(seed);
             open(seed);
             final Map<String, OrderName> owners = new HashMap<>();
+            final Map<String, Id128> postings = new HashMap<>();
             final List<OrderName> orders = new ArrayList<>();
             for (int i = 0; i < 400; i++) {
                 final String number = "n".repeat(random.nextBoolean() ? 0 : 45) + random.nextInt(150);
@@ -140,10 +190,15 @@ final class ChannelNumbersTest {
                     assertEquals(ResultCode.OK, code(inScope(call, order)));
                     rig.apply(Stream.generate(this::transfer).limit(1L + random.nextInt(100)).toList());
                 }
-                final ResultCode code = code(inScope(call, order).channel(CARD, number));
+                final Result result = apply(inScope(call, order).channel(CARD, number));
+                final ResultCode code = result.code();
                 assertEquals(owners.containsKey(number) ? ResultCode.CHANNEL_NUMBER_TAKEN : isLate ? ResultCode.EXISTS : ResultCode.OK,
                     code);
-                owners.putIfAbsent(number, order);
+                if (owners.putIfAbsent(number, order) == null && orders.contains(order)) {
+                    postings.put(number, result.id());
+                }
+                final Result step = apply(OrderCall.find(CARD, number).posting());
+                assertEquals(postings.get(number), step.code() == ResultCode.NOT_FOUND ? null : step.id());
                 if ((isLate || code == ResultCode.OK) && !orders.contains(order)) {
                     orders.add(order);
                 }
@@ -179,6 +234,10 @@ final class ChannelNumbersTest {
 
     private static OrderCall pay(final String number) {
         return OrderCall.pay(number, CARD, SHOP, 1_000);
+    }
+
+    private static OrderCall capture(final String order, final String number) {
+        return OrderCall.capture(order, number).amount(100).notFinal();
     }
 
     private List<String> numbers(final String order) {

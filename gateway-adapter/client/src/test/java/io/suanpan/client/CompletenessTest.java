@@ -90,7 +90,7 @@ class CompletenessTest {
             OrderCommand.pay("1", 1, 2, 3).byChannel().includesFees(false), OrderCommand.capture("1", "2").byChannel(),
             OrderCommand.capture("1", "2").amount(3).byChannel().includesFees(),
             step(OrderCommand.refund("1", "2")).keepFees().amount(3).byChannel().includesFees(), OrderCommand.cancel("1").attempt(2),
-            OrderCommand.refund("1", "2").amount(3).payee(4, 3),
+            OrderCommand.refund("1", "2").amount(3).payee(4, 3), OrderCommand.cancel("1").channel(4, "c"),
             step(OrderCommand.raise("1", "2", 3)).timeout(4),
             step(OrderCommand.dispute("1", "2")).fee(4, 5).despiteRefunds(), OrderCommand.fail("1").attempt(2).metadata(Map.of("k", "v")),
             OrderCommand.failRefund("1", "2").attempt(2).metadata(Map.of("k", "v")),
@@ -104,6 +104,7 @@ class CompletenessTest {
             .forEach(call -> requests.add(call.scope("s").dryRun()));
         requests.add(OrderRecord.read("s", "1"));
         requests.add(OrderName.find(1, "c"));
+        requests.add(OrderName.findPostings(1, List.of("c")));
         return requests;
     }
 

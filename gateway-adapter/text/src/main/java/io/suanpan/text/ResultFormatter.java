@@ -176,6 +176,8 @@ public final class ResultFormatter {
             out.name("amount").unsigned(result.amount());
         } else if (done && operation == Operation.SET_RULE) {
             out.name(Field.VERSION.text()).plain(result.amount());
+        } else if (done && operation == Operation.FIND_ORDER) {
+            out.name(Field.ID.text()).id(result.idHi(), result.idLo());
         }
         if ((result.marks() & ResultFrame.BALANCES) != 0) {
             writeBalances(result, out);

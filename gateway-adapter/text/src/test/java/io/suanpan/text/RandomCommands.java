@@ -105,6 +105,7 @@ final class RandomCommands {
             case BY_CHANNEL -> call.byChannel();
             case INCLUDES_FEES -> includeFees(call);
             case DESPITE_REFUNDS -> call.despiteRefunds();
+            case POSTING -> call.posting();
             case RETURN_FEE -> call.returnFee();
             case ROUND -> call.round(1 + random.nextInt(OrderFrames.MOST_ATTEMPTS));
             case NEW_TIMEOUT_S -> call.timeout((int) number() >>> 1);

@@ -19,6 +19,8 @@ public final class OrderNotes {
     public static final int CHANNEL_NUMBER = 261;
     /** Part of the name of the order that has a number of a channel. Its id follows from that number. */
     public static final int ORDER_NAME = 262;
+    /** Leads from a number of a channel to the first posting of its step, which stands where an event has it. */
+    public static final int CHANNEL_STEP = 263;
 
     /** First word of the text in a note, and the number of its words. */
     public static final int TEXT_AT = RecordTable.AMOUNT;

@@ -72,6 +72,9 @@ final class Call {
         step.begin(OrderEvent.Kind.of(operation, CommandFrame.flags(buffer, offset)));
         if (step.kind == OrderEvent.Kind.CANCELLATION) {
             namedAttempt = operation == Operation.CANCEL_ORDER ? (int) Field.CANCEL_ATTEMPT.lo(buffer, offset) : 0;
+            if (operation == Operation.CANCEL_ORDER && OrderFrames.channel(buffer, offset) != 0) {
+                readChannelNumber(numberIndex + 1);
+            }
             return;
         }
         step.flags = CommandFrame.flags(buffer, offset) & ~TransferFlags.DRY_RUN;

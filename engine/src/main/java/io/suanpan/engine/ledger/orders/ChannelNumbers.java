@@ -3,6 +3,7 @@ package io.suanpan.engine.ledger.orders;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.TransferFlags;
@@ -20,6 +21,7 @@ import io.suanpan.engine.ledger.rules.LegWalk;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.sbe.MessageHeaderEncoder;
 import io.suanpan.engine.sbe.OrderNameResultEncoder;
+import io.suanpan.engine.sbe.PostingResultEncoder;
 import io.suanpan.engine.wire.FrameMemory;
 import io.suanpan.engine.wire.OrderFrames;
 import io.suanpan.engine.wire.ReferenceFrames;
@@ -29,7 +31,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Numbers that channels have given to payments and steps. Each has a note in its order, and up to three notes with the name of that
- * order, whose ids follow from the number. So the first of these tells that the number is booked.
+ * order, whose ids follow from the number. So the first of these tells that the number is booked. One more such note leads to the
+ * postings of a step. An authorization and its first capture are one movement, so they can share a number.
  */
 final class ChannelNumbers {
     private static final int NAME_BYTES = OrderNotes.SHORT_TEXT_WORDS * Long.BYTES;
@@ -48,6 +51,8 @@ final class ChannelNumbers {
     private final UnsafeBuffer name = new UnsafeBuffer(new byte[ChannelIds.MOST_NOTES * NAME_BYTES]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final OrderNameResultEncoder answer = new OrderNameResultEncoder();
+    private final PostingResultEncoder answerOfStep = new PostingResultEncoder();
+    /** Name notes that the number lacks. */
     private int notes;
 
     ChannelNumbers(
@@ -65,19 +70,28 @@ final class ChannelNumbers {
 
     /** Judges whether the call's event can get its number. An attempt to pay has the parties of the call. */
     ResultCode judge() {
-        if (call.step.channel == 0) {
-            return ResultCode.OK;
-        }
+        return call.step.channel == 0 ? ResultCode.OK : judge(call.step);
+    }
+
+    private ResultCode judge(final Step event) {
         takeIds();
-        if (idempotency.known(ids.lo(0), ids.hi(), call.now) != IdIndex.NONE) {
+        notes = 0;
+        final boolean isBooked = isKnown(0);
+        if (isBooked && !isOfSameMovement(event)) {
             return ResultCode.CHANNEL_NUMBER_TAKEN;
+        }
+        if (!event.isAttemptToPay() && isKnown(ChannelIds.STEP_NOTE)) {
+            return ResultCode.ORDER_NEEDS_IDS;
+        }
+        if (isBooked) {
+            return ResultCode.OK;
         }
         if (!isOfParty()) {
             return ResultCode.PARTY_NOT_FOUND;
         }
         takeName();
         for (int note = 1; note < notes; note++) {
-            if (idempotency.known(ids.lo(note), ids.hi(), call.now) != IdIndex.NONE) {
+            if (isKnown(note)) {
                 return ResultCode.ORDER_NEEDS_IDS;
             }
         }
@@ -92,15 +106,15 @@ final class ChannelNumbers {
         if (event.channel != 0 || !isOfParty()) { // a decline would say that no money has moved
             return ResultCode.EXISTS_WITH_DIFFERENT_CHANNEL_NUMBER;
         }
-        return order.needsIds || event.equals(order.plainRefund) || !writer.areNotesFree() ? ResultCode.ORDER_NEEDS_IDS : judge();
+        return order.needsIds || event.equals(order.plainRefund) || !writer.areNotesFree() ? ResultCode.ORDER_NEEDS_IDS : judge(event);
     }
 
     /**
      * Writes the number that was judged last, if the call has one, after all other records of the call.
      *
-     * @param event {@linkplain Step#note place} of the event's note
+     * @param place {@linkplain Step#note place} of the event's note
      */
-    void write(final int event) {
+    void write(final Step event, final int place) {
         if (call.step.channel == 0) {
             return;
         }
@@ -108,7 +122,7 @@ final class ChannelNumbers {
         final int own = writer.beginNote(call.now);
         words[own + OrderNotes.CHANNEL] = call.step.channel;
         System.arraycopy(call.step.channelNumber, 0, words, own + OrderNotes.SHORT_TEXT_AT, OrderNotes.SHORT_TEXT_WORDS);
-        words[own + RecordTable.TERMS] = RecordTable.terms(event, OrderNotes.CHANNEL_NUMBER, 0);
+        words[own + RecordTable.TERMS] = RecordTable.terms(place, OrderNotes.CHANNEL_NUMBER, 0);
         writer.enter(own);
         for (int note = 0; note < notes; note++) {
             final int at = writer.beginNote(ids.lo(note), ids.hi(), call.now);
@@ -117,6 +131,13 @@ final class ChannelNumbers {
                 words[at + OrderNotes.SHORT_TEXT_AT + word] = FrameMemory.getLong(name, note * NAME_BYTES, word * Long.BYTES);
             }
             words[at + RecordTable.TERMS] = RecordTable.terms(0, OrderNotes.ORDER_NAME, note + 1 < notes ? TransferFlags.MORE_LEGS : 0);
+            writer.enter(at);
+        }
+        if (!event.isAttemptToPay() && (event.idLo | event.idHi) != 0) {
+            final int at = writer.beginNote(ids.lo(ChannelIds.STEP_NOTE), ids.hi(), call.now);
+            words[at + OrderNotes.FIRST_LO] = event.idLo;
+            words[at + OrderNotes.FIRST_HI] = event.idHi;
+            words[at + RecordTable.TERMS] = RecordTable.terms(0, OrderNotes.CHANNEL_STEP, 0);
             writer.enter(at);
         }
     }
@@ -150,16 +171,36 @@ final class ChannelNumbers {
             || !confinement.allowsScope(name, length + 1)) {
             return confinement.unseen(ResultCode.OUT_OF_BOUNDS);
         }
+        final long sequence = CommandFrame.sequence(frames.buffer(), command);
+        if ((CommandFrame.flags(frames.buffer(), command) & OrderFrames.FINDS_POSTING) != 0) {
+            return answerPosting(results, result, sequence, now, history);
+        }
         Zeros.put(results, result, ResultFrame.BYTES);
         final int body = answer.wrapAndApplyHeader(results, result, header).operation((short) Operation.FIND_ORDER.number())
-            .sequence(CommandFrame.sequence(frames.buffer(), command)).timestamp(now).offset();
+            .sequence(sequence).timestamp(now).offset();
         results.putBytes(body + OrderNameResultEncoder.textEncodingOffset(), name, 0, length);
         results.putBytes(body + OrderNameResultEncoder.scopeEncodingOffset(), name, length + 1, OrderFrames.SCOPE_BYTES);
         return ResultCode.OK;
     }
 
+    private ResultCode answerPosting(
+        final UnsafeBuffer results, final int result, final long sequence, final long now, final RecordHistory history) {
+        if (!findNote(ChannelIds.STEP_NOTE, now, history)) {
+            return ResultCode.NOT_FOUND;
+        }
+        final long[] words = finder.records().words;
+        Zeros.put(results, result, ResultFrame.BYTES);
+        answerOfStep.wrapAndApplyHeader(results, result, header).operation((short) Operation.FIND_ORDER.number()).sequence(sequence)
+            .timestamp(now).idLo(words[finder.at() + OrderNotes.FIRST_LO]).idHi(words[finder.at() + OrderNotes.FIRST_HI]);
+        return ResultCode.OK;
+    }
+
+    private boolean findNote(final int note, final long now, final RecordHistory history) {
+        return finder.start(ids.lo(note), ids.hi(), now, history) && finder.records().kind(finder.at()) == RecordTable.NOTE;
+    }
+
     private boolean readName(final int note, final long now, final RecordHistory history) {
-        if (!finder.start(ids.lo(note), ids.hi(), now, history) || finder.records().kind(finder.at()) != RecordTable.NOTE) {
+        if (!findNote(note, now, history)) {
             return false;
         }
         for (int word = 0; word < OrderNotes.SHORT_TEXT_WORDS; word++) {
@@ -167,6 +208,25 @@ final class ChannelNumbers {
                 ByteOrder.LITTLE_ENDIAN);
         }
         return true;
+    }
+
+    private boolean isKnown(final int note) {
+        return idempotency.known(ids.lo(note), ids.hi(), call.now) != IdIndex.NONE;
+    }
+
+    /** Returns true if an event is an authorization or its first capture, and the other one has the call's number. */
+    private boolean isOfSameMovement(final Step event) {
+        Step first = null;
+        for (int i = order.stepCount - 1; i >= 0; i--) {
+            if (order.steps[i].kind == OrderEvent.Kind.CAPTURE && order.steps[i].isDone()) {
+                first = order.steps[i];
+            }
+        }
+        if (event.kind == OrderEvent.Kind.AUTHORIZATION) {
+            return first != null && event.equals(order.opening) && first.hasChannelNumberOf(call.step);
+        }
+        return event.kind == OrderEvent.Kind.CAPTURE && (first == null || first.equals(event)) && order.opening != null
+            && order.opening.kind == OrderEvent.Kind.AUTHORIZATION && order.opening.hasChannelNumberOf(call.step);
     }
 
     /** The node has usually hashed the number for its search of the history. */

@@ -142,7 +142,7 @@ public final class Orders {
         }
         if (hasNotes) {
             writer.metadata();
-            channelNumbers.write(0);
+            channelNumbers.write(call.step, 0);
         }
         paidQuickly++;
         return true;
@@ -200,7 +200,7 @@ public final class Orders {
             answers.addPayees(rows);
         }
         if (addsNumber) {
-            channelNumbers.write(repeated.note);
+            channelNumbers.write(repeated, repeated.note);
         }
         if (usesAttempt && repeated != null) {
             writer.repeat(repeated, call.attempt());
@@ -371,7 +371,7 @@ public final class Orders {
             return ResultCode.ORDER_DISPUTED;
         }
         repeated = last;
-        return last.end == null && order.isAllBack() ? ResultCode.EXISTS : ResultCode.REFUND_FAILED;
+        return last.end == null && order.isAllBack() ? judgeChannelNumber() : ResultCode.REFUND_FAILED;
     }
 
     /** Null = an attempt follows the last one, which has ended or is null. */
@@ -603,7 +603,7 @@ public final class Orders {
             writer.step();
         }
         if (step.isDone()) {
-            channelNumbers.write(note);
+            channelNumbers.write(step, note);
         }
         return step.result;
     }

@@ -214,6 +214,9 @@ public final class NamedRecords {
         for (int note = 0; lead == RecordRows.MADE && note < ChannelIds.MOST_NOTES; note++) {
             lead = visitCounted(ids.lo(note), ids.hi(), 0);
         }
+        if (lead != RecordRows.UNKNOWN) {
+            visitCounted(ids.lo(ChannelIds.STEP_NOTE), ids.hi(), 0);
+        }
     }
 
     /** Lists the order, and the call's own attempt. That can have been reversed long before the decline that leads to it. */

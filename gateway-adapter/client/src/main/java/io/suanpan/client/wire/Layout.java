@@ -185,6 +185,7 @@ public final class Layout {
     public static final int DESPITE_REFUNDS = 256; // of OrderFrames
     public static final int RETURN_FEE = 256; // of OrderFrames
     public static final int BY_CHANNEL = 256; // of OrderFrames
+    public static final int FINDS_POSTING = 8; // of OrderFrames
     public static final int PAYER = 0; // of OrderFrames
     public static final int PAYEE = 1; // of OrderFrames
     public static final int SCOPE_BYTES = 32; // of OrderFrames
