@@ -5,6 +5,7 @@ import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.BillFile;
 import io.suanpan.backoffice.reconcile.BillShare;
 import io.suanpan.backoffice.reconcile.CarryOver;
+import io.suanpan.backoffice.reconcile.ChannelNumbers;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.reconcile.PendingRows;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Comparison of one bill with the postings of its book date, and with the items of the date before. It writes the date's results. */
@@ -84,12 +86,14 @@ final class BillComparison implements CarryOver.Earlier {
             final ChannelTotal total = new ChannelTotal(books, channel, date);
             final PendingRows pending = new PendingRows();
             final RepeatedRows repeatedRows = RowFingerprints.before(directory, channel, date);
-            results.read(date.minusDays(1), item -> {
+            final BookedNumbers booked = reconciliation.orders().numbers();
+            final ChannelNumbers numbers = booked.areCompared() ? new ChannelNumbers(booked) : null;
+            final CarryOver.Source before = readEarlier(earlier, numbers, item -> {
                 pending.onEarlier(item);
                 repeatedRows.onEarlier(item);
             });
             final CarryOver carryOver = new CarryOver(matching, channel.rules().booked(date), this, pending,
-                () -> total.onEarlier(watched(earlier)), item -> {
+                () -> total.onEarlier(watched(before)), item -> {
                     total.onOpen(item);
                     if (!isOfSkippedBill(item)) {
                         open.add(item);
@@ -102,7 +106,7 @@ final class BillComparison implements CarryOver.Earlier {
             final ChannelRows rows = new ChannelRows(books, channel, siblings, date, days, repeats, total, progress);
             final BillShare share = channel.shops() == null ? BillShare.ALL : BillShare.read(channel.shops(), channel.cluster());
             final Summary summary = new Reconciliation(matching, progress).carryOver(carryOver, total.orders, repeatedRows, share)
-                .run(rows, format(), files);
+                .translating(numbers).run(rows, format(), files);
             requireWhole(files);
             total.require(summary.sums(), this);
             channel.rules().book(books, channel, date, summary.sums());
@@ -134,12 +138,25 @@ final class BillComparison implements CarryOver.Earlier {
         return row != null && row.isBefore(channel.firstDate());
     }
 
+    /** Passes on the items of the date before, and returns them once more. They are translated, unless the numbers are null. */
+    private CarryOver.Source readEarlier(final ItemFile earlier, final ChannelNumbers numbers, final Consumer<OpenItem> reader)
+        throws IOException {
+        if (numbers == null) {
+            results.read(date.minusDays(1), reader);
+            return () -> results.next(earlier);
+        }
+        try (ItemFile file = results.open(date.minusDays(1))) {
+            numbers.readEarlier(() -> results.next(file), reader);
+        }
+        return numbers.inOrder(() -> results.next(earlier));
+    }
+
     /** Next earlier item. A decided one stays for some time, so that a late row meets it. */
-    private OpenItem watched(final ItemFile earlier) throws IOException {
-        OpenItem item = results.next(earlier);
+    private OpenItem watched(final CarryOver.Source earlier) throws IOException {
+        OpenItem item = earlier.next();
         while (item != null && item.since().plusDays(Corrections.WATCHED_DAYS).isBefore(date)
             && new Corrections(books, channel).of(Corrections.uuid(item.id())).decides(item.owed())) {
-            item = results.next(earlier);
+            item = earlier.next();
         }
         return item;
     }
@@ -147,7 +164,8 @@ final class BillComparison implements CarryOver.Earlier {
     private Bill format() {
         final Bill format = channel.format().bill(channel.money().currency());
         format.askAboutOtherCurrencies((order, hasOurAmount) -> {
-            final boolean isOurs = !reconciliation.orders().payments(KeyParts.NONE, order).isEmpty();
+            final boolean isOurs = !reconciliation.orders().payments(KeyParts.NONE, order).isEmpty()
+                || reconciliation.orders().numbers().find(order) != null;
             if (isOurs && !hasOurAmount) {
                 exceptions.add(ChannelExceptions.OTHER_CURRENCY + ' ' + order);
             }

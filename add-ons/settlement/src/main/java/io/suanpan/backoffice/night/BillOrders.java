@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.reconcile.Movement;
+import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.reconcile.bill.KeyParts;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.settle.stored.Books;
@@ -26,6 +27,7 @@ final class BillOrders {
     private final Merchants merchants;
     private final boolean hasUniqueNumbers;
     private final KeyedPostings keyed;
+    private final BookedNumbers numbers;
     private final boolean needsCapture;
 
     /** Order, with its scope; null = it has none. */
@@ -63,6 +65,16 @@ final class BillOrders {
             return order.payees().size() > 1 && sales().count() > 1;
         }
 
+        /** Capture or dispute that a failure or an outcome is about. Any other step is about itself. */
+        OrderEvent subject(final OrderEvent step) {
+            final Stream<OrderEvent> subjects = switch (step.kind()) {
+                case CAPTURE_FAILED -> done(OrderEvent.Kind.CAPTURE, step.number()).filter(each -> each.attempt() == step.attempt());
+                case DISPUTE_WON, DISPUTE_LOST -> done(OrderEvent.Kind.DISPUTE, step.number());
+                default -> Stream.empty();
+            };
+            return subjects.findFirst().orElse(step);
+        }
+
         /** Attempts of a refund, and the cancellations that have given money back under its number. */
         List<OrderEvent> refunds(final String step) {
             return Stream.concat(done(OrderEvent.Kind.REFUND, step),
@@ -71,12 +83,12 @@ final class BillOrders {
     }
 
     BillOrders(final Books books, final Channel channel, final Merchants merchants) {
-        this(books, channel, channel.account(), merchants, true, new KeyedPostings(books, channel),
+        this(books, channel, channel.account(), merchants, true, new KeyedPostings(books, channel), new BookedNumbers(books, channel),
             channel.format().bill(channel.money().currency()).hasUniqueNumbers());
     }
 
     private BillOrders(final Books books, final Channel channel, final long payer, final Merchants merchants, final boolean needsCapture,
-        final KeyedPostings keyed, final boolean hasUniqueNumbers) {
+        final KeyedPostings keyed, final BookedNumbers numbers, final boolean hasUniqueNumbers) {
         this.payer = payer;
         this.needsCapture = needsCapture;
         this.merchants = merchants;
@@ -84,16 +96,17 @@ final class BillOrders {
         this.channel = channel;
         this.hasUniqueNumbers = hasUniqueNumbers;
         this.keyed = keyed;
+        this.numbers = numbers;
     }
 
     /** The same search, which also finds orders that have captured nothing. */
     BillOrders withUnpaid() {
-        return new BillOrders(books, channel, payer, merchants, false, keyed, hasUniqueNumbers);
+        return new BillOrders(books, channel, payer, merchants, false, keyed, numbers, hasUniqueNumbers);
     }
 
     /** The same search among the orders that another account has paid. */
     BillOrders paidBy(final long other) {
-        return new BillOrders(books, channel, other, merchants, needsCapture, keyed, hasUniqueNumbers);
+        return new BillOrders(books, channel, other, merchants, needsCapture, keyed, numbers, hasUniqueNumbers);
     }
 
     /** Other accounts than the channel's that have paid a merchant under a number. */
@@ -107,15 +120,27 @@ final class BillOrders {
      * The order on which a row can be booked; null = there is no such. The channel alone must have paid it. A row without a scope can
      * also be that of another shop, whose order is older than the books.
      */
-    Found order(final KeyParts parts, final String number) {
+    private Found order(final KeyParts parts, final String number) {
         final Found one = only(parts, number);
         return one != null && one.order().payers().size() == 1 && (one.scope() == null || one.scope().equals(parts.scope())
             || hasUniqueNumbers || (channel.shops() == null && merchants.areOneShop(one.scope(), one.order().payees().keySet()))) ? one
                 : null;
     }
 
+    /** The same for an item. A number of the channel leaves no choice. */
+    Found order(final OpenItem item) {
+        final Found found = item.isNamed() ? only(item) : order(item.parts(), item.saleNo());
+        return found != null && found.order().payers().size() == 1 ? found : null;
+    }
+
+    /** The only order in the books that an item can mean; null = there is no such. */
+    Found only(final OpenItem item) {
+        final String scope = item.parts().scope();
+        return item.isNamed() ? read(scope.isEmpty() ? null : scope, item.saleNo()) : only(item.parts(), item.saleNo());
+    }
+
     /** The only order in the books that a row can mean; null = there is no such. */
-    Found only(final KeyParts parts, final String number) {
+    private Found only(final KeyParts parts, final String number) {
         final Found ofScope = inScope(parts, number);
         final List<Transfer> payments = payments(parts, number);
         final List<Found> found = ofScope != null ? List.of(ofScope)
@@ -177,6 +202,10 @@ final class BillOrders {
     /** Postings without a reference that carry a key. */
     KeyedPostings keyed() {
         return keyed;
+    }
+
+    BookedNumbers numbers() {
+        return numbers;
     }
 
     private boolean isSale(final Transfer posting) {

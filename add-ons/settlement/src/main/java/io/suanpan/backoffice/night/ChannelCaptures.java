@@ -37,11 +37,12 @@ final class ChannelCaptures {
 
     /**
      * Returns true if a posting is of a capture by the channel that follows another capture. The books can then have its money twice. The
-     * rule's own capture rests on a row.
+     * rule's own capture rests on a row, and so does one whose row must have its number of the channel.
      */
-    static boolean mayBeRepeat(final Books books, final Transfer posting, final OrderName name) {
+    static boolean mayBeRepeat(final Books books, final Transfer posting, final OrderName name, final boolean matchesByChannelNumbers) {
         final OrderRecord order = books.order(name.scope().isEmpty() ? null : name.scope(), name.number());
         return order != null && new BillOrders.Found(name.scope(), name.number(), order).done(OrderEvent.Kind.CAPTURE).skip(1)
+            .filter(own -> !matchesByChannelNumbers || own.channel() != posting.debitAccountId())
             .anyMatch(own -> own.isByChannel() && !NUMBER.equals(own.number()) && OrderSteps.hasMade(own, posting));
     }
 

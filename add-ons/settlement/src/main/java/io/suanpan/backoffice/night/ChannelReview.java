@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.input.BadInputException;
+import io.suanpan.backoffice.reconcile.ChannelNumbers;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.settle.calculation.Claim;
@@ -159,7 +160,9 @@ final class ChannelReview {
     }
 
     private void read() throws IOException {
-        reconciliation.itemsOf(reconciliation.next().minusDays(1), this::add);
+        final List<OpenItem> items = new ArrayList<>();
+        reconciliation.itemsOf(reconciliation.next().minusDays(1), item -> add(item, items));
+        ChannelNumbers.translate(reconciliation.orders().numbers(), items).forEach(item -> entries.add(new Entry(item)));
         decisions = new Decisions(books, channel, Stream.concat(Stream.of(report.today().minusDays(Corrections.WATCHED_DAYS)),
             entries.stream().map(entry -> entry.item.since())).min(LocalDate::compareTo).orElseThrow());
         final Iterator<Corrections.History> histories = new Corrections(books, channel).of(entries.stream().map(entry -> entry.id).toList())
@@ -179,15 +182,15 @@ final class ChannelReview {
         }
     }
 
-    private void add(final OpenItem item) {
+    private void add(final OpenItem item, final List<OpenItem> items) {
         if (item.atRisk() >= 0 && ++gains > MOST_ITEMS) {
             return;
         }
-        if (entries.size() - Math.min(gains, MOST_ITEMS) >= MOST_ITEMS) {
+        if (items.size() - Math.min(gains, MOST_ITEMS) >= MOST_ITEMS) {
             throw new BadInputException("has too many open items to find the merchants of all, so it confirms nothing. Replace the bill "
                 + "that is wrong, or fix the settings by which its rows match");
         }
-        entries.add(new Entry(item));
+        items.add(item);
     }
 
     /** A new row can take back or repeat an item that is left to an operator, so no rule books on such an order. */

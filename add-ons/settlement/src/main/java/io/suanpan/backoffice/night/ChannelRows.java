@@ -49,6 +49,7 @@ final class ChannelRows implements Movement.Source {
     private final DuplicatePayments repeats;
     private final ReconcileProgress progress;
     private final ChannelTotal total;
+    private final boolean matchesByChannelNumbers;
     private final Predicate<Movement> isCompared;
     /** The same for all channels with the account. */
     private final List<Predicate<Movement>> isComparedBy;
@@ -76,6 +77,7 @@ final class ChannelRows implements Movement.Source {
         final ChannelTotal total, final ReconcileProgress progress) {
         this.isCompared = comparedBy(channel, date);
         this.isComparedBy = siblings.stream().map(each -> comparedBy(each, date)).toList();
+        this.matchesByChannelNumbers = new BookedNumbers(books, channel).areCompared();
         this.total = total;
         this.books = books;
         this.channel = channel;
@@ -150,7 +152,7 @@ final class ChannelRows implements Movement.Source {
         final String kind = Movement.kind(Codes.role(row), Codes.step(row), row.kind(), row.debitAccountId() == account);
         final String step = step(row, order, mayBeByChannel);
         final Movement movement = new Movement(Id128.of(row.id()), kind, row.debitAccountId() == account, row.code(), row.amount(),
-            Id128.of(row.userData128()), row.userData64(), reference, step, row.timestampNs(), row.sequence(), order);
+            Id128.of(row.userData128()), row.userData64(), reference, step, row.timestampNs(), row.sequence(), order, call(row));
         if (!isCompared.test(movement)) {
             total.onBeside(row);
             if (movement.isDebit() && PastBalances.isPosting(row) && row.amount() > 0
@@ -163,9 +165,15 @@ final class ChannelRows implements Movement.Source {
         listener.take(movement);
     }
 
+    /** The row of a failed capture has the number of that capture, so our failure counts as a part of its call. */
+    private long call(final StatementRow row) {
+        final Transfer undone = matchesByChannelNumbers && row.step() == OrderEvent.Kind.CAPTURE_FAILED ? books.record(row.otherId()) : row;
+        return undone.step() == OrderEvent.Kind.CAPTURE ? undone.sequence() : row.sequence();
+    }
+
     private String step(final StatementRow row, final OrderName order, final boolean mayBeByChannel) {
         if (mayBeByChannel && row.step() == OrderEvent.Kind.CAPTURE && order != null && PastBalances.isPosting(row)
-            && ChannelCaptures.mayBeRepeat(books, row, order)) {
+            && ChannelCaptures.mayBeRepeat(books, row, order, matchesByChannelNumbers)) {
             return Movement.DOUBTFUL_CAPTURE;
         }
         return row.debitAccountId() == account && row.isOneOfSeveral() ? Movement.PART : OrderSteps.disputeNumber(books, row, order);

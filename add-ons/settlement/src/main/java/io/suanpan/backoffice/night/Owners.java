@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.night;
 
+import io.suanpan.backoffice.reconcile.ChannelStep;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.settle.calculation.Claim;
@@ -64,9 +65,12 @@ record Owners(Books books, BillOrders orders, long channel) {
         if (!item.kind().isOfOrder() && (item.kind() != Kind.OTHER || item.parts().order().isEmpty())) {
             return null;
         }
-        final BillOrders.Found found = orders.only(item.parts(), item.saleNo());
+        final BillOrders.Found found = orders.only(item);
         if (found != null) {
             return ofRow(item, found, amount, unconfirmed);
+        }
+        if (item.isNamed()) {
+            return null;
         }
         final List<Transfer> named = orders.payments(item.parts(), item.saleNo());
         final List<Transfer> payments = named.isEmpty() && (item.isUndoneSale() || item.failedRefund() > 0)
@@ -91,7 +95,7 @@ record Owners(Books books, BillOrders orders, long channel) {
 
     /** The same for money out whose order another channel has paid. */
     Shares ofOtherChannel(final OpenItem item, final long amount) {
-        if (item.posting() != null || item.kind() == Kind.PAYMENT || item.kind().isSummed()) {
+        if (item.posting() != null || item.isNamed() || item.kind() == Kind.PAYMENT || item.kind().isSummed()) {
             return null;
         }
         final List<Shares> all = orders.otherPayers(item.saleNo()).stream()
@@ -99,19 +103,26 @@ record Owners(Books books, BillOrders orders, long channel) {
         return all.stream().map(Shares::posting).distinct().count() == 1 ? all.getFirst() : null;
     }
 
-    /** Captures whose money a row can have moved. No later step moves an item to another seller. */
-    List<OrderEvent> captures(final OpenItem item, final BillOrders.Found found, final Set<UUID> unconfirmed) {
+    /** First postings of the captures whose money a row can have moved. No later step moves an item to another seller. */
+    List<UUID> captures(final OpenItem item, final BillOrders.Found found, final Set<UUID> unconfirmed) {
+        final UUID named = orders.numbers().capture(item);
+        if (named != null) {
+            return List.of(named);
+        }
         final List<OrderEvent> all = found.sales().toList();
+        if (all.isEmpty() && books.record(found.order().id()).step() == OrderEvent.Kind.PAYMENT && found.order().captured() > 0) {
+            return List.of(found.order().id()); // a long timeline lacks the payment
+        }
         if (all.size() <= 1) {
-            return all;
+            return ids(all);
         }
         final List<OrderEvent> confirmed = prefer(prefer(all, step -> !date(step.bookDate()).isAfter(item.changed())),
             step -> books.legs(step.id()).stream().map(Transfer::id).noneMatch(unconfirmed::contains));
-        return item.isUndoneSale() ? prefer(confirmed, step -> moved(books.legs(step.id())) == -item.owed()) : confirmed;
+        return ids(item.isUndoneSale() ? prefer(confirmed, step -> moved(books.legs(step.id())) == -item.owed()) : confirmed);
     }
 
     /** Amounts that some steps have given the payees, before fees. */
-    Map<Long, Long> gross(final BillOrders.Found found, final List<OrderEvent> steps) {
+    Map<Long, Long> gross(final BillOrders.Found found, final List<UUID> steps) {
         return Weights.ofPayees(legs(steps), found.order().payers().keySet(), found.order().payees().keySet());
     }
 
@@ -186,9 +197,9 @@ record Owners(Books books, BillOrders orders, long channel) {
 
     /** A row that only the bill has follows the step with its number. Otherwise it takes what the payees have left, as a booking would. */
     private Shares ofRow(final OpenItem item, final BillOrders.Found found, final long amount, final Set<UUID> unconfirmed) {
-        final List<OrderEvent> sales = captures(item, found, unconfirmed);
-        final List<OrderEvent> undone = item.owed() > 0 ? undoneStep(item, found) : List.of();
-        final List<OrderEvent> steps = undone.isEmpty() ? sales : undone;
+        final List<UUID> sales = captures(item, found, unconfirmed);
+        final List<UUID> undone = item.owed() > 0 ? undoneStep(item, found) : List.of();
+        final List<UUID> steps = undone.isEmpty() ? sales : undone;
         final Map<Long, Long> gross = Weights.positive(gross(found, steps));
         if (Weights.sum(gross) == 0) {
             return null;
@@ -206,13 +217,13 @@ record Owners(Books books, BillOrders orders, long channel) {
         if (item.kind() != Kind.PAYMENT || (sales.size() > 1 && gross.size() > 1)) { // the row does not say which seller it concerns
             before.forEach((account, part) -> withheld.put(account, Math.max(part, Math.min(amount, left.get(account)))));
         }
-        return new Shares(steps.getFirst().id(), date(steps.getFirst().bookDate()), returnsFees ? after : before, withheld, found,
+        return new Shares(steps.getFirst(), date(books.record(steps.getFirst()).bookDate()), returnsFees ? after : before, withheld, found,
             false);
     }
 
     /** A capture has its own fees. If a later one has shared a fee with it, all pay in proportion. */
     private Map<Long, Long> ofSale(final BillOrders.Found found, final Map<Long, Long> parts, final Map<Long, Long> net) {
-        final List<OrderEvent> all = found.sales().toList();
+        final List<UUID> all = ids(found.sales().toList());
         final List<Transfer> legs = found.isCart() ? legs(all) : List.of();
         final int rounding = found.order().timeline().size(); // a unit for each step
         return legs.stream().noneMatch(leg -> leg.kind().equals("refund") && leg.amount() > rounding)
@@ -221,20 +232,24 @@ record Owners(Books books, BillOrders orders, long channel) {
     }
 
     /** The refund or dispute whose money a row gives back; empty = there is no such. */
-    private static List<OrderEvent> undoneStep(final OpenItem item, final BillOrders.Found found) {
-        final List<OrderEvent> disputes = found.done(OrderEvent.Kind.DISPUTE).toList();
+    private List<UUID> undoneStep(final OpenItem item, final BillOrders.Found found) {
+        final ChannelStep own = item.isNamed() && item.kind() != Kind.PAYMENT ? orders.numbers().step(item) : null;
+        if (own != null && own.fits(item.kind())) {
+            return List.of(own.posting());
+        }
+        final List<OrderEvent> disputes = found.done(OrderEvent.Kind.DISPUTE).filter(orders.numbers().mayBeAbout(item)).toList();
         final List<OrderEvent> steps = switch (item.kind()) {
             case REFUND -> found.refunds(item.orderNo());
             case CHARGEBACK, CHARGEBACK_REVERSAL -> prefer(disputes, step -> step.number().equals(item.lackingNo()));
             default -> List.of();
         };
-        return steps.isEmpty() ? steps : List.of(steps.getLast());
+        return steps.isEmpty() ? List.of() : List.of(steps.getLast().id());
     }
 
     /** Amounts that the payees had left of some sales at the end of a date, before fees. */
     private Map<Long, Long> left(final BillOrders.Found found, final Map<Long, Long> sold, final LocalDate last) {
         final Map<Long, Long> moved = sold.size() == 1 ? Map.of()
-            : gross(found, returns(found).filter(step -> !date(step.bookDate()).isAfter(last)).toList());
+            : gross(found, returns(found).filter(step -> !date(step.bookDate()).isAfter(last)).map(OrderEvent::id).toList());
         final Map<Long, Long> left = new LinkedHashMap<>(sold);
         left.replaceAll((account, share) -> Math.clamp(share + moved.getOrDefault(account, 0L), 0, Math.max(0, share)));
         return left;
@@ -260,8 +275,12 @@ record Owners(Books books, BillOrders orders, long channel) {
         return rule != null && rule.fees().stream().noneMatch(Fee::isKept);
     }
 
-    private List<Transfer> legs(final List<OrderEvent> steps) {
-        return steps.stream().flatMap(step -> books.legs(step.id()).stream()).toList();
+    private List<Transfer> legs(final List<UUID> steps) {
+        return steps.stream().flatMap(step -> books.legs(step).stream()).toList();
+    }
+
+    private static List<UUID> ids(final List<OrderEvent> steps) {
+        return steps.stream().map(OrderEvent::id).toList();
     }
 
     /** Amount by which some postings have raised what the channel owes. */

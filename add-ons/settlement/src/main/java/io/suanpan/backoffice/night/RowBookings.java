@@ -1,5 +1,6 @@
 package io.suanpan.backoffice.night;
 
+import io.suanpan.backoffice.reconcile.ChannelStep;
 import io.suanpan.backoffice.reconcile.Movement;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.reconcile.bill.Kind;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,6 +33,7 @@ final class RowBookings {
     private final Books books;
     private final Channel channel;
     private final BillOrders orders;
+    private final BookedNumbers numbers;
     private final Owners owners;
     private final ChannelPayments payments;
     private final ChannelReconciliation reconciliation;
@@ -77,6 +80,7 @@ final class RowBookings {
         this.books = books;
         this.channel = reconciliation.channel();
         this.orders = reconciliation.orders();
+        this.numbers = orders.numbers();
         this.owners = owners;
         this.payments = new ChannelPayments(books, reconciliation, report);
         this.reconciliation = reconciliation;
@@ -91,7 +95,7 @@ final class RowBookings {
     /** Returns true if the books have a step for an item already. Each step counts for one item. */
     boolean isBooked(final OpenItem item) {
         final Fact fact = Fact.of(item);
-        final BillOrders.Found found = fact == null ? null : orders.order(item.parts(), item.saleNo());
+        final BillOrders.Found found = fact == null ? null : orders.order(item);
         return found != null && claim(item, fact, found);
     }
 
@@ -138,20 +142,23 @@ final class RowBookings {
         final Fact fact = Fact.of(item);
         final BillOrders.Found declined = fact == Fact.CAPTURE ? payments.declined(item) : null;
         final BillOrders.Found found = fact == null || declined != null ? declined
-            : (fact == Fact.CAPTURE ? orders.withUnpaid() : orders).order(item.parts(), item.saleNo());
+            : (fact == Fact.CAPTURE ? orders.withUnpaid() : orders).order(item);
         final OrderCommand call = found == null ? null : switch (fact) {
             case CHARGEBACK, CHARGEBACK_REVERSAL -> dispute(item, found, unconfirmed);
             case FAILED_REFUND -> failure(item, found);
             case REFUND -> refund(item, found, unconfirmed);
             case FAILED_SALE -> failedSale(item, found);
-            case CAPTURE -> declined != null ? payments.call(item, found) : ChannelCaptures.call(books, item, found);
+            case CAPTURE -> sale(item, found, declined != null);
         };
         return call == null ? null : new Booking(found, call);
     }
 
     private boolean claim(final OpenItem item, final Fact fact, final BillOrders.Found found) {
-        for (final Move move : moves(found)) {
-            final boolean hasNumber = item.kind() != Kind.REFUND || item.orderNo().equals(found.numberOf(move.step));
+        final List<Move> moves = moves(found);
+        final Predicate<OrderEvent> isAbout = moves.isEmpty() ? _ -> false : numbers.mayBeAbout(item);
+        for (final Move move : moves) {
+            final boolean hasNumber = item.kind() == Kind.REFUND ? item.orderNo().equals(found.numberOf(move.step))
+                : isAbout.test(found.subject(move.step));
             if (move.fact == fact && move.amount == Math.abs(item.owed()) && hasNumber
                 && claimed.putIfAbsent(move.step.id(), item.since()) == null) {
                 return true;
@@ -197,6 +204,15 @@ final class RowBookings {
         return bookDate != null && !bookDate.isBefore(reconciliation.next());
     }
 
+    /** Null = an operator must decide. A row that has the number of a capture confirms no other. */
+    private OrderCommand sale(final OpenItem item, final BillOrders.Found found, final boolean isDeclined) {
+        if (numbers.capture(item) != null) {
+            return null;
+        }
+        final OrderCommand call = isDeclined ? payments.call(item, found) : ChannelCaptures.call(books, item, found);
+        return call == null ? null : numbers.label(call, item, found);
+    }
+
     /** Null = an operator must decide: the bill does not say which attempt has failed. */
     private static OrderCommand failure(final OpenItem item, final BillOrders.Found found) {
         final List<OrderEvent> made = found.refunds(item.orderNo());
@@ -213,7 +229,7 @@ final class RowBookings {
         final List<OrderEvent> made = found.done(OrderEvent.Kind.REFUND).toList();
         final boolean isInDoubt = made.stream().anyMatch(step -> step.amount() == -item.owed() || item.orderNo().equals(step.number()))
             || order.refunded() > made.stream().mapToLong(OrderEvent::amount).sum() || order.net() + order.fee() != order.captured()
-            || hasShrunk(found);
+            || hasShrunk(found) || numbers.step(item) != null;
         return isInDoubt || !ReferenceFrames.isValid(item.orderNo()) ? null
             : fromItsSellers(OrderCommand.refund(found.number(), item.orderNo()).amount(-item.owed()).byChannel().includesFees(), item,
                 found, unconfirmed);
@@ -240,9 +256,16 @@ final class RowBookings {
         final Map<String, Long> taken = found.done(OrderEvent.Kind.DISPUTE)
             .collect(Collectors.toMap(OrderEvent::number, step -> step.amount() - won(outcome(found, step.number()))));
         final List<String> same = taken.keySet().stream().filter(each -> taken.get(each) == amount).toList();
-        final String number = ReferenceFrames.isValid(item.lackingNo()) ? item.lackingNo() : item.id().toString();
+        final ChannelStep own = numbers.step(item);
+        if (own != null && found.done(OrderEvent.Kind.DISPUTE).noneMatch(step -> step.id().equals(own.posting()))) {
+            return null;
+        }
+        final String ofRow = ReferenceFrames.isValid(item.lackingNo()) ? item.lackingNo() : item.id().toString();
+        final String number = own == null ? ofRow : own.number();
         if (item.kind() == Kind.CHARGEBACK_REVERSAL) {
-            final String ended = same.size() == 1 ? same.get(0) : number;
+            final boolean tellsByAmount = same.size() == 1 && !item.isNamed()
+                && found.done(OrderEvent.Kind.DISPUTE, same.getFirst()).allMatch(numbers.mayBeAbout(item));
+            final String ended = tellsByAmount ? same.getFirst() : number;
             return taken.getOrDefault(ended, 0L) < amount ? null : nextOutcome(found, ended, amount, taken.get(ended) == amount);
         }
         if (!same.isEmpty() || found.failures().anyMatch(step -> givenBack(step) == amount)) {
@@ -250,6 +273,9 @@ final class RowBookings {
         }
         if (won(outcome(found, number)) >= amount) { // a second chargeback of the case
             return nextOutcome(found, number, -amount, false);
+        }
+        if (own != null) {
+            return null;
         }
         final OrderRecord order = found.order();
         final OrderCommand call = OrderCommand.dispute(found.number(), number).amount(amount);
@@ -260,9 +286,10 @@ final class RowBookings {
     /** A call takes from all captures of a cart, or from one seller. Null = the row concerns some sellers, so it needs transfers. */
     private OrderCommand fromItsSellers(final OrderCommand call, final OpenItem item, final BillOrders.Found found,
         final Set<UUID> unconfirmed) {
-        call.payer(channel.account());
-        final List<OrderEvent> likely = owners.captures(item, found, unconfirmed);
-        if (!found.isCart() || likely.size() == found.sales().count()) {
+        numbers.label(call.payer(channel.account()), item, found);
+        final List<UUID> likely = owners.captures(item, found, unconfirmed);
+        final boolean mayLackCaptures = found.order().eventsOmitted() > 0 && numbers.capture(item) != null;
+        if (found.order().payees().size() == 1 || (!mayLackCaptures && (!found.isCart() || likely.size() == found.sales().count()))) {
             return call;
         }
         final Set<Long> sellers = owners.gross(found, likely).keySet();

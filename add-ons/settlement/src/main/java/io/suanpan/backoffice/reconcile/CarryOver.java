@@ -8,9 +8,13 @@ import io.suanpan.engine.command.Id128;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.ListIterator;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Compares the differences of a book date with the items that earlier dates have left open, and passes on what is open afterwards. Both
@@ -23,6 +27,9 @@ public final class CarryOver implements Match.Listener {
     private final ReconcileSettings context;
     private final Source earlier;
     private final Receiver<OpenItem> open;
+    /** Differences of the date that have the present key. */
+    private final List<Match> ofKey = new ArrayList<>();
+    /** Items and differences of the step that is being compared. */
     private final List<OpenItem> items = new ArrayList<>();
     private final List<Match> matches = new ArrayList<>();
     private final Set<Kind> booked;
@@ -73,19 +80,19 @@ public final class CarryOver implements Match.Listener {
 
     @Override
     public void onMatch(final Match match) throws IOException {
-        if (!matches.isEmpty() && (matches.size() == MOST_OF_A_KEY || !matches.get(0).either().key().equals(match.either().key()))) {
+        if (!ofKey.isEmpty() && (ofKey.size() == MOST_OF_A_KEY || !key(ofKey.getFirst()).equals(key(match)))) {
             endKey();
         }
-        matches.add(match);
+        ofKey.add(match);
     }
 
     @Override
     public void flush() throws IOException {
-        if (!matches.isEmpty()) {
+        if (!ofKey.isEmpty()) {
             endKey();
         }
-        for (; next != null; next = advance()) {
-            pass(next);
+        while (next != null) {
+            compareKey(key(next.match()), List.of());
         }
         for (final Kind kind : List.of(Kind.FEE, Kind.REMITTANCE)) {
             compareSums(kind);
@@ -159,15 +166,61 @@ public final class CarryOver implements Match.Listener {
         return owed < 0 ? new Match(MatchOutcome.ONLY_THEIRS, null, row, false, 0) : new Match(MatchOutcome.ONLY_OURS, row, null, false, 0);
     }
 
+    private static String key(final Match match) {
+        return match.either().key();
+    }
+
     private void endKey() throws IOException {
-        final String key = matches.get(0).either().key();
-        for (; next != null && next.match().either().key().compareTo(key) <= 0; next = advance()) {
-            if (next.match().either().key().equals(key) && items.size() < MOST_OF_A_KEY) {
-                items.add(next);
+        final String key = key(ofKey.getFirst());
+        while (next != null && key(next.match()).compareTo(key) < 0) {
+            compareKey(key(next.match()), List.of());
+        }
+        compareKey(key, ofKey);
+        ofKey.clear();
+    }
+
+    /** Compares each step that a row names alone, and then all the rest. */
+    private void compareKey(final String key, final List<Match> found) throws IOException {
+        final List<OpenItem> own = new ArrayList<>();
+        for (; next != null && key(next.match()).equals(key); next = advance()) {
+            if (own.size() < MOST_OF_A_KEY) {
+                own.add(next);
             } else {
                 pass(next);
             }
         }
+        final Set<Row.Step> steps = new LinkedHashSet<>();
+        Stream.concat(own.stream().map(OpenItem::match), found.stream()).filter(match -> match.theirs() != null)
+            .forEach(match -> steps.add(match.theirs().step()));
+        steps.add(Row.Step.NONE);
+        final Map<Row.Step, List<OpenItem>> itemsOf = own.stream().collect(Collectors.groupingBy(item -> item.match().step(steps)));
+        final Map<Row.Step, List<Match>> matchesOf = found.stream().collect(Collectors.groupingBy(match -> match.step(steps)));
+        for (final Row.Step step : steps) {
+            items.addAll(itemsOf.getOrDefault(step, List.of()));
+            matches.addAll(matchesOf.getOrDefault(step, List.of()));
+            endNamedRows();
+            if (!matches.isEmpty()) {
+                compareStep();
+            }
+            for (final OpenItem item : items) {
+                pass(item);
+            }
+            items.clear();
+            matches.clear();
+        }
+    }
+
+    /** A row and its posting are two items if the books have got the channel's number after both. */
+    private void endNamedRows() {
+        for (final OpenItem row : items.stream().filter(item -> item.isNamed() && item.match().ours() == null).toList()) {
+            if (endsAnItem(row.match())) {
+                items.remove(row);
+                arrived++;
+            }
+        }
+    }
+
+    private void compareStep() {
         final BilledMovements confirmed = new BilledMovements(books, items);
         matches.removeIf(match -> Match.has(match.ours(), Status.UNDONE) && endsItsRefund(match.ours()));
         matches.replaceAll(match -> confirmed.isRepeatedFailure(match) ? match.onlyOurs(match.place()) : match);
@@ -187,13 +240,7 @@ public final class CarryOver implements Match.Listener {
         matches.removeAll(List.copyOf(matches).stream().filter(this::changesItsItem).toList());
         matches.forEach(match -> items.add(new OpenItem(CorrectionFile.id(context, match), context.bookDate(), context.bookDate(), match)));
         items.stream().filter(OpenItem::isFailureOfOurs).map(OpenItem::parts).distinct().toList().forEach(this::endNetSale);
-        for (final OpenItem item : items) {
-            if (item.match().hasMoved() || item.atRisk() < 0) {
-                pass(item);
-            }
-        }
-        items.clear();
-        matches.clear();
+        items.removeIf(item -> !(item.match().hasMoved() || item.atRisk() < 0));
     }
 
     /**
@@ -205,7 +252,8 @@ public final class CarryOver implements Match.Listener {
         final OpenItem last = own.stream().filter(item -> item.match().ours() != null)
             .max(Comparator.comparingLong(item -> item.match().ours().place())).orElse(null);
         if (last != null && last.isFailureOfOurs() && own.stream().mapToLong(OpenItem::owed).sum() == 0
-            && own.stream().allMatch(item -> item.isOnlyOurs() ? item.parts().equals(order) : isPaidOnce(item.match()))) {
+            && own.stream().allMatch(item -> item.isOnlyOurs() ? item.parts().equals(order) : isPaidOnce(item.match()))
+            && own.stream().filter(OpenItem::hasOurSale).allMatch(sale -> own.stream().anyMatch(each -> each.mayUndo(sale)))) {
             items.removeAll(own);
             arrived += own.stream().filter(item -> item.since().isBefore(context.bookDate())).count();
         }

@@ -5,6 +5,7 @@ import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
 import java.io.IOException;
 import java.util.HexFormat;
+import java.util.Set;
 
 /**
  * Match of one of our movements with one of the channel's.
@@ -50,6 +51,11 @@ record Match(MatchOutcome outcome, Row ours, Row theirs, boolean duplicate, int 
     /** Our side alone. The place decides the id of its item. */
     Match onlyOurs(final int newPlace) {
         return new Match(MatchOutcome.ONLY_OURS, ours, null, duplicate, newPlace);
+    }
+
+    /** Step that its row of the bill names. Without such a row, that of our side among some that other rows name. */
+    Row.Step step(final Set<Row.Step> named) {
+        return theirs == null ? ours.stepAmong(named) : theirs.step();
     }
 
     Row either() {

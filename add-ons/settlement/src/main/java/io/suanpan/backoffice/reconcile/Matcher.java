@@ -100,7 +100,8 @@ final class Matcher {
     }
 
     private static boolean isPlainPair(final Row own, final Row other) {
-        return own.parts().fits(other.parts()) && own.status() != Status.UNDONE && other.status() != Status.UNDONE;
+        return own.parts().fits(other.parts()) && own.stepAmong(Set.of(other.step())).equals(other.step())
+            && own.status() != Status.UNDONE && other.status() != Status.UNDONE;
     }
 
     /** Rows without an order come first. They can be those of any order that only one side has. */
@@ -139,6 +140,7 @@ final class Matcher {
 
     /** Gives each of their orders to the only one of ours that it can be. All that are left with a choice are one group of duplicates. */
     private void matchParts(final Group all, final boolean isDoubtful) throws IOException {
+        matchSteps(all, isDoubtful);
         final Map<KeyParts, Group> byOurs = new LinkedHashMap<>();
         all.ours.forEach(row -> byOurs.computeIfAbsent(row.parts(), any -> new Group()).ours.add(row));
         final Map<String, List<KeyParts>> byScope = byOurs.keySet().stream().collect(Collectors.groupingBy(KeyParts::scope));
@@ -169,6 +171,19 @@ final class Matcher {
             matchStates(group, isDoubtful);
         }
         matchStates(doubtful, true);
+    }
+
+    /** Takes the rows that name their steps out of a group, and compares each step alone. */
+    private void matchSteps(final Group all, final boolean isDoubtful) throws IOException {
+        final Map<Row.Step, Group> named = new LinkedHashMap<>();
+        all.theirs.removeIf(row -> row.isOfCall() && named.computeIfAbsent(row.step(), _ -> new Group()).theirs.add(row));
+        all.ours.removeIf(row -> {
+            final Group step = named.get(row.stepAmong(named.keySet()));
+            return step != null && step.ours.add(row);
+        });
+        for (final Group step : named.values()) {
+            matchStates(step, isDoubtful);
+        }
     }
 
     /** Our orders that a row of the bill can be: with its scope if there are any, and with money if there are any. */

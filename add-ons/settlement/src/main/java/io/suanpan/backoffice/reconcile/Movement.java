@@ -22,10 +22,11 @@ import java.util.Set;
  * @param reference order number, or that of its hold; empty = none
  * @param step      number of an order's dispute, {@link #DOUBTFUL_CAPTURE} or {@link #PART}; empty = none
  * @param order       order of the call that has made it; null = none has, or it is not known
+ * @param call      sequence of the capture that it fails, if that is known; otherwise its own
  */
 public record Movement(Id128 id, String kind, boolean isDebit, int code, long amount, Id128 userData128, long userData64, String reference,
     String step,
-    long timestampNs, long sequence, OrderName order) {
+    long timestampNs, long sequence, OrderName order, long call) {
     /** Kind of a posting that an order's dispute has made, or its end. */
     public static final String DISPUTE = "dispute";
 
@@ -99,15 +100,17 @@ public record Movement(Id128 id, String kind, boolean isDebit, int code, long am
         }
         if (!isDebit && order != null && reference.equals(FAILED_SALE) && context.keys().comparesReferences()) {
             return new Row(Kind.PAYMENT.letter() + context.keys().keyOf(order.number()), Status.UNDONE, amount, order.number(),
-                id.toString(), Long.toString(timestampNs), sequence, new KeyParts("", order.scope(), false), true);
+                id.toString(), Long.toString(timestampNs), sequence, new KeyParts("", order.scope(), false), call, "");
         }
         final String number = kind.equals(DISPUTE) && bill.numbersDisputes() ? step : reference;
         final Id128 carried = step.equals(DOUBTFUL_CAPTURE) ? Id128.ZERO : carried(context.keys(), number);
+        final boolean hasOwnNumber = compared == Kind.REFUND || (compared.isDispute() && bill.lacksOurNumbers());
         final KeyParts parts = order == null || !context.keys().comparesReferences() ? KeyParts.NONE
-            : new KeyParts(compared == Kind.REFUND && !order.number().equals(number) ? order.number() : "", order.scope(), false);
+            : new KeyParts(hasOwnNumber && !order.number().equals(number) ? order.number() : "", order.scope(), false);
         return new Row(
             compared.letter() + (carried.equals(Id128.ZERO) ? Row.noKey(place) : OrderNumber.hex(carried)),
             compared.isDispute() ? Status.SUCCESS : status(kind, isDebit), amount,
-            context.keys().comparesReferences() ? number : "", id.toString(), Long.toString(timestampNs), sequence, parts, order != null);
+            context.keys().comparesReferences() ? number : "", id.toString(), Long.toString(timestampNs), sequence, parts,
+            order == null ? 0 : call, "");
     }
 }

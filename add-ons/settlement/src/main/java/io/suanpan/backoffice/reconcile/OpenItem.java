@@ -29,6 +29,8 @@ public final class OpenItem {
     /** The parts of both rows follow them. The files of earlier releases lack those. */
     private static final int PARTS = OWN_FIELDS + 2 * ROW_FIELDS;
     private static final int PART_FIELDS = 3;
+    /** The call and the sale of both rows come last. The files of earlier releases lack those too. */
+    private static final int CALLS = PARTS + 2 * PART_FIELDS;
 
     private final Id128 id;
     private final LocalDate since;
@@ -46,14 +48,14 @@ public final class OpenItem {
     public static OpenItem ofLine(final String line) {
         final String[] fields = line.split(TAB, -1);
         return new OpenItem(OrderNumber.ofHex(fields[0]), LocalDate.parse(fields[1]), LocalDate.parse(fields[2]),
-            match(row(fields, OWN_FIELDS, PARTS), row(fields, OWN_FIELDS + ROW_FIELDS, PARTS + PART_FIELDS),
-                Boolean.parseBoolean(fields[3])));
+            match(row(fields, 0), row(fields, 1), Boolean.parseBoolean(fields[3])));
     }
 
     /** The item as one line of text. */
     public String line() {
         return String.join(TAB, OrderNumber.hex(id), since.toString(), changed.toString(), Boolean.toString(match.duplicate()),
-            line(match.ours()), line(match.theirs()), parts(match.ours()), parts(match.theirs()));
+            line(match.ours()), line(match.theirs()), parts(match.ours()), parts(match.theirs()), call(match.ours()),
+            call(match.theirs()));
     }
 
     /** Permanent id of the item, and of its correction. */
@@ -100,6 +102,21 @@ public final class OpenItem {
     /** Number of the sale, as far as a side knows it. */
     public String saleNo() {
         return parts().order().isEmpty() ? (match.theirs() == null ? match.ours() : match.theirs()).number() : parts().order();
+    }
+
+    /** Returns true if a number of the channel has found its order. An empty scope then means that the order has none. */
+    public boolean isNamed() {
+        return match.theirs() != null && !match.theirs().sale().isEmpty();
+    }
+
+    /** Number of the sale, as the bill has it; empty = the bill lacks the item. */
+    public String billedSale() {
+        return match.theirs() == null ? "" : match.theirs().billedSale();
+    }
+
+    /** The channel's number of its row; empty = there is none. */
+    public String channelNo() {
+        return match.theirs() == null ? "" : match.theirs().reference();
     }
 
     /** Id of our posting; null = the books lack the item. */
@@ -225,7 +242,12 @@ public final class OpenItem {
     /** Returns true if our failure of a refund takes back the item's own refund, which no bill has confirmed. */
     boolean isUndoneBy(final Row failure) {
         return Match.has(match.ours(), Status.SUCCESS) && match.ourAmount() == failure.amount() && match.parts().fits(failure.parts())
-            && (match.theirs() == null || match.theirs().moved() == 0);
+            && (match.theirs() == null || match.theirs().moved() == 0) && failure.mayUndo(match.ours());
+    }
+
+    /** Returns true if it is a failure of ours that can be that of an item's sale. */
+    boolean mayUndo(final OpenItem sale) {
+        return isFailureOfOurs() && match.ours().mayUndo(sale.match.ours());
     }
 
     /** Returns true if a later capture of ours is exactly what the bill has paid beyond the item's own. */
@@ -249,6 +271,11 @@ public final class OpenItem {
             lone.ours() == null ? match(match.ours(), lone.theirs(), false) : match(lone.ours(), match.theirs(), false));
     }
 
+    /** The item that only a bill has, with its row translated. */
+    OpenItem withRow(final Row row) {
+        return new OpenItem(id, since, changed, match(null, row, match.duplicate()));
+    }
+
     private static Match match(final Row ours, final Row theirs, final boolean duplicate) {
         return new Match(Matcher.outcome(ours, theirs), ours, theirs, duplicate, 0);
     }
@@ -263,11 +290,24 @@ public final class OpenItem {
         return String.join(TAB, parts.order(), parts.scope(), parts.isGuess() ? Row.GUESS : "");
     }
 
-    private static Row row(final String[] fields, final int first, final int parts) {
+    private static String call(final Row row) {
+        return row == null ? TAB : row.call() + TAB + row.sale();
+    }
+
+    /** Reads our row, which is side 0, or that of the bill. */
+    private static Row row(final String[] fields, final int side) {
+        final int first = OWN_FIELDS + side * ROW_FIELDS;
+        final int parts = PARTS + side * PART_FIELDS;
+        final int call = CALLS + side * 2;
         return fields[first].isEmpty() ? null
             : new Row(fields[first], Status.ofDigit(fields[first + 1].charAt(0)), Long.parseLong(fields[first + 1].substring(1)),
                 fields[first + 2],
                 fields[first + 3], fields[first + 4], Long.parseLong(fields[first + 5]),
-                fields.length <= parts ? KeyParts.NONE : Row.parts(fields[parts], fields[parts + 1], fields[parts + 2]), false);
+                fields.length <= parts ? KeyParts.NONE : Row.parts(fields[parts], fields[parts + 1], fields[parts + 2]),
+                callOf(fields, side == 0 ? fields[first + 5] : "0", call), fields.length <= call ? "" : fields[call + 1]);
+    }
+
+    private static long callOf(final String[] fields, final String former, final int call) {
+        return Long.parseLong(fields.length <= call ? former : fields[call]);
     }
 }

@@ -117,7 +117,8 @@ final class OurExport {
         final Id128 id = id(cells.text(TRANSFER_ID).isEmpty() ? REFERENCE_ID : TRANSFER_ID);
         final Row row = new Movement(id, kind(), cells.text(SIDE).equals(DEBIT), (int) cells.amount(CODE, 0), cells.amount(AMOUNT, 0),
             id(USER_DATA_128), id(USER_DATA_64).lo(), hasReferences ? cells.text(REFERENCE) : "",
-            stepNumber < 0 ? "" : cells.text(stepNumber), cells.amount(TIMESTAMP, 0), cells.amount(SEQUENCE, 0), order)
+            stepNumber < 0 ? "" : cells.text(stepNumber), cells.amount(TIMESTAMP, 0), cells.amount(SEQUENCE, 0), order,
+            cells.amount(SEQUENCE, 0))
             .row(context, bill, cells.amount(VERSION, 0));
         if (row == null) {
             notCompared++;

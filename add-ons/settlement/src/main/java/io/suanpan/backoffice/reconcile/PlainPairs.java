@@ -81,7 +81,14 @@ final class PlainPairs {
         findCells(other, otherCells);
         return isSame(own, other, 0) && isSame(own, other, AMOUNT) && length(ownCells, AMOUNT) <= MOST_DIGITS
             && own.bytes[ownCells[STATUS]] == Status.SUCCESS.digit() && other.bytes[otherCells[STATUS]] == Status.SUCCESS.digit()
-            && fits(own, other, ORDER) && (fits(own, other, SCOPE) || length(otherCells, GUESS) > 0);
+            && (length(otherCells, STATUS) > 1 ? isSameStep(own, other)
+                : fits(own, other, ORDER) && (fits(own, other, SCOPE) || length(otherCells, GUESS) > 0));
+    }
+
+    /** The cell of the status ends with the call. Only {@link Row#ANY_CALL} has a sign. */
+    private boolean isSameStep(final Line own, final Line other) {
+        return isSame(own, other, ORDER) && isSame(own, other, SCOPE) && isSame(own, other, GUESS)
+            && (other.bytes[otherCells[STATUS] + 2] == '-' || isSame(own, other, STATUS));
     }
 
     private boolean fits(final Line own, final Line other, final int cell) {

@@ -10,6 +10,7 @@ import io.suanpan.backoffice.reconcile.bill.BillTotals;
 import io.suanpan.backoffice.reconcile.bill.DateCheck;
 import io.suanpan.backoffice.reconcile.bill.KeyParts;
 import io.suanpan.backoffice.reconcile.bill.Kind;
+import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.backoffice.sheet.SheetFormat;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -33,6 +34,8 @@ public final class Reconciliation {
     private final BillSums sums = new BillSums();
     /** Null = rows that belong to no order are only added up. */
     private CarryOver openItems;
+    /** Null = the rows keep their numbers. */
+    private ChannelNumbers numbers;
     private BillShare share = BillShare.ALL;
     private OrderControls controls = new OrderControls();
     private RepeatedRows repeats = new RepeatedRows(new long[0]);
@@ -87,6 +90,12 @@ public final class Reconciliation {
         return this;
     }
 
+    /** Also finds the steps of a bill that has only the channel's numbers; null = it has ours. */
+    public Reconciliation translating(final ChannelNumbers ofChannel) {
+        numbers = ofChannel;
+        return this;
+    }
+
     /**
      * Compares the CSV export of a book date with the files of a bill.
      *
@@ -118,6 +127,9 @@ public final class Reconciliation {
                     }
                 } else {
                     final Row own = movement.step().equals(Movement.PART) ? repeats.onPart(row) : row;
+                    if (numbers != null && !movement.step().equals(Movement.PART) && own.moved() != 0) {
+                        numbers.onOurs(own);
+                    }
                     controls.onOurs(own);
                     rows.addOurs(sums.onOurs(own));
                 }
@@ -196,6 +208,9 @@ public final class Reconciliation {
     private final class FileRows {
         private final Partitions target;
         private final BillSums ownSums = new BillSums();
+        /** Rows that wait for a lookup of their numbers, as the bill has them and as they are compared. */
+        private final List<BillRow> waiting = new ArrayList<>();
+        private final List<Row> untranslated = new ArrayList<>();
         private BillTotals ownTotals;
         private long count;
         private long ofOthers;
@@ -210,6 +225,7 @@ public final class Reconciliation {
             expectedBytes = file.path().toFile().length();
             try (InputFile text = file.format().open(file.path())) {
                 final BillTotals all = DateCheck.read(file.format(), file.date(), text, row -> onRow(row, text));
+                translate();
                 ownTotals = new BillTotals(all.rows() - ofOthers, share.isFirst() ? all.fees() : null, all.ignored() + ofOthers);
             }
             return this;
@@ -225,32 +241,58 @@ public final class Reconciliation {
                 }
             }
             if (++count % ROWS_A_REPORT == 0) {
+                translate();
                 onRead(text.bytes() - reportedBytes, text.totalBytes() - expectedBytes);
                 reportedBytes = text.bytes();
                 expectedBytes = text.totalBytes();
             }
         }
 
+        /** The first rows of a file are all looked up, because they show whether the gateway has numbers of its own. */
         private void add(final BillRow row, final InputFile text) {
-            ownSums.onRow(row);
-            try {
-                if (row.kind().isOfOrder()) {
-                    add(repeats.onTheirs(Row.of(row, context.keys().keyOf(number(row, text)))
-                        .withParts(context.keys().comparesReferences() ? row.key() : KeyParts.NONE)));
-                } else if (row.kind() == Kind.OTHER && row.amount() != 0 && openItems != null) {
-                    add(Row.of(row, Row.foreignKey(row.merchantNo() + ' ' + row.channelNo())));
-                }
-            } catch (final IOException e) {
-                throw new UncheckedIOException(e);
+            if (!row.kind().isOfOrder()) {
+                final boolean isItem = row.kind() == Kind.OTHER && row.amount() != 0 && openItems != null;
+                add(row, isItem ? Row.of(row, Row.foreignKey(row.merchantNo() + ' ' + row.channelNo())) : null);
+                return;
+            }
+            final Row keyed = Row.of(row, context.keys().keyOf(number(row, text)))
+                .withParts(context.keys().comparesReferences() ? row.key() : KeyParts.NONE);
+            if (numbers != null && (count < ROWS_A_REPORT || numbers.needsLookup(keyed))) {
+                waiting.add(row);
+                untranslated.add(keyed);
+            } else {
+                add(row, repeats.onTheirs(keyed));
             }
         }
 
-        private void add(final Row row) throws IOException {
+        /** A refund that is a reversal in the books counts like a failed sale. */
+        private void translate() {
+            final List<Row> rows = waiting.isEmpty() ? List.of() : numbers.translate(untranslated);
+            for (int i = 0; i < rows.size(); i++) {
+                final BillRow row = waiting.get(i);
+                add(rows.get(i).kind() == row.kind() ? row
+                    : new BillRow(Kind.PAYMENT, Status.FAILED, row.amount(), row.merchantNo(), row.channelNo(), row.time(), row.line()),
+                    repeats.onTheirs(rows.get(i)));
+            }
+            waiting.clear();
+            untranslated.clear();
+        }
+
+        /** The row is null if only its sum counts. */
+        private void add(final BillRow counted, final Row row) {
+            ownSums.onRow(counted);
+            if (row == null) {
+                return;
+            }
             if (openItems != null) {
                 openItems.onRow(row);
             }
             controls.onTheirs(row);
-            target.addTheirs(ownSums.onTheirs(row));
+            try {
+                target.addTheirs(ownSums.onTheirs(row));
+            } catch (final IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 }

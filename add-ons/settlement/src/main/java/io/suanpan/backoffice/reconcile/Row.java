@@ -5,6 +5,7 @@ import io.suanpan.backoffice.reconcile.bill.KeyParts;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.engine.command.Id128;
+import java.util.Set;
 
 /**
  * Movement of one side, and its form as a sorted line: kind and key, order and scope, status and amount, and further data, separated by
@@ -18,27 +19,35 @@ import io.suanpan.engine.command.Id128;
  * @param time      nanoseconds since 1970, or as the channel writes it
  * @param place     sequence in the journal, or line of the bill
  * @param parts     rest of its order's key
- * @param isOfCall  whether a call on an order has made it. The ledger then knows that it is no repeat
+ * @param call      sequence of the call on an order that has made it, or of the capture that it fails. A row of the bill has it if the
+ *                  books know its number, or else {@link #ANY_CALL} if its key tells the step. 0 = none
+ * @param sale      the bill's number of its sale, if {@link ChannelNumbers} has found its order; otherwise empty
  */
 record Row(String key, Status status, long amount, String number, String reference, String time, long place, KeyParts parts,
-    boolean isOfCall) {
+    long call, String sale) {
     static final String GUESS = "?";
+    static final long ANY_CALL = -1;
     private static final char TAB = '\t';
-    private static final int CELLS = 10;
+    private static final int CELLS = 11;
     /** Prefix for postings without a key. No key of the other side begins with it. */
     private static final char NO_KEY = '-';
     /** Prefix for numbers that the chosen encoding cannot represent. */
     private static final char FOREIGN = '~';
 
+    /** Step among those with one key. A row of the bill that names one is compared with the postings of that step alone. */
+    record Step(KeyParts parts, long call) {
+        static final Step NONE = new Step(KeyParts.NONE, 0);
+    }
+
     /** Creates a row of which only the number is known. */
     Row(final String key, final Status status, final long amount, final String number, final String reference, final String time,
         final long place) {
-        this(key, status, amount, number, reference, time, place, KeyParts.NONE, false);
+        this(key, status, amount, number, reference, time, place, KeyParts.NONE, 0, "");
     }
 
     static Row of(final BillRow row, final String key) {
         return new Row(row.kind().letter() + key, row.status(), row.amount(), row.orderNo(), row.channelNo(), row.time(), row.line(),
-            row.key(), false);
+            row.key(), 0, "");
     }
 
     /** Key of a posting without a number. It contains the version of the account, so that it matches nothing. */
@@ -54,7 +63,7 @@ record Row(String key, Status status, long amount, String number, String referen
     /** The postings of one call stand together. */
     String line() {
         return key + TAB + parts.order() + TAB + parts.scope() + TAB + (parts.isGuess() ? GUESS : "") + TAB + status.digit()
-            + (isOfCall ? "@" + place : "") + TAB + amount + TAB + number + TAB + reference + TAB + time + TAB + place;
+            + (isOfCall() ? "@" + call : "") + TAB + amount + TAB + number + TAB + reference + TAB + time + TAB + place + TAB + sale;
     }
 
     static Row ofLine(final String line) {
@@ -65,12 +74,48 @@ record Row(String key, Status status, long amount, String number, String referen
             at = end + 1;
         }
         return new Row(cells[0], Status.ofDigit(cells[4].charAt(0)), Long.parseLong(cells[5]), cells[6], cells[7], cells[8],
-            Long.parseLong(cells[9]), parts(cells[1], cells[2], cells[3]), cells[4].length() > 1);
+            Long.parseLong(cells[9]), parts(cells[1], cells[2], cells[3]),
+            cells[4].length() > 1 ? Long.parseLong(cells[4].substring(2)) : 0, cells[10]);
     }
 
     /** Reads the parts as lines have them. */
     static KeyParts parts(final String order, final String scope, final String guess) {
         return order.isEmpty() && scope.isEmpty() ? KeyParts.NONE : new KeyParts(order, scope, guess.equals(GUESS));
+    }
+
+    /** Returns true if it is that of a call on an order. The ledger knows that such a posting is no repeat. */
+    boolean isOfCall() {
+        return call != 0;
+    }
+
+    boolean isForeign() {
+        return key.charAt(1) == FOREIGN;
+    }
+
+    /** Step that a row of the bill names. */
+    Step step() {
+        return isOfCall() ? new Step(parts, call) : Step.NONE;
+    }
+
+    /** Step of one of our rows, among those that rows of the bill name. */
+    Step stepAmong(final Set<Step> named) {
+        if (named.contains(step())) {
+            return step();
+        }
+        return named.contains(new Step(parts, ANY_CALL)) ? new Step(parts, ANY_CALL) : Step.NONE;
+    }
+
+    /** Returns false if it is our failure of another capture than that of a row. */
+    boolean mayUndo(final Row made) {
+        return !isOfCall() || call == place || call == made.call;
+    }
+
+    /** Number of its sale, as the bill has it. */
+    String billedSale() {
+        if (!sale.isEmpty()) {
+            return sale;
+        }
+        return parts.order().isEmpty() ? number : parts.order();
     }
 
     /** Amount by which it raises what the channel owes. */
@@ -107,18 +152,18 @@ record Row(String key, Status status, long amount, String number, String referen
     }
 
     Row withKey(final String newKey, final String newNumber) {
-        return new Row(key.charAt(0) + newKey, status, amount, newNumber, reference, time, place, parts, isOfCall);
+        return new Row(key.charAt(0) + newKey, status, amount, newNumber, reference, time, place, parts, call, sale);
     }
 
     Row withAmount(final long newAmount) {
-        return new Row(key, status, newAmount, number, reference, time, place, parts, isOfCall);
+        return new Row(key, status, newAmount, number, reference, time, place, parts, call, sale);
     }
 
     Row withStatus(final Status newStatus) {
-        return new Row(key, newStatus, amount, number, reference, time, place, parts, isOfCall);
+        return new Row(key, newStatus, amount, number, reference, time, place, parts, call, sale);
     }
 
     Row withParts(final KeyParts newParts) {
-        return new Row(key, status, amount, number, reference, time, place, newParts, isOfCall);
+        return new Row(key, status, amount, number, reference, time, place, newParts, call, sale);
     }
 }

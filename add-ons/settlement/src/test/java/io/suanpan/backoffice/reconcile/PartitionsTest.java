@@ -71,7 +71,7 @@ class PartitionsTest {
         return new Row(any("P", "R", "C") + ReconcileSettings.Keys.USUAL.keyOf(number),
             random.nextBoolean() ? Status.SUCCESS : Status.values()[random.nextInt(Status.values().length)],
             Long.parseLong(any("10", "10", "100", "999999999999999999")), number, Integer.toString(place), "", place,
-            Row.parts(any("", "", "A", "AB"), any("", "a", "a", "b"), isGuess ? Row.GUESS : ""), false);
+            Row.parts(any("", "", "A", "AB"), any("", "a", "a", "b"), isGuess ? Row.GUESS : ""), Long.parseLong(any("0", "0", "0", "-1", "7", "8")), "");
     }
 
     private String any(final String... words) {

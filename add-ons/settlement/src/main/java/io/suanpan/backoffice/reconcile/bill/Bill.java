@@ -55,6 +55,11 @@ public interface Bill {
         return false;
     }
 
+    /** Returns true if each row has the channel's number where ours would be. */
+    default boolean lacksOurNumbers() {
+        return false;
+    }
+
     /** Returns true if no two shops can have the same order number, so that a row needs no scope. */
     default boolean hasUniqueNumbers() {
         return false;

@@ -120,6 +120,12 @@ public final class MappedBill implements Bill {
     }
 
     @Override
+    public boolean lacksOurNumbers() {
+        return numbersDisputes() && !map.has(ColumnMap.REFUND_NO)
+            && map.columns.get(ColumnMap.MERCHANT_NO).equals(map.columns.get(ColumnMap.CHANNEL_NO));
+    }
+
+    @Override
     public boolean covers(final Kind kind) {
         return !kind.isDispute() || map.kinds.meanings().containsValue(ColumnMap.RowKind.CHARGEBACK);
     }

@@ -1,0 +1,29 @@
+package io.suanpan.backoffice.reconcile;
+
+import io.suanpan.backoffice.reconcile.bill.Kind;
+import io.suanpan.engine.command.OrderName;
+import java.util.UUID;
+
+/**
+ * Payment or step that has a number of its channel.
+ *
+ * @param number   our number by which its postings match
+ * @param posting  id of its first posting; null = it is a payment or an authorization, and so stands for the whole sale
+ * @param sequence sequence of its call, if it has such a posting
+ */
+public record ChannelStep(OrderName order, Type type, String number, UUID posting, long sequence) {
+    /** Meaning of a step for a bill. A cancellation is a refund. */
+    public enum Type {
+        SALE, REFUND, REVERSAL, DISPUTE, OTHER
+    }
+
+    /** Returns true if a bill can show it as a row of a kind. */
+    public boolean fits(final Kind kind) {
+        return switch (type) {
+            case SALE -> kind == Kind.PAYMENT;
+            case REFUND, REVERSAL -> kind == Kind.REFUND;
+            case DISPUTE -> kind.isDispute();
+            case OTHER -> false;
+        };
+    }
+}

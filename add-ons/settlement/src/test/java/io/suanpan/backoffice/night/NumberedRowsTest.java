@@ -1,0 +1,338 @@
+package io.suanpan.backoffice.night;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.suanpan.client.OrderCommand;
+import io.suanpan.client.OrderEvent;
+import io.suanpan.client.OrderRecord;
+import io.suanpan.client.Reason;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Bills that have only the channel's numbers, for orders that have other numbers. Pairs of amounts are those of the sellers A and B. */
+class NumberedRowsTest {
+    private static final long A = NumberedShop.SELLERS.get(0);
+    private static final long B = NumberedShop.SELLERS.get(1);
+
+    private NumberedShop shop;
+
+    @BeforeEach
+    void open(@TempDir final Path home) throws IOException {
+        shop = new NumberedShop(home, null);
+    }
+
+    @AfterEach
+    void close() {
+        shop.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dispute", "refund"})
+    void shouldChargeTheSellerWhoseCaptureARowNames(final String kind) throws IOException {
+        cart(900, 100);
+
+        shop.end("ch_a,,charge,900", "ch_b,,charge,100", "x_1,ch_b," + kind + ",-100");
+
+        assertEquals(List.of(900L, 0L), shop.balances());
+        assertEquals(Reason.CHANNEL_NUMBER_TAKEN, shop.answer(OrderCommand.dispute("7", "D").amount(100), "x_1"));
+        shop.end();
+        assertSettled(900, 0);
+    }
+
+    @Test
+    void shouldWinOnlyTheDisputeThatARowNames() throws IOException {
+        cart(900, 100);
+        shop.send(OrderCommand.dispute("7", "DA").payee(A).amount(30), "dp_a");
+        shop.send(OrderCommand.dispute("7", "DB").payee(B).amount(50), "dp_b");
+        shop.end("ch_a,,charge,900", "ch_b,,charge,100", "dp_a,ch_a,dispute,-30", "dp_b,ch_b,dispute,-50");
+
+        shop.end("dp_b,,dispute_reversal,30");
+        shop.books.night();
+
+        assertEquals(List.of(870L, 80L), shop.balances());
+        shop.end();
+        assertSettled(870, 80);
+    }
+
+    @Test
+    void shouldWinNoDisputeByItsAmount() throws IOException {
+        cart(900, 100);
+        shop.send(OrderCommand.dispute("7", "DA").payee(A).amount(30), "");
+
+        shop.end("ch_a,,charge,900", "ch_b,,charge,100", "dp_b,ch_b,dispute_reversal,30");
+
+        assertEquals(List.of(870L, 100L), shop.balances());
+    }
+
+    @Test
+    void shouldLetNoStepOfAnotherSellerStandForARow() throws IOException {
+        cart(900, 100);
+        shop.books.cut();
+        shop.send(OrderCommand.dispute("7", "DA").payee(A).amount(30), "dp_a");
+
+        shop.night("ch_a,,charge,900", "ch_b,,charge,100", "dp_b,ch_b,dispute,-30");
+
+        assertEquals(List.of(List.of("difference 1 only_theirs /0.30"), 70L), List.of(shop.books.items(), shop.paid().get(1)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"7", "ch_b"})
+    void shouldConfirmOnlyTheCaptureThatARowNames(final String order) throws IOException {
+        cart(order, 500, 500);
+
+        shop.end("ch_b,,charge,500");
+        assertEquals(List.of(0L, 500L), shop.paid());
+        shop.end("ch_b,,charge,500");
+        assertEquals(List.of(0L, 500L), shop.paid());
+    }
+
+    @Test
+    void shouldConfirmNoCaptureOfTheDayByTheRowOfAnother() throws IOException {
+        authorize("7", 500, 500);
+        shop.send(capture("7", A, 500), "ch_a");
+        shop.books.cut();
+        shop.send(capture("7", B, 500), "ch_b");
+
+        shop.night("ch_b,,charge,500");
+        assertEquals(List.of(0L, 0L), shop.paid());
+        shop.end();
+        assertEquals(List.of(0L, 500L), shop.paid());
+        shop.end("ch_a,,charge,500");
+        assertSettled(500, 500);
+    }
+
+    @Test
+    void shouldConfirmNoCaptureByTheFailureOfAnother() throws IOException {
+        cart(500, 500);
+        shop.end("ch_a,,charge,500");
+        shop.send(OrderCommand.failCapture("7", "C" + A), "");
+
+        shop.end();
+
+        assertEquals(0, shop.paid().get(1));
+    }
+
+    @Test
+    void shouldConfirmCapturesByTheChannelThatHaveTheirOwnNumbers() throws IOException {
+        shop.send(OrderCommand.pay("7", 1_000).payer(Shop.CHANNEL, 1_000).payee(A, 500).payee(B, 500).authorize(0), "ch_a");
+        shop.send(capture("7", A, 500).byChannel(), "ch_a");
+        shop.send(capture("7", B, 500).byChannel(), "ch_b");
+
+        shop.end("ch_a,,charge,500");
+        assertEquals(List.of(500L, 0L), shop.paid());
+        shop.end("ch_b,,charge,500");
+        assertSettled(500, 500);
+    }
+
+    @Test
+    void shouldGiveWhatItBooksTheNumberOfItsRow() throws IOException {
+        shop.send(pay("ch_4", A, 1_000), "");
+
+        shop.end("ch_4,,charge,1000", "re_4,ch_4,refund,-100", "dp_4,ch_4,dispute,-200");
+
+        assertEquals(Reason.CHANNEL_NUMBER_TAKEN, shop.answer(OrderCommand.refund("ch_4", "R").amount(100).byChannel(), "re_4"));
+        assertEquals(Reason.CHANNEL_NUMBER_TAKEN, shop.answer(OrderCommand.dispute("ch_4", "D").amount(200), "dp_4"));
+        shop.end();
+        assertSettled(700, 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"7", "ch_4"})
+    void shouldBookRowsThatShareTheNumberOfTheirSale(final String order) throws IOException {
+        shop.send(pay(order, A, 1_000), order.equals("7") ? "ch_4" : "");
+
+        shop.end("ch_4,,charge,1000", "ch_4,,refund,-100", "ch_4,,dispute,-200");
+
+        assertEquals(Reason.EXISTS, shop.answer(pay(order, A, 1_000), "ch_4"));
+        shop.end();
+        assertSettled(700, 0);
+    }
+
+    @Test
+    void shouldNeedNoTimelineOfACart() throws IOException {
+        cart(900, 100);
+        final List<String> rows = new ArrayList<>(List.of("ch_a,,charge,900", "ch_b,,charge,100", "dp_1,ch_b,dispute,-40"));
+        rows.addAll(refunds(110, "ch_a"));
+
+        shop.end(rows.toArray(String[]::new));
+        shop.end();
+
+        assertSettled(790, 60);
+    }
+
+    /** The run cannot know whether the new row is an omitted refund under another number. */
+    @Test
+    void shouldNeedNoTimelineToFindTheOnlySeller() throws IOException {
+        shop.send(pay("7", A, 900), "ch_a");
+        final List<String> rows = new ArrayList<>(List.of("ch_a,,charge,900", "re_new,ch_a,refund,-40"));
+        rows.addAll(refunds(110, "ch_a"));
+
+        shop.end(rows.toArray(String[]::new));
+
+        assertEquals(List.of(750L, 0L), shop.paid());
+    }
+
+    @Test
+    void shouldMatchACancellation() throws IOException {
+        shop.send(pay("6", A, 100), "ch_6");
+        shop.send(pay("7", A, 50), "ch_7");
+        shop.send(OrderCommand.cancel("6"), "re_6");
+
+        shop.end("ch_6,,charge,100", "ch_7,,charge,50", "re_6,ch_6,refund,-100");
+
+        assertSettled(50, 0);
+    }
+
+    @Test
+    void shouldMatchARowWhoseOrderOrNumberComesLater() throws IOException {
+        shop.send(pay("1", A, 100), "");
+        shop.end("ch_1,,charge,100", "ch_2,,charge,200");
+        assertEquals(List.of(0L, 0L), shop.paid());
+        shop.send(pay("1", A, 100), "ch_1");
+        shop.send(pay("2", B, 200), "ch_2");
+
+        shop.end();
+
+        assertSettled(100, 200);
+    }
+
+    @Test
+    void shouldTellEqualNumbersOfOrdersAndStepsApart() throws IOException {
+        shop.send(pay("1", A, 100), "ch_1");
+        shop.send(pay("2", B, 100), "ch_2");
+        shop.send(OrderCommand.dispute("1", "D1").amount(30), "dp_1");
+        shop.send(OrderCommand.dispute("2", "D1").amount(30), "dp_2");
+        shop.end("ch_1,,charge,100", "ch_2,,charge,100", "dp_1,ch_1,dispute,-30", "dp_2,ch_2,dispute,-30");
+        shop.send(OrderCommand.winDispute("1", "D1"), "");
+
+        shop.end("dp_2,ch_2,dispute_reversal,30");
+        shop.end();
+
+        assertEquals(List.of(List.of(70L, 100L), 1), List.of(shop.paid(), shop.books.items().size()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldTellAnOrderWithoutAScopeFromOneWithAScope(final boolean isScopedBilled) throws IOException {
+        shop.books.cut();
+        shop.send(pay("7", B, 100).scope(isScopedBilled ? "b" : null), "ch_b");
+        shop.books.cut();
+        shop.send(pay("7", A, 100).scope(isScopedBilled ? null : "a"), "ch_a");
+        shop.night();
+        shop.night();
+
+        shop.end("ch_b,,charge,100", "dp_b,ch_b,dispute,-30");
+
+        assertEquals(List.of(List.of(100L, 70L), List.of(0L, 70L)), List.of(shop.balances(), shop.paid()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldMatchAReversal(final boolean isLate) throws IOException {
+        shop.send(pay("7", A, 100), "ch_1");
+        shop.send(OrderCommand.reverse("7", "V").amount(5), isLate ? "" : "re_v");
+
+        shop.end("ch_1,,charge,100", "re_v,,partial_capture_reversal,-5");
+        shop.send(OrderCommand.reverse("7", "V").amount(5), "re_v");
+        shop.end();
+
+        assertSettled(95, 0);
+        assertEquals("95", Files.readString(shop.books.home.resolve("nights/" + Shop.day(0) + "/due-pay.txt")).strip());
+    }
+
+    @Test
+    void shouldFailTheRefundThatARowNames() throws IOException {
+        cart(900, 100);
+        shop.send(OrderCommand.refund("7", "RA").payee(A).amount(30), "re_a");
+        shop.send(OrderCommand.refund("7", "RB").payee(B).amount(30), "re_b");
+        shop.end("ch_a,,charge,900", "ch_b,,charge,100", "re_a,ch_a,refund,-30", "re_b,ch_b,refund,-30");
+
+        shop.end("re_b,ch_b,refund_failure,30");
+        shop.end();
+
+        assertSettled(870, 100);
+    }
+
+    @Test
+    void shouldBookNothingIfTheNumbersOfARowContradictEachOther() throws IOException {
+        shop.send(pay("ch_1", A, 100), "ch_1");
+        shop.send(pay("2", B, 100), "ch_2");
+        shop.send(OrderCommand.refund("2", "R").amount(10), "re_2");
+
+        shop.end("ch_1,,charge,100", "ch_2,,charge,100", "re_2,ch_1,refund,-10");
+
+        assertEquals(List.of(List.of(100L, 90L), 2), List.of(shop.balances(), shop.books.items().size()));
+    }
+
+    @Test
+    void shouldBookTheCaptureOfAnAuthorizationThatHasFailed() throws IOException {
+        shop.send(pay("7", A, 100).authorize(0), "ch_1");
+        shop.send(OrderCommand.fail("7"), "");
+
+        shop.end("ch_1,,charge,100");
+        shop.end();
+        shop.end();
+
+        assertSettled(100, 0);
+        assertEquals(Reason.CHANNEL_NUMBER_TAKEN, shop.answer(OrderCommand.capture("7", "C").amount(100).byChannel(), "ch_1"));
+    }
+
+    @Test
+    void shouldFindTheFewNumberedOrdersOfALongBill() throws IOException {
+        final List<String> rows = new ArrayList<>();
+        for (int i = 0; i < 4_200; i++) {
+            shop.send(pay("ch_" + i, A, 1), "");
+            rows.add("ch_" + i + ",,charge,1");
+        }
+        shop.send(pay("7", B, 100), "py_7");
+        rows.add("py_7,,charge,100");
+
+        shop.end(rows.toArray(String[]::new));
+
+        assertSettled(4_200, 100);
+    }
+
+    private void assertSettled(final long ofA, final long ofB) throws IOException {
+        assertEquals(List.of(List.of(), List.of(ofA, ofB), List.of(ofA, ofB)), List.of(shop.books.items(), shop.balances(), shop.paid()));
+    }
+
+    private List<String> refunds(final int count, final String sale) {
+        IntStream.range(0, count).forEach(i -> shop.send(OrderCommand.refund("7", "R" + i).payee(A).amount(1), "re_" + i));
+        assertFalse(shop.books.client.execute(OrderRecord.read(null, "7")).timeline().stream().map(OrderEvent::channelNumber)
+            .anyMatch(sale::equals));
+        return IntStream.range(0, count).mapToObj(i -> "re_" + i + ',' + sale + ",refund,-1").toList();
+    }
+
+    private void cart(final long ofA, final long ofB) {
+        cart("7", ofA, ofB);
+    }
+
+    private void cart(final String order, final long ofA, final long ofB) {
+        authorize(order, ofA, ofB);
+        shop.send(capture(order, A, ofA), "ch_a");
+        shop.send(capture(order, B, ofB), "ch_b");
+    }
+
+    private void authorize(final String order, final long ofA, final long ofB) {
+        shop.send(OrderCommand.pay(order, ofA + ofB).payer(Shop.CHANNEL, ofA + ofB).payee(A, ofA).payee(B, ofB).authorize(0), "");
+    }
+
+    private static OrderCommand capture(final String order, final long seller, final long amount) {
+        return OrderCommand.capture(order, "C" + seller).payee(seller).amount(amount);
+    }
+
+    private static OrderCommand pay(final String order, final long seller, final long amount) {
+        return OrderCommand.pay(order, Shop.CHANNEL, seller, amount);
+    }
+}
