@@ -100,6 +100,33 @@ class NightServeTest {
         }
     }
 
+    @Test
+    void shouldMatchABillByTheNumbersOfItsChannel() throws IOException {
+        Files.writeString(home.resolve("night.conf"), "first-date = 2026-11-24, channels.pay { account = 10010001, ledger = 156, "
+            + "format = stripe, bill = \"{date}.csv\", stop-above = 0, carry-days = 0, ignore = [no-totals] }");
+        Files.writeString(home.resolve("2026-11-24.csv"), """
+            source_id,charge_id,reporting_category,gross,currency
+            ch_1,,charge,9.00,cny
+            re_1,ch_1,refund,-1.00,cny
+            dp_1,ch_1,dispute,-2.00,cny
+            re_2,ch_1,refund,-3.00,cny
+            """);
+        final String step = "'scope':'a','order_number':'7','number':'S','channel':10010001,'channel_number':";
+        try (ServingNode node = new ServingNode(home, home.resolve("data"))) {
+            send(node, "{'op':'open_account','id':10010001,'ledger':156,'code':1001}",
+                "{'op':'open_account','id':20010001,'ledger':156,'code':2001}",
+                "{'op':'day_cut','book_date':'2026-11-24','flags':['far_ahead']}",
+                "{'op':'pay_order','scope':'a','number':'7','payer':10010001,'payee':20010001,'amount':900,'capture':false}",
+                "{'op':'capture_order'," + step + "'ch_1'}", "{'op':'refund_order','amount':100," + step + "'re_1'}",
+                "{'op':'dispute_order','amount':200," + step + "'dp_1'}", "{'op':'day_cut','book_date':'2026-11-25'}");
+
+            final String out = night(node, 0).out();
+
+            assertTrue(out.contains("Rows in the bill: 4, equal: 3") && out.contains("the refund re_2 of order 7 of a is booked"), out);
+            send(node, "{'op':'find_order','channel':10010001,'channel_number':'re_2','posting':true}");
+        }
+    }
+
     /** The leader dies between two cuts. On a slow machine it can have made both; the result is the same. */
     @Test
     @Tag(Campaign.LONG)

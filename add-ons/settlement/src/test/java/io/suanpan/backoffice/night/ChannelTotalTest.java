@@ -41,7 +41,7 @@ class ChannelTotalTest {
         Movement   ; status(kind, isDebit), amount          ; Status.SUCCESS, 500 ; A,500  ;       ; 500
         CarryOver  ; item.match().hasMoved() || item.atRisk() < 0     ; false         ; A,500        ;       ; 500
         CarryOver  ; item.with(match, context.bookDate()).match().outcome() == MatchOutcome.EQUAL ; true ; ; A,500 ; 500
-        CarryOver  ; 'for (; next != null; next'                      ; 'for (; next != null && next.owed() > 0; next' ; ; ; 0
+        CarryOver  ; while (next != null)                             ; while (next != null && next.owed() > 0) ; ; ; 0
         CarryOver  ; item.with(match, context.bookDate()).match().outcome() == MatchOutcome.EQUAL ; true ; ; A,600,no ; 0
         Matcher    ; row.amount() == sale.amount()                    ; false         ; A,600 A,600,no ;     ; 0
         """)

@@ -302,7 +302,7 @@ class EveryRowTest {
         shop.cut();
         night(1, "dp_1,A,dispute,-0.30,0", "dp_1,A,dispute_reversal,0.30,0", "dp_2,A,dispute,-0.40,0");
         final OrderRecord order = shop.client.execute(OrderRecord.read("A"));
-        assertEquals(List.of(40L, 4, "dp_1", "R3"),
+        assertEquals(List.of(40L, 5, "dp_1", "R4"),
             List.of(order.disputed(), order.eventsOmitted(), order.timeline().get(0).number(), order.timeline().get(1).number()));
     }
 

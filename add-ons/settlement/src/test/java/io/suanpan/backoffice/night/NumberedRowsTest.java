@@ -3,10 +3,19 @@ package io.suanpan.backoffice.night;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.suanpan.access.DirectPort;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderEvent;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.client.Reason;
+import io.suanpan.client.SuanpanClient;
+import io.suanpan.engine.Node;
+import io.suanpan.engine.Suanpan;
+import io.suanpan.engine.SuanpanContext;
+import io.suanpan.engine.command.RulesVersion;
+import io.suanpan.engine.ledger.LedgerContext;
+import io.suanpan.engine.ledger.MapHistory;
+import io.suanpan.engine.log.Durability;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Bills that have only the channel's numbers, for orders that have other numbers. Pairs of amounts are those of the sellers A and B. */
@@ -301,6 +311,50 @@ class NumberedRowsTest {
         shop.end(rows.toArray(String[]::new));
 
         assertSettled(4_200, 100);
+    }
+
+    @Test
+    void shouldTakeAFailedCaptureFromItsOwnSeller() throws IOException {
+        shop.books.write("map.conf", "unit = minor, columns.status = charge_id, statuses { ok = success, no = failed }");
+        cart(500, 500);
+        shop.end("ch_a,ok,charge,500", "ch_b,ok,charge,500", "ch_b,no,charge,500");
+        assertEquals(List.of(500L, 0L), shop.paid());
+        shop.send(OrderCommand.failCapture("7", "C" + B), "");
+
+        shop.end();
+
+        assertSettled(500, 0);
+    }
+
+    /** Only a numbered sale shows that a row's number is not that of its sale. */
+    @ParameterizedTest
+    @CsvSource({"'', t_1, OK", "t_1, t_1, CHANNEL_NUMBER_TAKEN", "t_1, t_2, CHANNEL_NUMBER_TAKEN"})
+    void shouldLeaveTheNumberOfASaleFreeIfTheBillHasOurNumbers(final String ofSale, final String ofRefund, final Reason answer)
+        throws IOException {
+        shop.books.write("map.conf", "unit = minor, columns { merchant-no = charge_id, channel-no = source_id }");
+        shop.send(pay("7", A, 1_000), ofSale);
+
+        shop.end("t_1,7,charge,1000", ofRefund + ",7,refund,-100");
+
+        assertEquals(List.of(900L, 0L), shop.balances());
+        assertEquals(answer, shop.answer(OrderCommand.dispute("7", "D").amount(1), ofRefund));
+    }
+
+    @Test
+    void shouldBookWithoutNumbersUnderTheRulesOfRelease07(@TempDir final Path home) throws IOException {
+        final LedgerContext ledger = new LedgerContext().accounts(100).holds(1_000);
+        MapHistory.configure(ledger, 20_000);
+        try (Suanpan engine = Suanpan.open(new SuanpanContext().history(new MapHistory()).ledger(ledger)
+            .state(empty -> empty.rules(RulesVersion.V7)));
+            SuanpanClient client = SuanpanClient.inProcess(new DirectPort(new Node(engine, Durability.MEMORY))::send);
+            NumberedShop old = new NumberedShop(home, client)) {
+            old.books.plan("channels.pay { format = stripe, key = user_data_128 }");
+            old.send(pay("ch_4", A, 1_000), "");
+
+            old.end("ch_4,,charge,1000", "re_4,ch_4,refund,-100", "dp_4,ch_4,dispute,-200");
+
+            assertEquals(List.of(700L, 0L), old.balances());
+        }
     }
 
     private void assertSettled(final long ofA, final long ofB) throws IOException {

@@ -68,10 +68,12 @@ class PartitionsTest {
 
     private Row row(final int place, final boolean isGuess) {
         final String number = "单" + random.nextInt(2_000);
-        return new Row(any("P", "R", "C") + ReconcileSettings.Keys.USUAL.keyOf(number),
+        final String kind = any("P", "R", "C");
+        final long call = kind.equals("R") ? 0 : Long.parseLong(any("0", "0", "0", "-1", "7", "8"));
+        return new Row(kind + ReconcileSettings.Keys.USUAL.keyOf(number),
             random.nextBoolean() ? Status.SUCCESS : Status.values()[random.nextInt(Status.values().length)],
             Long.parseLong(any("10", "10", "100", "999999999999999999")), number, Integer.toString(place), "", place,
-            Row.parts(any("", "", "A", "AB"), any("", "a", "a", "b"), isGuess ? Row.GUESS : ""), Long.parseLong(any("0", "0", "0", "-1", "7", "8")), "");
+            Row.parts(any("", "", "A", "AB"), any("", "a", "a", "b"), isGuess ? Row.GUESS : ""), call, "");
     }
 
     private String any(final String... words) {
