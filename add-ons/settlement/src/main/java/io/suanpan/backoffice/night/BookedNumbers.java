@@ -73,7 +73,12 @@ final class BookedNumbers implements ChannelNumbers.Source {
         if (step != null && step.posting() != null) {
             return event -> event.id().equals(step.posting());
         }
-        return event -> !areCompared || event.channel() != channel || event.channelNumber().equals(item.channelNo());
+        return mayHave(item.channelNo());
+    }
+
+    /** Test for the steps that have a number of a row, or none yet. */
+    Predicate<OrderEvent> mayHave(final String number) {
+        return event -> !areCompared || event.channel() != channel || event.channelNumber().equals(number);
     }
 
     /**

@@ -109,7 +109,7 @@ record Owners(Books books, BillOrders orders, long channel) {
         if (named != null) {
             return List.of(named);
         }
-        final List<OrderEvent> all = found.sales().toList();
+        final List<OrderEvent> all = prefer(found.sales().toList(), orders.numbers().mayHave(item.billedSale()));
         if (all.isEmpty() && books.record(found.order().id()).step() == OrderEvent.Kind.PAYMENT && found.order().captured() > 0) {
             return List.of(found.order().id()); // a long timeline lacks the payment
         }

@@ -116,7 +116,10 @@ final class RowBookings {
         }
         final BillOrders.Found found = booking.found();
         final Fact fact = Fact.of(item);
-        final String refusal = books.call(booking.call().scope(found.scope()));
+        final boolean isNewStep = fact == Fact.REFUND || fact == Fact.CAPTURE
+            || (fact == Fact.CHARGEBACK && found.done(OrderEvent.Kind.DISPUTE, item.channelNo()).findAny().isEmpty());
+        final OrderCommand call = booking.call().scope(found.scope());
+        final String refusal = books.call(isNewStep ? numbers.label(call, item, found) : call);
         final boolean isBooked = refusal == null && claim(item, fact, orders.read(found.scope(), found.number()));
         report.add(NightReport.Outcome.DONE, item.changed() + " " + channel.name() + ": the "
             + fact.name().toLowerCase(Locale.ROOT).replace('_', ' ') + (item.kind() == Kind.REFUND ? ' ' + item.orderNo() : "")
@@ -209,8 +212,7 @@ final class RowBookings {
         if (numbers.capture(item) != null) {
             return null;
         }
-        final OrderCommand call = isDeclined ? payments.call(item, found) : ChannelCaptures.call(books, item, found);
-        return call == null ? null : numbers.label(call, item, found);
+        return isDeclined ? payments.call(item, found) : ChannelCaptures.call(books, item, found);
     }
 
     /** Null = an operator must decide: the bill does not say which attempt has failed. */
@@ -283,13 +285,20 @@ final class RowBookings {
         return fromItsSellers(isBeyond ? call.despiteRefunds() : call, item, found, unconfirmed);
     }
 
-    /** A call takes from all captures of a cart, or from one seller. Null = the row concerns some sellers, so it needs transfers. */
+    /** A call takes from all captures of a cart, or from one seller. Null = its sellers are several, or not certain. */
     private OrderCommand fromItsSellers(final OrderCommand call, final OpenItem item, final BillOrders.Found found,
         final Set<UUID> unconfirmed) {
-        numbers.label(call.payer(channel.account()), item, found);
+        call.payer(channel.account());
+        if (found.order().payees().size() == 1) {
+            return call;
+        }
+        final boolean mayLackCaptures = item.isNamed() && found.order().eventsOmitted() > 0;
+        if (numbers.capture(item) == null
+            && (mayLackCaptures || (found.isCart() && found.sales().noneMatch(numbers.mayHave(item.billedSale()))))) {
+            return null;
+        }
         final List<UUID> likely = owners.captures(item, found, unconfirmed);
-        final boolean mayLackCaptures = found.order().eventsOmitted() > 0 && numbers.capture(item) != null;
-        if (found.order().payees().size() == 1 || (!mayLackCaptures && (!found.isCart() || likely.size() == found.sales().count()))) {
+        if (!mayLackCaptures && (!found.isCart() || likely.size() == found.sales().count())) {
             return call;
         }
         final Set<Long> sellers = owners.gross(found, likely).keySet();

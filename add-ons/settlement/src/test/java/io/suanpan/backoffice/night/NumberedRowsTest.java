@@ -60,6 +60,19 @@ class NumberedRowsTest {
         assertSettled(900, 0);
     }
 
+    /** The last column is what the sellers have then. If each capture has another number, the row's sellers are not known. */
+    @ParameterizedTest
+    @CsvSource({"'', 800 100", "ch_a, 900 100"})
+    void shouldChargeNoCaptureThatHasAnotherNumberThanTheRowsSale(final String ofA, final String expected) throws IOException {
+        shop.send(OrderCommand.pay("7", 1_000).payer(Shop.CHANNEL, 1_000).payee(A, 900).payee(B, 100).authorize(0), "pi_1");
+        shop.send(capture("7", A, 900), ofA);
+        shop.send(capture("7", B, 100), "ch_b");
+
+        shop.end((ofA.isEmpty() ? "pi_1" : ofA) + ",,charge,900", "ch_b,,charge,100", "dp_1,pi_1,dispute,-100");
+
+        assertEquals(expected, shop.balances().get(0) + " " + shop.balances().get(1));
+    }
+
     @Test
     void shouldWinOnlyTheDisputeThatARowNames() throws IOException {
         cart(900, 100);
