@@ -91,8 +91,8 @@ class NumberedChannelTest {
             notify(booked, () -> OrderCommand.capture(order, step).scope(scope).payee(account).amount(SHARE), sale, true);
 
             // Equal amounts within an order are left to an operator.
-            final long refund = 10 + seller;
-            final long dispute = 20 + seller;
+            final long refund = 10L + seller;
+            final long dispute = 20L + seller;
             final int later = Math.max(billed, booked);
             giveBack(later, seller, sale, "refund", refund,
                 () -> OrderCommand.refund(order, step).scope(scope).payee(account).amount(refund).byChannel());
