@@ -65,6 +65,52 @@ final class OwnRulesTest {
     }
 
     @Test
+    void shouldFailACaptureAfterTheReversalOfAnotherPayee() {
+        open(1);
+        done(cart("A").authorize(0));
+        done(OrderCall.capture("A", "C10").payee(10));
+        done(OrderCall.capture("A", "C11").payee(11));
+        done(OrderCall.reverse("A", "V").payee(11).amount(100));
+
+        assertEquals(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, code(OrderCall.failCapture("A", "C11")));
+        done(OrderCall.failCapture("A", "C10"));
+        assertEquals(List.of(0L, 47_900L, 0L), balances(10, 11, PLATFORM));
+    }
+
+    @Test
+    void shouldKeepAnIncrementInEffectAfterTheReleaseOfAnotherPayee() {
+        open(1);
+        done(cart("A").authorize(0));
+        done(OrderCall.raise("A", "U10", 5).payee(10));
+        done(OrderCall.raise("A", "U11", 5).payee(11));
+        done(OrderCall.release("A", "F", 11));
+
+        assertEquals(ResultCode.EXISTS, code(OrderCall.raise("A", "U10", 5).payee(10)));
+        assertEquals(ResultCode.HOLD_ALREADY_RELEASED, code(OrderCall.raise("A", "U11", 5).payee(11)));
+        assertEquals(ResultCode.HOLD_ALREADY_RELEASED, code(cart("A").authorize(0).channel(CARD, "ch_1")));
+        assertEquals("A", done(OrderCall.find(CARD, "ch_1")).found().number());
+    }
+
+    @Test
+    void shouldLeaveEachPayeeRoomForItsLastCapture() {
+        open(1);
+        done(pay("A", sellers("tenth")).authorize(0));
+        assertEquals(ResultCode.STEPS_EXHAUSTED, code(OrderCall.capture("A", "half").amount(25_000).notFinal()));
+        int parcels = 0;
+        while (code(OrderCall.capture("A", "P" + parcels).payee(SELLER).amount(100).notFinal()) == ResultCode.OK && parcels < 8) {
+            parcels++;
+        }
+        assertEquals(8, parcels);
+        while (code(OrderCall.capture("A", "Q" + parcels).payee(SELLER + 1).amount(50).notFinal()) == ResultCode.OK) {
+            parcels++;
+        }
+        LongStream.range(SELLER, SELLER + 50).forEach(seller -> done(OrderCall.capture("A", "C" + seller).payee(seller)));
+        assertEquals(List.of(-50_000L, 900L, 900L), balances(CARD, SELLER + 1, SELLER + 49));
+        done(OrderCall.cancel("A"));
+        assertEquals(List.of(0L, 0L, 0L), balances(CARD, SELLER, PLATFORM));
+    }
+
+    @Test
     void shouldCompareTheRulesOfARepeat() {
         open(1);
         done(cart("A").rule("flat"));

@@ -64,7 +64,6 @@ final class ModelOrder {
     /** Attempts that were made, and that another one has followed. */
     private final List<Authorization> replaced = new ArrayList<>();
     private ModelOrder beforeTakeBack;
-    private long lastReversalNs;
     private boolean isRetried;
     private long raisedDueNs;
     private Map<String, String> metadata = Map.of();
@@ -169,9 +168,22 @@ final class ModelOrder {
         return beforeTakeBack == null ? this : beforeTakeBack;
     }
 
-    /** Returns true if a reversal after an event has taken back paid money. */
-    boolean isReversedAfter(final ModelNote note) {
-        return lastReversalNs > note.event().timestamp();
+    /** Returns true if a reversal after a capture has taken back paid money, and not only of another payee. */
+    boolean isReversedAfter(final ModelNote capture) {
+        return events.stream().anyMatch(note -> note.isDone(Kind.REVERSAL) && !note.has(OrderFrames.AUTHORIZE)
+            && note.event().timestamp() > capture.event().timestamp() && !areOfOtherPayees(note, capture));
+    }
+
+    private static boolean areOfOtherPayees(final ModelNote one, final ModelNote other) {
+        return Stream.of(one, other).mapToLong(note -> note.call().order().stepPayee()).filter(payee -> payee != 0).distinct().count() == 2;
+    }
+
+    /** Returns true if something was freed of the parts that an authorization or its increment concerns. */
+    private boolean isFreed(final ModelNote done) {
+        final long payee = done.isDone(Kind.RAISE) && state.rules() >= 8 ? done.call().order().stepPayee() : 0;
+        return ordered().stream().anyMatch(hold -> hold.target().status() == HoldStatus.RELEASED && (payee == 0 || hold.credit() == payee))
+            || events.stream().anyMatch(note -> note.isDone(Kind.REVERSAL) && note.has(OrderFrames.AUTHORIZE)
+                && attemptOf(note).equals(opening) && (payee == 0 || !areOfOtherPayees(note, done)));
     }
 
     boolean hasHadSeveralPayers() {
@@ -254,8 +266,7 @@ final class ModelOrder {
         final boolean renews = done.isAttemptToPay() && attempt > done.event().attempt() && openHolds().isEmpty() && captured() < amount();
         return ModelChecks.first(hasFailed(attemptOf(done)) ? ResultCode.AUTHORIZATION_FAILED : null,
             hasExpired() || !attemptOf(done).equals(opening) ? ResultCode.HOLD_EXPIRED : null,
-            isMade() && (isPartlyFreed() || ordered().stream().anyMatch(hold -> hold.target().status() == HoldStatus.RELEASED))
-                ? ResultCode.HOLD_ALREADY_RELEASED : null,
+            isMade() && isFreed(done) ? ResultCode.HOLD_ALREADY_RELEASED : null,
             renews ? ResultCode.HOLD_ALREADY_CAPTURED : ResultCode.EXISTS);
     }
 
@@ -752,9 +763,6 @@ final class ModelOrder {
         raisedDueNs = note.dueNs() == 0 ? raisedDueNs : note.dueNs();
         add(legs.stream().filter(leg -> (leg.isPosting() && leg.role() != ModelMove.COVER) || leg.kind() == Operation.HOLD).toList(),
             first);
-        if (note.isDone(Kind.REVERSAL) && legs.stream().anyMatch(leg -> leg.kind() == Operation.REFUND)) {
-            lastReversalNs = note.event().timestamp();
-        }
         final boolean undoes = note.isDone(Kind.CAPTURE) || note.shrinksSale();
         legs.stream().filter(leg -> undoes && leg.kind() == Operation.REFUND).forEach(back -> postings.replaceAll(
             fee -> fee.target().id().equals(back.content().reference()) ? fee.again(fee.kind(), fee.amount() - back.content().amount())

@@ -431,8 +431,12 @@ final class ModelOrderCall {
         }
         moves = planner.capture(order, command, amount, !stamped.has(TransferFlags.NOT_FINAL) || amount >= reserved);
         isForced = isFact || moves.stream().anyMatch(move -> move.kind() == Operation.REFUND);
+        final boolean isCart = state.rules() >= 8 && order.parties(ModelMove::credit, false).size() > 1;
+        final long spared = isCart && !isFact && stamped.has(TransferFlags.NOT_FINAL) && amount < reserved
+            ? 1 + fees().count() * order.openHolds().stream().filter(ModelMove::isSale).count() : 0;
+        final long ofHolds = (isCart ? order.openHolds() : order.holds()).size() + spared;
         return ModelChecks.first(when(moves.stream().noneMatch(ModelMove::isSale), ResultCode.ORDER_NOT_AUTHORIZED),
-            when(isFull() || order.holds().size() + order.postings().size() + moves.size() > MOST_LEGS, ResultCode.STEPS_EXHAUSTED));
+            when(isFull() || ofHolds + order.postings().size() + moves.size() > MOST_LEGS, ResultCode.STEPS_EXHAUSTED));
     }
 
     private ResultCode planRaise(final ModelOrderMoves planner) {

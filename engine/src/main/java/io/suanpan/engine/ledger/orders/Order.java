@@ -83,8 +83,6 @@ final class Order {
     boolean hasReplacedSeveralTerms;
     /** Whether a reversal has freed a part of what its last attempt has reserved. */
     boolean hasReversal;
-    /** Time of the last reversal that has taken back paid money; 0 = none has. */
-    long lastReversalNs;
     /** Part of the sale that was paid, and that the channel has failed or reversed. */
     long undone;
     long disputed;
@@ -161,7 +159,6 @@ final class Order {
         hasSeveralPayers = false;
         replacedTerms = 0;
         hasReplacedSeveralTerms = false;
-        lastReversalNs = 0;
         undone = 0;
         disputed = 0;
         chargedBack = 0;
@@ -474,6 +471,33 @@ final class Order {
             return ResultCode.HOLD_EXPIRED;
         }
         return wasReleased || hasReversal ? ResultCode.HOLD_ALREADY_RELEASED : null;
+    }
+
+    /** The same for an increment that concerns one payee. What is freed of the others leaves it in effect. */
+    ResultCode lapse(final Step raise, final int payee) {
+        final ResultCode ofAll = lapse(raise.opening);
+        boolean isFreed = isReversedAfter(raise.opening, raise.payee, true);
+        for (int i = 0; i < holds.count(); i++) {
+            isFreed |= holds.get(i).wasReleased && holds.get(i).credit == payee;
+        }
+        return ofAll == ResultCode.HOLD_ALREADY_RELEASED && !isFreed ? null : ofAll;
+    }
+
+    /**
+     * Returns true if a reversal after an event can have taken from a payee.
+     *
+     * @param payee its account; 0 = any
+     * @param frees true = reserved money; false = paid money
+     */
+    boolean isReversedAfter(final Step event, final long payee, final boolean frees) {
+        for (int i = 0; i < stepCount; i++) {
+            final Step step = steps[i];
+            if (step.kind == OrderEvent.Kind.REVERSAL && step.isDone() && step.timestamp > event.timestamp
+                && ((step.flags & OrderFrames.AUTHORIZE) != 0) == frees && (payee == 0 || step.payee == 0 || step.payee == payee)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns true if a payer is charged, or can be charged without another attempt. */

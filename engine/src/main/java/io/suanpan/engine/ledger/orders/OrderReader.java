@@ -246,12 +246,8 @@ final class OrderReader implements NamedRecords.Visitor {
 
     /** A capture has returned a fee, or the channel a posting. That counts as never paid. Null = the record has freed a hold. */
     private void onUndone(final Leg leg) {
-        if (leg == null) {
-            return;
-        }
-        order.undo(leg, records.words[at + RecordTable.AMOUNT]);
-        if (event.kind == OrderEvent.Kind.REVERSAL) {
-            order.lastReversalNs = event.timestamp;
+        if (leg != null) {
+            order.undo(leg, records.words[at + RecordTable.AMOUNT]);
         }
     }
 
@@ -375,7 +371,8 @@ final class OrderReader implements NamedRecords.Visitor {
         order.hasOpenHold |= hold.slot >= 0;
         hold.hasExpired = records.status(at) == HoldStatus.EXPIRED.number();
         order.hasExpired |= hold.hasExpired;
-        order.wasReleased |= hold.role == Roles.SALE && records.status(at) == HoldStatus.RELEASED.number();
+        hold.wasReleased = hold.role == Roles.SALE && records.status(at) == HoldStatus.RELEASED.number();
+        order.wasReleased |= hold.wasReleased;
         order.expiryDate = Math.max(order.expiryDate, records.expiryDate(at));
         if (hold.isOfOrder && (hold.slot >= 0 || !records.isLiveHold(at))) {
             hold.raised = (hold.slot >= 0 ? books.holds.total(hold.slot) : records.held(at)) - hold.amount;

@@ -439,6 +439,7 @@ public final class Orders {
             return ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED;
         }
         if (lapse != null) {
+            addsChannelNumber = channelNumbers.judgeRepeat(repeated) == ResultCode.OK; // the movement has happened all the same
             return lapse;
         }
         return repeated == null ? code : judgeChannelNumber();
@@ -496,13 +497,18 @@ public final class Orders {
         }
         return switch (done.kind) {
             case CAPTURE -> isCancelled ? ResultCode.ORDER_CANCELLED : null;
-            case RAISE -> isCancelled ? ResultCode.ORDER_CANCELLED : order.lapse(done.opening);
+            case RAISE -> isCancelled ? ResultCode.ORDER_CANCELLED : lapseOfRaise(done);
             case AUTHORIZATION -> {
                 final boolean renews = call.step.attempt > done.attempt && !order.hasOpenHold && order.captured() < order.amount();
                 yield renews && order.lapse(done) == null ? ResultCode.HOLD_ALREADY_CAPTURED : order.lapse(done);
             }
             default -> null;
         };
+    }
+
+    private ResultCode lapseOfRaise(final Step raise) {
+        return raise.payee != 0 && books.rules().has(RuleChange.CARTS) ? order.lapse(raise, books.accounts.find(raise.payee))
+            : order.lapse(raise.opening);
     }
 
     /** Returns true if the call is a fact about money that a cancelled order has had. */

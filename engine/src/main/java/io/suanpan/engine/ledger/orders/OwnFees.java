@@ -62,10 +62,15 @@ final class OwnFees {
     int mostPostings(final int payees) {
         int sum = 0;
         for (int payee = 1; payee <= payees; payee++) {
-            calculate(payee, 0);
-            sum += count;
+            sum += count(payee);
         }
         return sum;
+    }
+
+    /** Number of the fees of a {@linkplain Leg#payee payee}. */
+    int count(final int payee) {
+        calculate(payee, 0);
+        return count;
     }
 
     /** Takes the fees of a payment to some payees. */

@@ -42,7 +42,7 @@ final class ReversalRules {
         this.takings = new Takings(books, walk, call, order);
     }
 
-    /** Gives the payers exactly what a capture has taken. A later reversal may have taken a part of it, which nothing tells. */
+    /** Gives the payers exactly what a capture has taken. A later reversal for its payees may have taken an unknown part of it. */
     ResultCode failCapture(final Step capture) {
         if (capture == null) {
             return ResultCode.CAPTURE_NOT_FOUND;
@@ -50,7 +50,7 @@ final class ReversalRules {
         step.attempt = capture.attempt;
         step.amount = capture.amount;
         final long left = parts.weighLeft(order.legs);
-        boolean isWhole = order.lastReversalNs < capture.timestamp;
+        boolean isWhole = !order.isReversedAfter(capture, capture.payee, false);
         takings.read(capture);
         for (int i = 0; i < takings.postings.count() && isWhole; i++) {
             final Leg posting = takings.postings.get(i);

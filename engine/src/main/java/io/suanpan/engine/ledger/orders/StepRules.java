@@ -163,6 +163,7 @@ final class StepRules {
     /** Plans a capture whose dues are set. */
     private ResultCode planCapture(final long reserved) {
         final Move.Kind kind = call.has(TransferFlags.NOT_FINAL) && step.amount < reserved ? Move.Kind.CAPTURE : Move.Kind.LAST_CAPTURE;
+        final int room = Order.MOST_LEGS - order.legs.count() - roomForHolds(kind == Move.Kind.CAPTURE && !step.isTakenByChannel());
         boolean areOthersOpen = false;
         for (int i = 0; i < order.holds.count(); i++) {
             final Leg hold = order.holds.get(i);
@@ -175,8 +176,26 @@ final class StepRules {
         fees.capture(areOthersOpen ? Move.Kind.CAPTURE : kind, step.amount, step.isTakenByChannel(),
             call.has(OrderFrames.INCLUDES_FEES) && (surcharges.areFixed() || !followsOurCaptures())
                 ? step.asked - step.amount : FeePlanner.BY_RULE);
-        return order.isFull() || order.holds.count() + order.legs.count() + plan.count() > Order.MOST_LEGS ? ResultCode.STEPS_EXHAUSTED
-            : ResultCode.OK;
+        return order.isFull() || plan.count() > room ? ResultCode.STEPS_EXHAUSTED : ResultCode.OK;
+    }
+
+    /**
+     * Postings that a capture must leave for the holds. A cancellation frees only the open ones.
+     *
+     * @param sparesLastCaptures true = each open part also keeps room for its last capture, so that no payee depends on the others
+     */
+    private int roomForHolds(final boolean sparesLastCaptures) {
+        if (order.payees.count == 1 || !books.rules().has(RuleChange.CARTS)) {
+            return order.holds.count();
+        }
+        int room = sparesLastCaptures ? 1 : 0;
+        for (int i = 0; i < order.holds.count(); i++) {
+            final Leg hold = order.holds.get(i);
+            if (hold.slot >= 0) {
+                room += sparesLastCaptures && hold.role == Roles.SALE ? 1 + ownFees.count(hold.payee) : 1;
+            }
+        }
+        return room;
     }
 
     /** The capture of another payer takes the reserved fees on top, if their payer was charged, and the channel has not set its amount. */

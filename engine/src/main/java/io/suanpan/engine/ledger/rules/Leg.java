@@ -36,6 +36,8 @@ public final class Leg {
     /** Whether it is a hold that a call has made. */
     public boolean isOfOrder;
     public boolean hasExpired;
+    /** True for a hold of the sale that was freed without a capture or an expiry. */
+    public boolean wasReleased;
     /** True for a capture that has left its hold open. */
     public boolean isNotFinal;
     /** Whether refunds leave it where it is. */

@@ -56,6 +56,7 @@ public final class Legs {
         leg.undone = 0;
         leg.isOfOrder = records.isHoldOfOrder(at);
         leg.hasExpired = false;
+        leg.wasReleased = false;
         leg.isNotFinal = (records.flags(at) & TransferFlags.NOT_FINAL) != 0;
         leg.due = 0;
         leg.isKept = role == Roles.DISPUTE_FEE;
