@@ -38,6 +38,7 @@ public final class Lookahead {
 
     /** Most legs of a payment, after the first, whose ids are read ahead. */
     private static final int FEES = NewNumbers.LEGS - 1;
+    private static final int NOTES_OF_CHANNEL_NUMBER = 2;
 
     private final Books books;
     private final AccountTable accounts;
@@ -61,6 +62,8 @@ public final class Lookahead {
     private int fees;
     /** Calls on orders in the group. */
     private int calls;
+    /** Notes that their channels' numbers probably need. */
+    private int notes;
     private int count;
     private int first;
     private int end;
@@ -155,6 +158,7 @@ public final class Lookahead {
         final UnsafeBuffer buffer = commands.buffer();
         int named = 0;
         calls = 0;
+        notes = 0;
         fees = 0;
         count = 0;
         numbers.begin(1 + usualFees);
@@ -209,6 +213,10 @@ public final class Lookahead {
         calls++;
         if (!hasKey) {
             return named;
+        }
+        if (OrderFrames.channel(buffer, offset) != 0) {
+            numbers.takeChannelNumber(place, index);
+            notes += NOTES_OF_CHANNEL_NUMBER;
         }
         if (CommandFrame.operation(buffer, offset) == PAY_ORDER) {
             if ((CommandFrame.flags(buffer, offset) & OrderFrames.HAS_PARTIES) != 0) {
@@ -278,7 +286,7 @@ public final class Lookahead {
     /** Reads the rows of the ring that the next records overwrite. */
     private void touchNextRecords() {
         final long[] words = records.words;
-        final int last = Math.min(records.head() + count + fees + calls * usualFees, records.ringRows());
+        final int last = Math.min(records.head() + count + fees + notes + calls * usualFees, records.ringRows());
         long seen = 0;
         for (int row = records.head(); row < last; row++) {
             seen += words[records.at(row)] + words[records.at(row) + RecordTable.ROW / 2] + records.balances[records.balancesAt(row)];

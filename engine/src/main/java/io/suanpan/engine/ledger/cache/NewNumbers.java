@@ -2,6 +2,7 @@ package io.suanpan.engine.ledger.cache;
 
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.LegIds;
+import io.suanpan.engine.command.OrderCodec;
 import io.suanpan.engine.ids.OrderIds;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.IdIndex;
@@ -22,7 +23,7 @@ public final class NewNumbers {
 
     private static final int PLACES = Lookahead.RUN;
     /** Most hashes of one command. */
-    private static final int HASHES = LEGS + FrameIds.IDS;
+    private static final int HASHES = LEGS + FrameIds.IDS + 2;
 
     private final Books books;
     private final IdIndex index;
@@ -128,6 +129,19 @@ public final class NewNumbers {
         }
         ends[place] = count;
         return true;
+    }
+
+    /** Adds the lines for the channel's number of a call that it has just taken: its own, and that of a payment's first note. */
+    void takeChannelNumber(final int place, final int command) {
+        int last = numbers[place];
+        while (OrderCodec.extendsSame(batch.entry(), last + 1, command)) {
+            last++;
+        }
+        final int from = batch.entry().offset(last) >> CommandFrame.SHIFT;
+        if (prepared != null && prepared.hasKey(from)) {
+            hashes[count++] = Mixing.mix(prepared.lo(from, FrameIds.KEY), prepared.hi(from, FrameIds.KEY));
+        }
+        hashes[count++] = Mixing.mix(LegIds.legLo(hi(place, 1), lo(place, 1), -1), LegIds.legHi(hi(place, 1), lo(place, 1), -1));
     }
 
     /** Reads the lines of the index that the group needs. */
