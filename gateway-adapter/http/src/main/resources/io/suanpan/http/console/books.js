@@ -11,7 +11,7 @@ import { amount, balance, count, currency, duration, money, t } from './text.js'
 import { isBalanced } from './verdicts.js';
 
 const SUMS = ['debits_posted', 'credits_posted', 'debits_pending', 'credits_pending'];
-/** As in docs/integrate/chart-of-accounts.md. */
+/** The suspense account of docs/integrate/chart-of-accounts.md, and two more that existing books can have. */
 const SUSPENSE_CODES = '2901, 2902, 2903';
 const HOLD_ROWS = 10;
 const SUSPENSE_ROWS = 50;
