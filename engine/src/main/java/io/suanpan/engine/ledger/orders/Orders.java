@@ -142,7 +142,7 @@ public final class Orders {
         }
         if (hasNotes) {
             writer.metadata();
-            channelNumbers.write(0);
+            channelNumbers.write(call.step, 0);
         }
         paidQuickly++;
         return true;
@@ -200,7 +200,7 @@ public final class Orders {
             answers.addPayees(rows);
         }
         if (addsNumber) {
-            channelNumbers.write(repeated.note);
+            channelNumbers.write(repeated, repeated.note);
         }
         if (usesAttempt && repeated != null) {
             writer.repeat(repeated, call.attempt());
@@ -371,7 +371,7 @@ public final class Orders {
             return ResultCode.ORDER_DISPUTED;
         }
         repeated = last;
-        return last.end == null && order.isAllBack() ? ResultCode.EXISTS : ResultCode.REFUND_FAILED;
+        return last.end == null && order.isAllBack() ? judgeChannelNumber() : ResultCode.REFUND_FAILED;
     }
 
     /** Null = an attempt follows the last one, which has ended or is null. */
@@ -439,6 +439,7 @@ public final class Orders {
             return ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED;
         }
         if (lapse != null) {
+            addsChannelNumber = channelNumbers.judgeRepeat(repeated) == ResultCode.OK; // the movement has happened all the same
             return lapse;
         }
         return repeated == null ? code : judgeChannelNumber();
@@ -496,13 +497,18 @@ public final class Orders {
         }
         return switch (done.kind) {
             case CAPTURE -> isCancelled ? ResultCode.ORDER_CANCELLED : null;
-            case RAISE -> isCancelled ? ResultCode.ORDER_CANCELLED : order.lapse(done.opening);
+            case RAISE -> isCancelled ? ResultCode.ORDER_CANCELLED : lapseOfRaise(done);
             case AUTHORIZATION -> {
                 final boolean renews = call.step.attempt > done.attempt && !order.hasOpenHold && order.captured() < order.amount();
                 yield renews && order.lapse(done) == null ? ResultCode.HOLD_ALREADY_CAPTURED : order.lapse(done);
             }
             default -> null;
         };
+    }
+
+    private ResultCode lapseOfRaise(final Step raise) {
+        return raise.payee != 0 && books.rules().has(RuleChange.CARTS) ? order.lapse(raise, books.accounts.find(raise.payee))
+            : order.lapse(raise.opening);
     }
 
     /** Returns true if the call is a fact about money that a cancelled order has had. */
@@ -603,7 +609,7 @@ public final class Orders {
             writer.step();
         }
         if (step.isDone()) {
-            channelNumbers.write(note);
+            channelNumbers.write(step, note);
         }
         return step.result;
     }
