@@ -289,6 +289,8 @@ export interface RefundOrder extends OfStep {
 export interface CancelOrder extends OfOrder, Change {
     /** Needed only after the channel has failed a cancellation: the next_attempt of the answer. */
     attempt?: number;
+    /** Sum that the cancellation must give back and free. If the order has another, nothing is cancelled. */
+    amount?: Integer;
     /** Account of the channel that has given the channel_number. It is a payer or a payee of the order. */
     channel?: Integer;
     /** Number that the channel has given to this movement. It is booked only once. A repeat of the call can add it. */

@@ -394,6 +394,8 @@ class RefundOrder(OfStep, total=False):
 class CancelOrder(OfOrder, Change, total=False):
     attempt: int
     """Needed only after the channel has failed a cancellation: the next_attempt of the answer."""
+    amount: int
+    """Sum that the cancellation must give back and free. If the order has another, nothing is cancelled."""
     channel: int
     """Account of the channel that has given the channel_number. It is a payer or a payee of the order."""
     channel_number: str

@@ -185,10 +185,10 @@ async function bookWhatIsShown() {
 
   await openDialog('RACE', 'Cancel this order');
   await intercept('cancel_order', route => book(refund('RACE', 'R', 400)).then(() => route.continue()));
-  await press();
-  await see(t('The order is cancelled, but another call has changed it first. The cancellation has given back and freed {0} in all. '
-    + 'See the timeline.', '6.00 CNY'), status());
-  await close();
+  await refuse(t(CHANGED));
+  assert.equal((await orderOf('RACE')).state, 'partly_refunded');
+  await shown('RACE', '6.00', '0.00');
+  await finish();
 
   await openDialog('LOST', 'Cancel this order');
   await intercept('cancel_order', route => route.fetch().then(() => route.abort()));

@@ -82,6 +82,9 @@ public final class VersionCheck {
         if (operation == Operation.REFUND_ORDER && Field.PAYEES.lo(buffer, offset) != 0) {
             return rules.has(RuleChange.REFUND_IN_SHARES);
         }
+        if (operation == Operation.CANCEL_ORDER && CommandFrame.amount(buffer, offset) != 0) {
+            return rules.has(RuleChange.CARTS);
+        }
         if ((operation == Operation.REFUND_ORDER && Field.BY_CHANNEL.lo(buffer, offset) != 0)
             || (operation == Operation.CANCEL_ORDER && Field.CANCEL_ATTEMPT.lo(buffer, offset) != 0)) {
             return rules.has(RuleChange.ALL_FACTS);

@@ -155,6 +155,8 @@ public enum Field {
     REVERSES_PAID(CAPTURE, FieldType.IF_FALSE),
     /** Amount to reserve in addition, in the smallest unit. */
     ADDED_AMOUNT(AMOUNT, FieldType.U63),
+    /** Sum that the cancellation must give back and free. If the order has another, nothing is cancelled. */
+    CANCELLED_AMOUNT(AMOUNT, FieldType.U63),
     /** Seconds from now until the order expires. By default, its time stays. */
     NEW_TIMEOUT_S(TIMEOUT_S, FieldType.U32),
     /** True = the channel has already moved the money, so the call can overdraw. */

@@ -104,7 +104,8 @@ public enum Operation {
         Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.AMOUNT, Field.KEPT_FEES, Field.BY_CHANNEL).and(Fields.OF_PARTY)
             .and(Field.PAYEES, Field.INCLUDES_FEES)),
     /** Undoes an order for ever, even if it has not arrived. */
-    CANCEL_ORDER(35, OperationKind.BOOKING, Layout.ORDER, Fields.OF_ORDER.and(Field.CANCEL_ATTEMPT).and(Fields.OF_CHANNEL)),
+    CANCEL_ORDER(35, OperationKind.BOOKING, Layout.ORDER,
+        Fields.OF_ORDER.and(Field.CANCEL_ATTEMPT, Field.CANCELLED_AMOUNT).and(Fields.OF_CHANNEL)),
     /** Takes all or part of an order back from its payees, until the dispute is closed. */
     DISPUTE_ORDER(36, OperationKind.BOOKING, Layout.ORDER,
         Fields.OF_STEP.and(Field.ORDER_ATTEMPT, Field.AMOUNT, Field.FEE, Field.FEE_ACCOUNT, Field.DESPITE_REFUNDS).and(Fields.OF_PARTY)),

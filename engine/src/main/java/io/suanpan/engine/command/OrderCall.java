@@ -170,7 +170,8 @@ public final class OrderCall {
 
     /** Sets the amount in minor units, in place of all that is left. Of a won dispute, it is the part that is won. */
     public OrderCall amount(final long value) {
-        final boolean takesBack = Operations.takesBack(operation) || operation == Operation.CLOSE_DISPUTE;
+        final boolean takesBack = Operations.takesBack(operation) || operation == Operation.CLOSE_DISPUTE
+            || operation == Operation.CANCEL_ORDER;
         require(operation != Operation.CLOSE_DISPUTE || (flags & OrderFrames.LOST) == 0, Field.AMOUNT,
             "is the part that is won, so the dispute must be won");
         command.amount(atLeast(takesBack ? 1 : 0, value, Field.AMOUNT));

@@ -126,7 +126,7 @@ final class OpenApiParts {
 
     private static String type(final Operation operation, final Field field) {
         final boolean isPositive = field.text().matches("paye[re]|channel") || field == Field.WON_AMOUNT
-            || (field == Field.AMOUNT && Operations.takesBack(operation));
+            || field == Field.CANCELLED_AMOUNT || (field == Field.AMOUNT && Operations.takesBack(operation));
         return switch (field.type()) {
             case ID, DETAIL_ID, ACCOUNT -> ref("Id");
             case U63, AMOUNT, ROWS -> ref("Uint63") + (isPositive ? ", \"minimum\": 1" : "");

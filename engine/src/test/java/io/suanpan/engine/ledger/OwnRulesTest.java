@@ -111,6 +111,25 @@ final class OwnRulesTest {
     }
 
     @Test
+    void shouldCancelOnlyTheAmountThatIsNamed() {
+        open(1);
+        assertEquals(ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT, code(OrderCall.cancel("A").amount(50_500)));
+        done(cart("A").authorize(0));
+        done(OrderCall.capture("A", "C").payee(10));
+        done(OrderCall.refund("A", "R").amount(400));
+        for (final long other : List.of(50_500L, 50_099L)) {
+            assertEquals(ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT, code(OrderCall.cancel("A").amount(other)));
+        }
+        assertEquals(List.of(-1_600L), balances(CARD));
+
+        done(OrderCall.cancel("A").amount(50_100));
+        assertEquals(ResultCode.EXISTS, code(OrderCall.cancel("A").amount(50_100)));
+        assertEquals(ResultCode.EXISTS, code(OrderCall.cancel("A")));
+        assertEquals(ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT, code(OrderCall.cancel("A").amount(50_500)));
+        assertEquals(List.of(0L), balances(CARD));
+    }
+
+    @Test
     void shouldCompareTheRulesOfARepeat() {
         open(1);
         done(cart("A").rule("flat"));

@@ -78,7 +78,7 @@ public final class OrderCommand extends Request<Outcome> {
         Layout.requireText(Member.ORDER_NUMBER.isOf(operation) ? "order_number" : "number", orderNumber, 1, Layout.REFERENCE_BYTES);
         this.operation = operation;
         this.number = orderNumber;
-        this.amount = Member.AMOUNT.isOf(operation) && operation != Operation.CLOSE_DISPUTE ? Command.ALL : 0;
+        this.amount = Member.AMOUNT.isOf(operation) && operation != Operation.CLOSE_DISPUTE && !isCancellation() ? Command.ALL : 0;
     }
 
     /** Pays an amount from one account to another. */
@@ -176,7 +176,7 @@ public final class OrderCommand extends Request<Outcome> {
         return this;
     }
 
-    /** Sets the amount, in place of all that is reserved or left. */
+    /** Sets the amount, in place of all that is reserved or left. A cancellation is done only if it has this amount. */
     public OrderCommand amount(final long value) {
         final long least = isCharge() ? 0 : 1;
         require(Member.AMOUNT);

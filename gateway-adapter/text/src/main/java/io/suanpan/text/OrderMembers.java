@@ -80,7 +80,7 @@ final class OrderMembers {
             "is missing; it is the account of the channel that has given the channel_number");
         require(members.has(Field.CHANNEL_NUMBER) || !members.has(Field.CHANNEL), Field.CHANNEL_NUMBER,
             "is missing; add it, or leave the channel out");
-        if (Operations.takesBack(operation)) {
+        if (Operations.takesBack(operation) || operation == Operation.CANCEL_ORDER) {
             require(!isZero(Field.AMOUNT), Field.AMOUNT, "must be at least 1; leave it out for all that is left");
         }
         if (operation == Operation.CLOSE_DISPUTE && members.has(Field.AMOUNT)) {

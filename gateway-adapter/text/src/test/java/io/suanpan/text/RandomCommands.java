@@ -98,7 +98,7 @@ final class RandomCommands {
     private void set(final Field field, final OrderCall call) {
         switch (field) {
             case SCOPE -> call.scope(random.nextBoolean() ? text() : new UUID(number(), number()).toString());
-            case AMOUNT -> call.amount(amount() | 1);
+            case AMOUNT, CANCELLED_AMOUNT -> call.amount(amount() | 1);
             case CHANNEL, CHANNEL_NUMBER -> call.channel(amount() | 1, text());
             case STEP_PAYER -> call.payer(amount() | 1);
             case STEP_PAYEE -> call.payee(amount() | 1);

@@ -107,6 +107,12 @@ final class Call {
         return source;
     }
 
+    /** Returns true if it is a {@code cancel_order} that names another amount than a cancellation has. */
+    boolean cancelsOtherThan(final Step cancellation) {
+        final long named = operation == Operation.CANCEL_ORDER ? CommandFrame.amount(source.buffer(), offset) : 0;
+        return named != 0 && named != cancellation.amount;
+    }
+
     /** Attempt that it asks for, from 1. */
     int attempt() {
         return step.kind == OrderEvent.Kind.CANCELLATION ? Math.max(1, namedAttempt) : step.attempt;

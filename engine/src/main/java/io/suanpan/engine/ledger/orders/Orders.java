@@ -370,6 +370,9 @@ public final class Orders {
         if (last.end == null && (order.disputed | order.chargedBack) != 0) {
             return ResultCode.ORDER_DISPUTED;
         }
+        if (call.cancelsOtherThan(last)) {
+            return ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT;
+        }
         repeated = last;
         return last.end == null && order.isAllBack() ? judgeChannelNumber() : ResultCode.REFUND_FAILED;
     }

@@ -57,7 +57,7 @@ final class StepRules {
             || (step.kind == OrderEvent.Kind.REVERSAL && first.attempt != step.attempt)) {
             return ResultCode.EXISTS_WITH_DIFFERENT_FLAGS;
         }
-        if (!hasSameAmount(first) || step.shares != first.shares) {
+        if (!hasSameAmount(first) || step.shares != first.shares || call.cancelsOtherThan(first)) {
             return ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT;
         }
         if (payerOf(step) != payerOf(first)) {
@@ -294,6 +294,9 @@ final class StepRules {
             step.attempt = Math.max(call.attempt(), order.lastRepeatOfRefund(orderNumber) + 1); // a failure can name such a repeat
         }
         step.amount = order.legs.left(Roles.SALE) + order.holds.left(Roles.SALE);
+        if (call.cancelsOtherThan(step)) {
+            return ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT;
+        }
         for (int i = 0; i < order.legs.count(); i++) {
             final Leg leg = order.legs.get(i);
             leg.due = leg.role != Roles.DISPUTE_FEE || returnsDisputeFees ? leg.left : 0;

@@ -41,7 +41,7 @@ public enum Operation {
     REFUND_ORDER(34, Layout.OF_ORDER,
         "order_number scope number attempt amount fees by_channel payer payee metadata channel channel_number payees includes_fees "
             + "dry_run"),
-    CANCEL_ORDER(35, Layout.OF_ORDER, "number scope attempt channel channel_number dry_run"),
+    CANCEL_ORDER(35, Layout.OF_ORDER, "number scope attempt amount channel channel_number dry_run"),
     DISPUTE_ORDER(36, Layout.OF_ORDER,
         "order_number scope number attempt amount fee fee_account despite_refunds payer payee metadata channel channel_number dry_run"),
     CLOSE_DISPUTE(37, Layout.OF_ORDER, "order_number scope number outcome amount return_fee round metadata dry_run"),

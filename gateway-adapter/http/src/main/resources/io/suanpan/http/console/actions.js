@@ -129,24 +129,30 @@ export const refund = (node, order) => onOrder(node, t('Refund this order'), () 
 });
 
 /**
- * A cancellation has no amount that the ledger could compare. So this reads the order through the leader first, and asks again if it
- * has changed. A change can still come between the two requests; the answer shows that.
+ * The ledger cancels only the sum that the dialog shows. A capture changes only the parts of that sum, so this first reads the order
+ * through the leader. If one comes between the two requests, the answer shows that.
  */
 export const cancelOrder = (node, found) => onOrder(node, t('Cancel this order'), () => {
   const { number, scope, ledger } = found;
   const call = { op: 'cancel_order', scope, number };
   let shown = found;
+  const read = () => command({ op: 'lookup_order', scope, number }).catch(error => {
+    throw Object.assign(error, { status: 200 }); // a read that fails has cancelled nothing
+  });
   const run = async () => {
-    const now = await command({ op: 'lookup_order', scope, number }).catch(error => {
-      throw Object.assign(error, { status: 200 }); // a read that fails has cancelled nothing
-    });
+    const now = await read();
     if (now.disputed > 0 || now.charged_back > 0) throw declined({ result: 'order_disputed' });
     if (now.state !== 'cancelled' && (leftOf(now) !== leftOf(shown) || String(now.reserved) !== String(shown.reserved))) {
       shown = now;
       throw changed();
     }
-    const { step_amount: whole = 0, captured } = await giveBack(call, now, leftOf(now));
-    const isAsShown = BigInt(whole) === leftOf(shown) + BigInt(shown.reserved) && String(captured) === String(shown.captured);
+    call.amount = String(leftOf(shown) + BigInt(shown.reserved));
+    const { step_amount: whole = 0, captured } = await giveBack(call, now, leftOf(now)).catch(async error => {
+      if (error.decline?.result !== 'exists_with_different_amount') throw error;
+      shown = await read();
+      throw shown.state === 'cancelled' ? declined({ result: 'order_cancelled' }) : changed();
+    });
+    const isAsShown = String(captured) === String(shown.captured);
     return isAsShown || { warning:
       t('The order is cancelled, but another call has changed it first. The cancellation has given back and freed {0} in all. See the timeline.',
         money(whole, ledger)) };
