@@ -8,11 +8,13 @@ import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.OrderSteps;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderEvent;
+import io.suanpan.client.OrderRecord;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
 import io.suanpan.engine.command.OrderName;
 import io.suanpan.engine.wire.OrderFrames;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +28,7 @@ import java.util.stream.IntStream;
 /** Numbers that a channel has given to our payments and steps. Any thread. */
 final class BookedNumbers implements ChannelNumbers.Source {
     private static final int NUMBERS_A_READ = 500;
+    private static final Set<OrderEvent.Kind> ATTEMPTS = Set.of(OrderEvent.Kind.PAYMENT, OrderEvent.Kind.AUTHORIZATION);
 
     private final Books books;
     private final long channel;
@@ -67,13 +70,22 @@ final class BookedNumbers implements ChannelNumbers.Source {
         return step != null && (step.fits(item.kind()) || hasOwnNumber(item)) ? step : null;
     }
 
-    /** Test for the sales, refunds and disputes that a row can be about. */
-    Predicate<OrderEvent> mayBeAbout(final OpenItem item) {
+    /** Test for the sales, refunds and disputes that a row can be about. In a cart, a dispute without a number can be another seller's. */
+    Predicate<OrderEvent> mayBeAbout(final OpenItem item, final BillOrders.Found found) {
         final ChannelStep step = step(item);
         if (step != null && step.posting() != null) {
             return event -> event.id().equals(step.posting());
         }
-        return mayHave(item.channelNo());
+        return item.isNamed() && item.kind().isDispute() && found.order().payees().size() > 1 ? _ -> false : mayHave(item.channelNo());
+    }
+
+    /**
+     * Returns true if the run may book a new refund or chargeback for a row. The step must get the row's number, no refund without a number
+     * may be a part of the row, and the row must tell the sellers. Otherwise only the gateway knows what has happened.
+     */
+    boolean isCertain(final OpenItem item, final BillOrders.Found found) {
+        return !item.isNamed() || (hasOwnNumber(item) && (found.order().payees().size() == 1 || capture(item) != null)
+            && (item.kind() != Kind.REFUND || found.done(OrderEvent.Kind.REFUND).allMatch(refund -> refund.channel() == channel)));
     }
 
     /** Test for the steps that have a number of a row, or none yet. */
@@ -117,11 +129,32 @@ final class BookedNumbers implements ChannelNumbers.Source {
         final List<UUID> ofSteps = ids.stream().filter(Objects::nonNull).toList();
         final Map<UUID, Transfer> postings = ofSteps.isEmpty() ? Map.of() : books.read(Transfer.readAllNamed(ofSteps)).stream()
             .filter(posting -> posting.result() == Reason.OK).collect(Collectors.toMap(Transfer::id, posting -> posting));
+        final Iterator<OrderRecord> attempted = books.orders(IntStream.range(0, found.size()).filter(i -> ids.get(i) == null)
+            .mapToObj(i -> orders.get(found.get(i))).toList()).iterator();
         for (int i = 0; i < found.size(); i++) {
             final OrderName order = orders.get(found.get(i));
-            steps.put(numbers.get(found.get(i)), ids.get(i) == null ? new ChannelStep(order, ChannelStep.Type.SALE, order.number(), null, 0)
+            final String number = numbers.get(found.get(i));
+            steps.put(number, ids.get(i) == null ? new ChannelStep(order, typeOfAttempt(attempted.next(), number), order.number(), null, 0)
                 : ofPosting(order, ids.get(i), postings.get(ids.get(i))));
         }
+    }
+
+    /** The number of an attempt stands for an order's sales only if none of them can have another. The order is null if it is forgotten. */
+    private ChannelStep.Type typeOfAttempt(final OrderRecord order, final String number) {
+        if (order == null) {
+            return ChannelStep.Type.OTHER;
+        }
+        if (order.eventsOmitted() > 0 && order.attempt() == 1 && books.record(order.id()).step() == OrderEvent.Kind.PAYMENT) {
+            return ChannelStep.Type.SALE;
+        }
+        final List<OrderEvent> done = order.timeline().stream().filter(event -> event.result() == Reason.OK).toList();
+        final List<OrderEvent> attempts = done.stream().filter(event -> ATTEMPTS.contains(event.kind())).toList();
+        if (!attempts.isEmpty() && !number.equals(attempts.getLast().channelNumber())) {
+            return ChannelStep.Type.OTHER;
+        }
+        final boolean isOfAll = order.eventsOmitted() == 0 && !attempts.isEmpty()
+            && done.stream().filter(event -> event.kind() == OrderEvent.Kind.CAPTURE).allMatch(mayHave(number));
+        return isOfAll ? ChannelStep.Type.SALE : ChannelStep.Type.ORDER;
     }
 
     /** The posting is null if the node has forgotten it. */

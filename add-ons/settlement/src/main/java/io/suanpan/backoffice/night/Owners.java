@@ -237,7 +237,7 @@ record Owners(Books books, BillOrders orders, long channel) {
         if (own != null && own.fits(item.kind())) {
             return List.of(own.posting());
         }
-        final List<OrderEvent> disputes = found.done(OrderEvent.Kind.DISPUTE).filter(orders.numbers().mayBeAbout(item)).toList();
+        final List<OrderEvent> disputes = found.done(OrderEvent.Kind.DISPUTE).filter(orders.numbers().mayBeAbout(item, found)).toList();
         final List<OrderEvent> steps = switch (item.kind()) {
             case REFUND -> found.refunds(item.orderNo());
             case CHARGEBACK, CHARGEBACK_REVERSAL -> prefer(disputes, step -> step.number().equals(item.lackingNo()));

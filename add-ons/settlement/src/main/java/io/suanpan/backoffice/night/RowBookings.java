@@ -52,6 +52,9 @@ final class RowBookings {
 
         /** Null = the item is none. */
         static Fact of(final OpenItem item) {
+            if (item.isRepeatedDispute()) {
+                return null;
+            }
             if (item.isFailedSale() || item.isUndoneSale()) {
                 return FAILED_SALE;
             }
@@ -158,7 +161,7 @@ final class RowBookings {
 
     private boolean claim(final OpenItem item, final Fact fact, final BillOrders.Found found) {
         final List<Move> moves = moves(found);
-        final Predicate<OrderEvent> isAbout = moves.isEmpty() ? _ -> false : numbers.mayBeAbout(item);
+        final Predicate<OrderEvent> isAbout = moves.isEmpty() ? _ -> false : numbers.mayBeAbout(item, found);
         for (final Move move : moves) {
             final boolean hasNumber = item.kind() == Kind.REFUND ? item.orderNo().equals(found.numberOf(move.step))
                 : isAbout.test(found.subject(move.step));
@@ -266,7 +269,7 @@ final class RowBookings {
         final String number = own == null ? ofRow : own.number();
         if (item.kind() == Kind.CHARGEBACK_REVERSAL) {
             final boolean tellsByAmount = same.size() == 1 && !item.isNamed()
-                && found.done(OrderEvent.Kind.DISPUTE, same.getFirst()).allMatch(numbers.mayBeAbout(item));
+                && found.done(OrderEvent.Kind.DISPUTE, same.getFirst()).allMatch(numbers.mayBeAbout(item, found));
             final String ended = tellsByAmount ? same.getFirst() : number;
             return taken.getOrDefault(ended, 0L) < amount ? null : nextOutcome(found, ended, amount, taken.get(ended) == amount);
         }
@@ -289,16 +292,11 @@ final class RowBookings {
     private OrderCommand fromItsSellers(final OrderCommand call, final OpenItem item, final BillOrders.Found found,
         final Set<UUID> unconfirmed) {
         call.payer(channel.account());
-        if (found.order().payees().size() == 1) {
-            return call;
-        }
-        final boolean mayLackCaptures = item.isNamed() && found.order().eventsOmitted() > 0;
-        if (numbers.capture(item) == null
-            && (mayLackCaptures || (found.isCart() && found.sales().noneMatch(numbers.mayHave(item.billedSale()))))) {
+        if (!numbers.isCertain(item, found)) {
             return null;
         }
         final List<UUID> likely = owners.captures(item, found, unconfirmed);
-        if (!mayLackCaptures && (!found.isCart() || likely.size() == found.sales().count())) {
+        if (found.order().payees().size() == 1 || (!item.isNamed() && (!found.isCart() || likely.size() == found.sales().count()))) {
             return call;
         }
         final Set<Long> sellers = owners.gross(found, likely).keySet();

@@ -127,21 +127,26 @@ public final class ChannelNumbers {
         if (own != null && own.fits(row.kind())) {
             return ofStep(row, own);
         }
-        if (sale == null || sale.type() != ChannelStep.Type.SALE || row.kind() == Kind.PAYMENT) {
+        if (own != null && own.type() == ChannelStep.Type.SALE && row.kind() == Kind.REFUND && row.takesMoney()
+            && !own.number().equals(row.reference())) { // otherwise it can be a refund that has our number
+            return ofStep(row, own);
+        }
+        if (sale == null || (sale.type() != ChannelStep.Type.SALE && sale.type() != ChannelStep.Type.ORDER) || row.kind() == Kind.PAYMENT) {
             return row;
         }
         return named(row, row.key(), row.kind() == Kind.OTHER ? row.number() : row.reference(), sale.order(), 0);
     }
 
-    /** Sales and reversals all have the key of their order, so only the call tells them apart. */
+    /** Sales and reversals all have the key of their order, so only the call tells them apart. A refund with such a number undoes a sale. */
     private static Row ofStep(final Row row, final ChannelStep step) {
         final String key = ReconcileSettings.Keys.USUAL.keyOf(step.number());
-        if (step.type() == ChannelStep.Type.REVERSAL) {
+        final boolean isOfSale = step.type() == ChannelStep.Type.SALE || step.type() == ChannelStep.Type.REVERSAL;
+        final long call = isOfSale && step.posting() != null ? step.sequence() : Row.ANY_CALL;
+        if (isOfSale && row.kind() == Kind.REFUND) {
             return row.status() != Status.SUCCESS ? row
-                : named(row.withStatus(Status.UNDONE), Kind.PAYMENT.letter() + key, step.number(), step.order(), step.sequence());
+                : named(row.withStatus(Status.UNDONE), Kind.PAYMENT.letter() + key, step.number(), step.order(), call);
         }
-        final boolean isCapture = step.type() == ChannelStep.Type.SALE && step.posting() != null;
-        return named(row, row.kind().letter() + key, step.number(), step.order(), isCapture ? step.sequence() : Row.ANY_CALL);
+        return named(row, row.kind().letter() + key, step.number(), step.order(), call);
     }
 
     private static Row named(final Row row, final String key, final String number, final OrderName order, final long call) {

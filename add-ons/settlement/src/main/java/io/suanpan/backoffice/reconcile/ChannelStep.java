@@ -14,7 +14,13 @@ import java.util.UUID;
 public record ChannelStep(OrderName order, Type type, String number, UUID posting, long sequence) {
     /** Meaning of a step for a bill. A cancellation is a refund. */
     public enum Type {
-        SALE, REFUND, REVERSAL, DISPUTE, OTHER
+        SALE,
+        /** Authorization whose captures have their own numbers, or may have. It tells the order of a row, but matches none. */
+        ORDER,
+        REFUND,
+        REVERSAL,
+        DISPUTE,
+        OTHER
     }
 
     /** Returns true if a bill can show it as a row of a kind. */
@@ -23,7 +29,7 @@ public record ChannelStep(OrderName order, Type type, String number, UUID postin
             case SALE -> kind == Kind.PAYMENT;
             case REFUND, REVERSAL -> kind == Kind.REFUND;
             case DISPUTE -> kind.isDispute();
-            case OTHER -> false;
+            case ORDER, OTHER -> false;
         };
     }
 }

@@ -109,6 +109,11 @@ public final class OpenItem {
         return match.theirs() != null && !match.theirs().sale().isEmpty();
     }
 
+    /** Returns true if an earlier bill has had its chargeback or reversal, with the same number, amount and time. */
+    public boolean isRepeatedDispute() {
+        return kind().isDispute() && match.theirs() != null && RepeatedRows.isRepeat(match.theirs());
+    }
+
     /** Number of the sale, as the bill has it; empty = the bill lacks the item. */
     public String billedSale() {
         return match.theirs() == null ? "" : match.theirs().billedSale();

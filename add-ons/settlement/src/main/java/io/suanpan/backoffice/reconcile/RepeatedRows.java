@@ -14,7 +14,8 @@ import org.agrona.collections.LongHashSet;
 
 /**
  * Filter that tells the rows of an order's captures apart. Equal pairs leave no item, so it keeps fingerprints of the orders that can have
- * several captures, and of their rows. It finds a row that repeats a paid one, and one that fails it. For one book date.
+ * several captures, and of their rows. It finds a row that repeats a paid one, and one that fails it. It also finds a repeated
+ * chargeback or reversal. For one book date.
  */
 public final class RepeatedRows {
     /** Number of fingerprints beyond which a date adds no further order, and reads no older date. */
@@ -68,6 +69,9 @@ public final class RepeatedRows {
      * Any thread.
      */
     Row onTheirs(final Row row) {
+        if (row.kind().isDispute()) {
+            return onDispute(row);
+        }
         if ((earlier.length == 0 && orders.isEmpty()) || !isSale(row)
             || !(orders.contains(hash(row.key())) || wasSeen(hash(row.key())))) {
             return row;
@@ -97,6 +101,21 @@ public final class RepeatedRows {
             return wasSeen(failure) || added.contains(failure);
         }
         return false;
+    }
+
+    /** A case can go back and forth with one number and one amount, so only the time tells a repeat. */
+    private Row onDispute(final Row row) {
+        if (row.moved() == 0 || row.reference().isEmpty() || row.time().isEmpty()) {
+            return row;
+        }
+        final long fingerprint = hash(row.reference() + '\t' + row.moved() + '@' + row.time());
+        add(fingerprint);
+        return wasSeen(fingerprint) ? unmatched(row) : row;
+    }
+
+    /** Returns true if this filter has found a row to be a repeat. */
+    static boolean isRepeat(final Row row) {
+        return row.key().equals(unmatched(row).key());
     }
 
     private static Row unmatched(final Row row) {

@@ -60,17 +60,16 @@ class NumberedRowsTest {
         assertSettled(900, 0);
     }
 
-    /** The last column is what the sellers have then. If each capture has another number, the row's sellers are not known. */
     @ParameterizedTest
-    @CsvSource({"'', 800 100", "ch_a, 900 100"})
-    void shouldChargeNoCaptureThatHasAnotherNumberThanTheRowsSale(final String ofA, final String expected) throws IOException {
+    @ValueSource(strings = {"", "ch_a"})
+    void shouldChargeNoSellerOfACartByTheNumberOfItsAuthorization(final String ofA) throws IOException {
         shop.send(OrderCommand.pay("7", 1_000).payer(Shop.CHANNEL, 1_000).payee(A, 900).payee(B, 100).authorize(0), "pi_1");
         shop.send(capture("7", A, 900), ofA);
         shop.send(capture("7", B, 100), "ch_b");
 
         shop.end((ofA.isEmpty() ? "pi_1" : ofA) + ",,charge,900", "ch_b,,charge,100", "dp_1,pi_1,dispute,-100");
 
-        assertEquals(expected, shop.balances().get(0) + " " + shop.balances().get(1));
+        assertEquals(List.of(900L, 100L), shop.balances());
     }
 
     @Test
@@ -170,10 +169,111 @@ class NumberedRowsTest {
         assertSettled(700, 0);
     }
 
+    /** The gateway's notice of such a row could be booked again. */
     @ParameterizedTest
-    @ValueSource(strings = {"7", "ch_4"})
-    void shouldBookRowsThatShareTheNumberOfTheirSale(final String order) throws IOException {
-        shop.send(pay(order, A, 1_000), order.equals("7") ? "ch_4" : "");
+    @ValueSource(strings = {"refund", "dispute"})
+    void shouldBookNoRowThatHasOnlyTheNumberOfItsSale(final String kind) throws IOException {
+        shop.send(pay("7", A, 1_000), "ch_4");
+
+        shop.end("ch_4,,charge,1000", "ch_4,," + kind + ",-100");
+        shop.end();
+
+        assertEquals(List.of(List.of(1_000L, 0L), List.of(900L, 0L)), List.of(shop.balances(), shop.paid()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"refund", "dispute"})
+    void shouldLeaveToTheGatewayWhichSellerOfACartIsMeant(final String kind) throws IOException {
+        shop.send(OrderCommand.pay("7", 200).payer(Shop.CHANNEL, 200).payee(A, 100).payee(B, 100), "ch_1");
+
+        shop.end("ch_1,,charge,200", "x_1,ch_1," + kind + ",-100");
+        assertEquals(List.of(100L, 100L), shop.balances());
+        shop.send((kind.equals("refund") ? OrderCommand.refund("7", "R") : OrderCommand.dispute("7", "D")).payee(A).amount(100), "x_1");
+        shop.end();
+
+        assertEquals(List.of(List.of(), List.of(0L, 100L)), List.of(shop.books.items(), shop.balances()));
+    }
+
+    /** The last column is the seller's balance. */
+    @ParameterizedTest
+    @CsvSource({"'dispute,-60', 10, 100", "'dispute,-60', 12, 40", "'dispute_reversal,30', 11, 70", "'dispute_reversal,30', 12, 100"})
+    void shouldBookNoRowOfADisputeThatAnEarlierBillHasHad(final String row, final int hour, final long balance) throws IOException {
+        shop.books.plan("channels.pay { format = stripe, key = user_data_128, bill-date = any }");
+        shop.send(pay("7", A, 100), "ch_1");
+        shop.time = Shop.day(0) + " 10:00:00";
+        shop.end("ch_1,,charge,100", "dp_1,ch_1,dispute,-60");
+        shop.time = Shop.day(0) + " 11:00:00";
+        shop.end("dp_1,ch_1,dispute_reversal," + (row.endsWith("30") ? 30 : 60));
+        shop.end();
+        shop.time = Shop.day(0) + " " + hour + ":00:00";
+
+        shop.end("dp_1,ch_1," + row);
+
+        assertEquals(List.of(balance, 0L), shop.balances());
+    }
+
+    @Test
+    void shouldBookNoRefundThatRefundsWithoutANumberCanBe() throws IOException {
+        shop.send(pay("7", A, 1_000), "ch_1");
+        shop.send(OrderCommand.refund("7", "R1").amount(30), "");
+        shop.send(OrderCommand.refund("7", "R2").amount(20), "");
+
+        shop.end("ch_1,,charge,1000", "re_1,ch_1,refund,-50");
+
+        assertEquals(List.of(950L, 0L), shop.balances());
+    }
+
+    @Test
+    void shouldMatchAFailedCaptureWithTheRefundThatHasItsNumber() throws IOException {
+        cart(500, 500);
+        shop.books.cut();
+        shop.send(OrderCommand.failCapture("7", "C" + A), "");
+
+        shop.night("ch_a,,charge,500", "ch_b,,charge,500");
+        shop.end("ch_a,ch_a,charge_failure,-500");
+
+        assertEquals(List.of(List.of(), List.of(0L, 500L)), List.of(shop.books.items(), shop.balances()));
+    }
+
+    @Test
+    void shouldLetNoDisputeWithoutANumberStandForARowOfACart() throws IOException {
+        cart(500, 500);
+        shop.books.cut();
+        shop.send(OrderCommand.dispute("7", "DA").payee(A).amount(500), "");
+
+        shop.night("ch_a,,charge,500", "ch_b,,charge,500", "dp_b,ch_b,dispute,-500");
+
+        assertEquals(0, shop.paid().get(1));
+    }
+
+    @Test
+    void shouldConfirmNoCaptureWithAnotherNumberByTheRowOfItsAuthorization() throws IOException {
+        shop.send(OrderCommand.pay("7", 1_000).payer(Shop.CHANNEL, 1_000).payee(A, 500).payee(B, 500).authorize(0), "ch_1");
+        shop.send(capture("7", A, 500), "ch_a");
+        shop.send(capture("7", B, 500), "");
+
+        shop.end("ch_1,,charge,500");
+
+        assertEquals(List.of(0L, 0L), shop.paid());
+    }
+
+    @Test
+    void shouldConfirmNoAttemptByTheRowOfAnother() throws IOException {
+        shop.send(pay("7", A, 100).authorize(0), "ch_1");
+        shop.send(OrderCommand.fail("7"), "");
+        shop.send(pay("7", B, 100).attempt(2), "ch_2");
+
+        shop.end("ch_1,,charge,100");
+        shop.end();
+        shop.end();
+
+        assertEquals(List.of(0L, 0L), shop.paid());
+    }
+
+    @Test
+    void shouldBookRowsThatShareOurOwnNumberOfTheirSale() throws IOException {
+        final String order = "ch_4";
+        shop.send(pay(order, A, 1_000), "");
 
         shop.end("ch_4,,charge,1000", "ch_4,,refund,-100", "ch_4,,dispute,-200");
 

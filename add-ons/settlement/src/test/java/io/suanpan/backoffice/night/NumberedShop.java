@@ -16,6 +16,8 @@ final class NumberedShop implements AutoCloseable {
     static final List<Long> SELLERS = List.of(Shop.MERCHANT, 22_001L);
 
     final Shop books;
+    /** Time of the rows of the next bills; null = they have none. */
+    String time;
     private int bills;
 
     /** Keeps its books behind a client, unless that is null. */
@@ -43,8 +45,9 @@ final class NumberedShop implements AutoCloseable {
 
     /** Runs with the next bill. */
     void night(final String... rows) throws IOException {
-        books.write("bill-" + Shop.day(bills++) + ".csv", Stream.of(rows).map(row -> row + ",cny\n")
-            .collect(Collectors.joining("", "source_id,charge_id,reporting_category,gross,currency\n", "")));
+        books.write("bill-" + Shop.day(bills++) + ".csv", Stream.of(rows).map(row -> row + ",cny" + (time == null ? "" : "," + time) + '\n')
+            .collect(Collectors.joining("", "source_id,charge_id,reporting_category,gross,currency" + (time == null ? "\n" : ",created\n"),
+                "")));
         books.night();
     }
 

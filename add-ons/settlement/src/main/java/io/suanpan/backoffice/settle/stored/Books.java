@@ -17,11 +17,13 @@ import io.suanpan.client.Transfer;
 import io.suanpan.client.UnansweredException;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.LegIds;
+import io.suanpan.engine.command.OrderName;
 import io.suanpan.engine.command.Payment;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
@@ -122,6 +124,15 @@ public final class Books implements Records {
     /** Order of a scope, which can be null; null = there is none. */
     public OrderRecord order(final String scope, final String number) {
         return read(OrderRecord.readIfShown(scope, number));
+    }
+
+    /** Reads several orders at once, as {@link #order} does. A read that fails is repeated alone. */
+    public List<OrderRecord> orders(final List<OrderName> names) {
+        final List<Request<OrderRecord>> reads = names.stream()
+            .map(name -> OrderRecord.readIfShown(name.scope().isEmpty() ? null : name.scope(), name.number())).toList();
+        final List<CompletableFuture<OrderRecord>> answers = reads.stream().map(client::submit).toList();
+        return IntStream.range(0, reads.size())
+            .mapToObj(i -> answers.get(i).handle((_, fault) -> fault).join() == null ? answers.get(i).join() : read(reads.get(i))).toList();
     }
 
     /** Sends a call on an order. Returns why it was not done; null = it was. */
