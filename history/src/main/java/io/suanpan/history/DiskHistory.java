@@ -191,7 +191,7 @@ public final class DiskHistory implements RecordHistory {
 
     @Override
     public void rules(final RulesVersion value) {
-        store.rules(value);
+        store.writer().rules(value);
         if (value.has(RuleChange.PACKED_REFERENCES)) {
             references.pack();
         }
@@ -321,7 +321,7 @@ public final class DiskHistory implements RecordHistory {
 
     @Override
     public void deleteBefore(final long timeNs) {
-        store.deleteBefore(TimeUnit.NANOSECONDS.toMillis(timeNs));
+        store.writer().deleteBefore(TimeUnit.NANOSECONDS.toMillis(timeNs));
     }
 
     @Override
@@ -411,7 +411,7 @@ public final class DiskHistory implements RecordHistory {
                 } else {
                     writeListener.run();
                     references.storeCut();
-                    store.write(portion);
+                    store.writer().write(portion);
                     if (store.last() == portion.after + portion.rows) {
                         indexer.wake();
                     }

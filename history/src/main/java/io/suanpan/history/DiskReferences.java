@@ -197,7 +197,7 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
     @Override
     public void memoryAfter(final long ordinal) {
         if (packs && (writer != null || store.catalog().files().last() > 0)) {
-            rows.keepAfter(ordinal); // DerivedSearch needs them
+            rows.writer().keepAfter(ordinal); // DerivedSearch needs them
         }
     }
 
