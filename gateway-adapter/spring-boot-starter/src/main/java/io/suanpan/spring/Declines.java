@@ -56,7 +56,7 @@ final class Declines {
         final UUID id = UUID.randomUUID();
         final List<Command> transfers = new ArrayList<>();
         for (final Leg leg : legs) {
-            transfers.add(WalletPostings.posting(Command.transfer(), movement, leg).id(DerivedIds.leg(id, transfers.size() + 1))
+            transfers.add(WalletTransfers.posting(Command.transfer(), movement, leg).id(DerivedIds.leg(id, transfers.size() + 1))
                 .code(Kind.PAY.code).dryRun());
         }
         final Outcome dry = legs.isEmpty() ? null : accounts.read(Chain.of(transfers));

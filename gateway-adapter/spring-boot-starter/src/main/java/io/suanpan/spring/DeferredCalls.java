@@ -77,7 +77,7 @@ final class DeferredCalls {
                     .code(Movement.RESERVATION_CODE).reference(call.orderNumber()).timeoutS(reservations.timeoutS).userData128(mark));
             }
         });
-        final Outcome held = holds.isEmpty() ? dry : postings.send(holds);
+        final Outcome held = holds.isEmpty() ? dry : postings.transfers.send(holds);
         if (held.status() != Outcome.Status.SUCCEEDED) {
             throw new WalletDeclinedException(call, held);
         }
@@ -89,7 +89,7 @@ final class DeferredCalls {
         final UUID marker = DerivedIds.of("wallet call", reservation.toString(), 1);
         final Transfer hold = accounts.read(Transfer.read(reservation));
         final List<Command> chain = new ArrayList<>(Collections.singleton(Attempts.marker(marker, reservation)));
-        chain.addAll(WalletPostings.releases(hold));
+        chain.addAll(WalletHolds.releases(hold));
         final Outcome outcome = WalletPostings.answered(accounts.read(Chain.of(chain, call)));
         if (outcome.reason() == Reason.OK || accounts.read(Transfer.read(marker)).result() == Reason.OK) {
             return;
@@ -103,7 +103,7 @@ final class DeferredCalls {
         }
         release(reservation); // another sender has made the call
         addChannelNumber(call);
-        postings.send(chain.subList(0, 1));
+        postings.transfers.send(chain.subList(0, 1));
     }
 
     /** A repeat moves no money, but it can add its channel's number. It does that neither in a dry run nor in a chain. */
@@ -115,7 +115,7 @@ final class DeferredCalls {
 
     /** Ends a reservation, also one that has ended before or has not arrived yet. */
     void release(final UUID reservation) {
-        postings.send(Collections.singletonList(WalletPostings.end(accounts.read(Transfer.read(reservation)))));
+        postings.transfers.send(Collections.singletonList(WalletHolds.end(accounts.read(Transfer.read(reservation)))));
     }
 
     /** Whether an expiry would decline a call that has passed. A cancellation and a capture of the channel pass also then. */

@@ -63,6 +63,7 @@ final class Outbox implements AutoCloseable {
     private final Reservations reservations;
     private final DeferredCalls calls;
     private final WalletPostings postings;
+    private final Deliveries deliveries;
     private final Counters counters;
     private final LongSupplier clockMs;
     /** Why the table cannot be trusted; null = it can. */
@@ -93,6 +94,7 @@ final class Outbox implements AutoCloseable {
         this.client = client;
         this.books = new BooksTable(client, new JdbcTemplate(dataSource), table.background, suffix);
         this.postings = new WalletPostings(client);
+        this.deliveries = new Deliveries(postings);
         this.rows = new RowWriter(new Accounts(client), new JdbcTemplate(dataSource), table.background, properties.getRows());
         this.counters = counters;
         this.clockMs = clockMs;
@@ -361,7 +363,7 @@ final class Outbox implements AutoCloseable {
         if (DeferredCalls.isCall(row.movement)) {
             calls.release(row.reservation);
         } else {
-            postings.release(Movement.decode(row.movement), row.reservation);
+            postings.holds.release(Movement.decode(row.movement), row.reservation);
         }
     }
 
@@ -405,7 +407,7 @@ final class Outbox implements AutoCloseable {
         } else if (row.movement != null) {
             final Movement read = Movement.decode(row.movement);
             final Movement movement = Movement.isPlain(row.movement) ? read : reservations.restore(read, row.reservation, row.id);
-            postings.deliver(movement, row.reservation);
+            deliveries.deliver(movement, row.reservation);
             rows.mark(movement);
         }
     }
@@ -542,7 +544,7 @@ final class Outbox implements AutoCloseable {
                 if (!table.isPromised(row, false) && !(status == STATUS_COMMITTED && table.isPromised(row, true))) {
                     release();
                 } else if (status == STATUS_COMMITTED) {
-                    if (reserved != null && reserved.ready != null && postings.deliverAtOnce(reserved.ready, row.reservation)) {
+                    if (reserved != null && reserved.ready != null && deliveries.deliverAtOnce(reserved.ready, row.reservation)) {
                         rows.mark(movement);
                     } else {
                         deliver(row);

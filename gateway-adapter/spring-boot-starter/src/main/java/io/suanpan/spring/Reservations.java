@@ -57,7 +57,7 @@ final class Reservations {
         while (!attempt.isMade) {
             try {
                 final boolean isJudgedFirst = movement.rule == null || attempt.isJudged();
-                return hold(movement, attempt, ids, isJudgedFirst ? postings.judge(movement, attempt) : movement.legs());
+                return hold(movement, attempt, ids, isJudgedFirst ? postings.holds.needs(movement, attempt) : movement.legs());
             } catch (final WalletDeclinedException e) {
                 if (!releaseDead(movement, NONE)) {
                     attempt = postings.decline(movement, attempt, e);
@@ -107,13 +107,13 @@ final class Reservations {
     private Reserved hold(final Movement movement, final Attempt attempt, final Supplier<UUID> ids, final List<Leg> legs) {
         final boolean isForCapture = movement.kind != Movement.Kind.REFUND && !attempt.isJudged();
         final UUID reservation = ids.get();
-        final List<Command> holds = WalletPostings.holds(movement, legs, reservation);
+        final List<Command> holds = WalletHolds.commands(movement, legs, reservation);
         holds.forEach(hold -> hold.code(isForCapture ? movement.kind.code : Movement.RESERVATION_CODE).timeoutS(timeoutS)
             .userData128(movement.mark()));
         final Batch batch = new Batch();
         final UUID dry = movement.rule == null || attempt.isJudged() ? null : UUID.randomUUID();
         if (dry != null) {
-            batch.add(postings.commands(movement, attempt).get(0).id(dry).dryRun());
+            batch.add(postings.transfers.commands(movement, attempt).get(0).id(dry).dryRun());
         }
         final List<Account> shown = new ArrayList<>();
         final List<Outcome> outcomes = client.executeAndRead(batch.add(Chain.of(holds)), shown, movement.wallet.accountId(),
@@ -124,16 +124,16 @@ final class Reservations {
         final boolean isStale = dry != null && outcome.reason() == Reason.EXISTS;
         final List<Leg> needed;
         try {
-            needed = dry == null || isStale ? legs : postings.priced(movement, outcomes.get(0));
+            needed = dry == null || isStale ? legs : postings.holds.priced(movement, outcomes.get(0));
         } catch (final WalletDeclinedException e) {
-            postings.release(movement, reservation);
+            postings.holds.release(movement, reservation);
             throw e;
         }
         if (outcome.status() != Outcome.Status.SUCCEEDED) {
             throw postings.declines.explain(movement, outcome);
         }
         if (isStale || needed.size() > legs.size()) {
-            postings.release(movement, reservation);
+            postings.holds.release(movement, reservation);
             return hold(movement, attempt, ids, needed);
         }
         final boolean hasOtherHolds = outcome.debitAccount() == null || outcome.debitAccount().debitsPending() > legs.get(0).amount;

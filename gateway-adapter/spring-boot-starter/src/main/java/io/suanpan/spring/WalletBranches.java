@@ -33,6 +33,7 @@ final class WalletBranches implements Coordinator.Participant {
 
     private final Accounts accounts;
     private final WalletPostings postings;
+    private final Deliveries deliveries;
     private final Coordinator coordinator;
     private final String resource;
     private final long patienceNs;
@@ -43,6 +44,7 @@ final class WalletBranches implements Coordinator.Participant {
         final Counters counters, final Consumer<Movement> onMoved) {
         this.accounts = new Accounts(client);
         this.postings = new WalletPostings(client);
+        this.deliveries = new Deliveries(postings);
         this.coordinator = coordinator;
         this.resource = resource;
         this.patienceNs = patience.toNanos();
@@ -83,7 +85,7 @@ final class WalletBranches implements Coordinator.Participant {
                     return made(movement, attempt);
                 }
                 try {
-                    final List<Leg> legs = postings.judge(movement, attempt);
+                    final List<Leg> legs = postings.holds.needs(movement, attempt);
                     if (reserve(movement, legs, enlist(movement, outbox), turns, xid)) {
                         return new Receipt(attempt.id, false, movement.forecast(accounts.balance(movement.wallet), legs));
                     }
@@ -132,7 +134,7 @@ final class WalletBranches implements Coordinator.Participant {
 
     /** The coordinator forgets a branch when this returns. So a declined reversal must not pass. */
     private void release(final Movement movement, final UUID hold) {
-        postings.release(movement, hold);
+        postings.holds.release(movement, hold);
         if (isOpen(hold)) {
             throw new IllegalStateException("the ledger has not reversed the hold " + hold + " of " + movement + "; check suanpan.key");
         }
@@ -166,7 +168,7 @@ final class WalletBranches implements Coordinator.Participant {
 
     /** Sends the holds. Returns false if another branch has taken a turn first. */
     private boolean reserve(final Movement movement, final List<Leg> legs, final UUID hold, final List<Turn> turns, final String xid) {
-        final List<Command> chain = WalletPostings.holds(movement, legs, hold);
+        final List<Command> chain = WalletHolds.commands(movement, legs, hold);
         for (final Command leg : chain) {
             if (movement.kind == Kind.REFUND) { // its user data keeps Reservations from taking it for a dead one
                 leg.code(Movement.RESERVATION_CODE).userData128(hold);
@@ -175,7 +177,7 @@ final class WalletBranches implements Coordinator.Participant {
             }
         }
         turns.forEach(turn -> chain.add(turn.take(hold, xid, movement)));
-        final Outcome outcome = postings.send(chain);
+        final Outcome outcome = postings.transfers.send(chain);
         if (outcome.status() == Outcome.Status.SUCCEEDED) {
             return true;
         }
@@ -209,7 +211,7 @@ final class WalletBranches implements Coordinator.Participant {
         if (attempt.isMade) { // by another confirm of this branch, or by a call outside global transactions
             release(movement, hold.id());
         } else {
-            postings.confirm(movement, attempt, hold);
+            deliveries.confirm(movement, attempt, hold);
         }
     }
 
