@@ -81,6 +81,15 @@
                     <groupId>org.rocksdb</groupId>
                     <artifactId>rocksdbjni</artifactId>
                 </exclusion>
+                <!-- Only micro-benchmarks and comparisons with PostgreSQL need these. The profile "launcher" has them. -->
+                <exclusion>
+                    <groupId>org.openjdk.jmh</groupId>
+                    <artifactId>jmh-core</artifactId>
+                </exclusion>
+                <exclusion>
+                    <groupId>org.postgresql</groupId>
+                    <artifactId>postgresql</artifactId>
+                </exclusion>
             </exclusions>
         </dependency>
         <dependency>
@@ -147,6 +156,17 @@
                     <groupId>io.suanpan</groupId>
                     <artifactId>suanpan-ports</artifactId>
                     <version>${project.version}</version>
+                </dependency>
+                <!-- For all measurements of bench in a clone. -->
+                <dependency>
+                    <groupId>org.openjdk.jmh</groupId>
+                    <artifactId>jmh-core</artifactId>
+                    <scope>provided</scope>
+                </dependency>
+                <dependency>
+                    <groupId>org.postgresql</groupId>
+                    <artifactId>postgresql</artifactId>
+                    <scope>provided</scope>
                 </dependency>
             </dependencies>
         </profile>

@@ -192,6 +192,11 @@ final class BenchOptions {
         return engine == Engine.REDIS || engine == Engine.POSTGRESQL;
     }
 
+    /** Whether the run starts PostgreSQL. */
+    boolean hasPostgres() {
+        return engine == Engine.POSTGRESQL || orders.lanes.contains("postgresql") || beside().contains("postgresql");
+    }
+
     Path program() {
         return orders.program();
     }

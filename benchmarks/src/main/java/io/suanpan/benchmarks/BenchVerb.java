@@ -121,6 +121,7 @@ public final class BenchVerb extends Verb {
         BenchOptions.require(options.age() == 0 || (suite == null && report.against == null), "--age",
             "is a single run; remove suites and --against");
         if (parts.micro != null) {
+            OptionalLibrary.JMH.require("--micro");
             return MicroBenchmarks.run(parts.micro, err());
         }
         parts.check();
@@ -129,6 +130,7 @@ public final class BenchVerb extends Verb {
             "compares single runs, not suites or searches");
         report.check();
         cluster.check();
+        checkPostgresDriver();
         if (cluster.isElsewhere() || options.keep) {
             report.once("each run needs an empty ledger; remove --keep and --cluster HOST");
         }
@@ -165,6 +167,16 @@ public final class BenchVerb extends Verb {
             allowOnly(line, FOR_PARTS, "--night, --import, --crossing, --sql or --micro");
         } else if (cluster.isElsewhere()) {
             allowOnly(line, FOR_RUNNING, "--cluster, which measures a running cluster");
+        }
+    }
+
+    /** Refuses a comparison with PostgreSQL before anything is measured, if the program lacks the driver. */
+    private void checkPostgresDriver() {
+        if (parts.queried != null) {
+            OptionalLibrary.POSTGRESQL.require("--sql");
+        }
+        if (options.hasPostgres()) {
+            OptionalLibrary.POSTGRESQL.require("postgresql");
         }
     }
 
@@ -324,6 +336,9 @@ public final class BenchVerb extends Verb {
         report.only.forEach(name -> BenchOptions.require(runs.containsKey(name), "--only",
             "no run is called " + name + ": " + String.join(", ", runs.keySet())));
         runs.keySet().removeIf(name -> !report.only.isEmpty() && !report.only.contains(name));
+        if (runs.values().stream().flatMap(List::stream).anyMatch(word -> word.matches("(.*,)?postgresql(,.*)?"))) {
+            OptionalLibrary.POSTGRESQL.require(report.latency ? "--latency" : "--rivals");
+        }
         report.onceByDefault();
         final List<Report> reports = new ArrayList<>(repeat(runs));
         reports.add(0, OrderSummary.of(reports));

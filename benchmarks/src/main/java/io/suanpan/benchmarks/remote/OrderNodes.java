@@ -45,7 +45,6 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
-import org.openjdk.jmh.annotations.State;
 
 /**
  * Standalone node or cluster, with the settings and JVM options of a user's node. The run opens its accounts, fills its memory and reads

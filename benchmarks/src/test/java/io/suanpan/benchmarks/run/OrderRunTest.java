@@ -30,7 +30,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.openjdk.jmh.annotations.State;
 
 /** Validity of runs: a correct node is valid, and any wrong answer or account makes a run invalid. */
 class OrderRunTest {
