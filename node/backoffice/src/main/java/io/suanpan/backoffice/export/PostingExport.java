@@ -105,7 +105,7 @@ public final class PostingExport {
             }
             writeFooter(isOver(ledger), sum);
             lines.flush();
-            return new ExportSummary(postings, lineCount, lastSequence, isOver(ledger),
+            return new ExportSummary(postings, lineCount, isOver(ledger),
                 sum == null ? HexFormat.of().formatHex(sha256.digest()) : sum);
         } catch (final UncheckedIOException e) {
             throw e.getCause();

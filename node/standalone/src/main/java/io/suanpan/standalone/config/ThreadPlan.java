@@ -43,11 +43,6 @@ public final class ThreadPlan {
         this.named = IntStream.of(reader.integers("node.cores")).limit(threads).boxed().toList();
     }
 
-    /** Number of threads. */
-    public int threads() {
-        return threads;
-    }
-
     /** Whether the lowest latency is wanted, and the cores suffice for these threads and some more to spin. */
     public boolean spinsBeside(final int others) {
         return isLowest && threads + others + SPARE_CORES <= cores.count();
