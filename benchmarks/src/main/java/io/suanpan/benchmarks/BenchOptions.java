@@ -147,9 +147,9 @@ final class BenchOptions {
     enum Engine {
         /** This program. */
         SUANPAN,
-        /** Redis, which forces each command to disk. */
+        /** Redis, which syncs each command to disk. */
         REDIS,
-        /** PostgreSQL, which forces each transaction to disk. */
+        /** PostgreSQL, which syncs each transaction to disk. */
         POSTGRESQL
     }
 

@@ -90,7 +90,7 @@ public final class PlanVerb extends Verb {
 
     @Option(names = "--force", paramLabel = "TIME", converter = DurationText.class,
         description = "Duration of an fsync on the disk that you plan to use (default: as measured).")
-    private double forceSeconds;
+    private double fsyncSeconds;
 
     @Option(names = "--crossing", paramLabel = "PERCENT", defaultValue = "0",
         description = "If one cluster is not enough: share of cross-shard payments (default ${DEFAULT-VALUE}).")
@@ -162,7 +162,7 @@ public final class PlanVerb extends Verb {
         require(crossingPercent >= 0 && crossingPercent <= 100, "--crossing", "must be 0 to 100");
         require(seconds >= 0.01 && seconds <= 600, "--seconds", "must be 0.01 to 600");
         return new Wish(orders, legs, p99Seconds * 1e6, accounts, daily, keepSeconds / DAY_SECONDS,
-            historySeconds / DAY_SECONDS, members, forceSeconds * 1e6, crossingPercent / 100,
+            historySeconds / DAY_SECONDS, members, fsyncSeconds * 1e6, crossingPercent / 100,
             numbers.equals("random"), forgets, mix, holdSeconds);
     }
 
@@ -214,11 +214,11 @@ public final class PlanVerb extends Verb {
     }
 
     private int check(final Calibration known, final Calibration other) {
-        final double predicted = known.predict(other.forceUs(), other.cores());
+        final double predicted = known.predict(other.fsyncUs(), other.cores());
         final double measured = Calibration.ceiling(other.engine());
         final double error = predicted / measured - 1;
         out().printf(Locale.ROOT, "%s, forced write %s: %s predicted, %s measured (%+.0f %%)%n",
-            other.source().machine(), Unit.MICROSECONDS.text(other.forceUs()), Unit.RATE.text(predicted), Unit.RATE.text(measured),
+            other.source().machine(), Unit.MICROSECONDS.text(other.fsyncUs()), Unit.RATE.text(predicted), Unit.RATE.text(measured),
             100 * error).flush();
         return Math.abs(error) <= TOLERANCE ? ExitCode.OK : ExitCode.FAILED;
     }

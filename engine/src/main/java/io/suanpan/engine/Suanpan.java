@@ -311,10 +311,10 @@ public final class Suanpan implements AutoCloseable {
         host.lists(reader);
     }
 
-    /** See {@link CommandLog#forceCommitted}. */
+    /** See {@link CommandLog#fsyncCommitted}. */
     @Internal
-    public void forceLog() {
-        log.forceCommitted();
+    public void fsyncLog() {
+        log.fsyncCommitted();
     }
 
     /** Counters and state of the engine. Any thread may read them. */

@@ -71,7 +71,7 @@ class SuanpanReadsTest {
     private List<Long> written(final Suanpan suanpan) {
         final CompletableFuture<Long> records = new CompletableFuture<>();
         suanpan.onLedger(ledger -> {
-            history.force();
+            history.fsync();
             records.complete(history.written());
         });
         return List.of(records.join(), (long) log.entries().size(), (long) commits.get(), suanpan.status().sequence(),

@@ -10,7 +10,7 @@ import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.log.ReferenceLog;
 import io.suanpan.engine.state.Lineage;
 import io.suanpan.history.index.IndexSearch;
-import io.suanpan.history.pace.EarlyForcer;
+import io.suanpan.history.pace.EarlySyncer;
 import io.suanpan.history.pace.WriterPace;
 import io.suanpan.history.segments.Portion;
 import java.io.IOException;
@@ -44,8 +44,8 @@ public final class DiskHistory implements RecordHistory {
     private final Indexer indexer;
     private final Runnable writeListener;
     private final Thread writer = new Thread(this::write, "history-writer");
-    private final EarlyForcer forcer = new EarlyForcer(this::stopWith);
-    private final WriterPace pace = new WriterPace(writer, forcer, Runtime.getRuntime().availableProcessors());
+    private final EarlySyncer syncer = new EarlySyncer(this::stopWith);
+    private final WriterPace pace = new WriterPace(writer, syncer, Runtime.getRuntime().availableProcessors());
     /** Last ordinal that the ledger appended. Written by its thread, read by others without order. */
     private long appended;
     private Portion filling;
@@ -88,7 +88,7 @@ public final class DiskHistory implements RecordHistory {
         filling.after = appended;
         writer.setDaemon(true);
         writer.start();
-        forcer.start();
+        syncer.start();
     }
 
     /**
@@ -355,7 +355,7 @@ public final class DiskHistory implements RecordHistory {
     }
 
     @Override
-    public void force() {
+    public void fsync() {
         requireWorking();
         if (store.last() == appended) {
             return;
@@ -436,9 +436,9 @@ public final class DiskHistory implements RecordHistory {
 
     @Override
     public void close() {
-        try (store; rebuilt; references; forcer) {
+        try (store; rebuilt; references; syncer) {
             try {
-                force();
+                fsync();
             } finally {
                 stop();
             }

@@ -40,7 +40,7 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
     private final ReferenceStore store;
     private final ReferenceWriter packer;
     private final Indexer indexer;
-    /** Held by the thread that writes: the writer's, or one that forces. The ledger and searches never wait for it. */
+    /** Held by the thread that writes: the writer's, or one that fsyncs. The ledger and searches never wait for it. */
     private final ReentrantLock writing = new ReentrantLock(true);
     /** Last record of the last entry whose references were all appended. */
     private final AtomicLong covered = new AtomicLong();
@@ -287,14 +287,14 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
     }
 
     @Override
-    public void force() {
+    public void fsync() {
         write(() -> {
             final long ordinal = covered.get(); // first: its references are in the ring by now
             final long end = writeWaiting();
             if (packs) {
-                packer.write(ordinal); // forces the notes too
+                packer.write(ordinal); // fsyncs the notes too
             } else if (end > 0) {
-                rows.files().forceNotes();
+                rows.files().fsyncNotes();
             }
             return true;
         });
@@ -420,12 +420,12 @@ final class DiskReferences implements ReferenceLog, AutoCloseable {
         return known;
     }
 
-    /** Writes and forces what is left. After the last {@link #append}. */
+    /** Writes and fsyncs what is left. After the last {@link #append}. */
     @Override
     public void close() {
         try {
             ring.publish();
-            force();
+            fsync();
         } finally {
             stop();
         }

@@ -170,7 +170,7 @@ class DamageTest {
         try (DiskHistory history = continued(copy)) {
             final long[] row = new long[RecordHistory.ROW];
             history.append(ROWS + 1, 1, row(2), 0, row(2), RecordTable.ROW, row(2), RecordHistory.UNCONFIRMED_AT);
-            history.force();
+            history.fsync();
             assertEquals(RecordHistory.LOST, history.find(1, 1, row));
             assertEquals(1, history.sift(new long[] {1, 1, 0, 0}, 1, Long.MAX_VALUE), "no id is certainly new");
             try (DiskHistory rebuilt = RebuiltHistory.begin(context)) {

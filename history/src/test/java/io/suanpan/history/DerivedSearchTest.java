@@ -91,8 +91,8 @@ class DerivedSearchTest {
                     batch.stream().map(Command::merchantReference).filter(text -> !text.isEmpty()).forEach(texts::add);
                     if (done % 25 == 24) {
                         compare(list, disk, texts, seed);
-                        forceRows(measured, disk);
-                        disk.references().force();
+                        fsyncRows(measured, disk);
+                        disk.references().fsync();
                         compare(list, disk, texts, seed);
                     }
                 }
@@ -101,10 +101,10 @@ class DerivedSearchTest {
         }
     }
 
-    private static void forceRows(final Suanpan suanpan, final DiskHistory history) {
+    private static void fsyncRows(final Suanpan suanpan, final DiskHistory history) {
         final AtomicBoolean isDone = new AtomicBoolean();
         suanpan.onLedger(ledger -> {
-            history.force();
+            history.fsync();
             isDone.set(true);
         });
         Await.until("the rows are written", isDone::get);
@@ -138,8 +138,8 @@ class DerivedSearchTest {
                 suanpan.execute(OrderStream.opening());
                 suanpan.execute(List.of(payment(Operation.TRANSFER).id(id(1)).build(),
                     payment(Operation.TRANSFER).id(id(2)).merchantReference("OTHER").build()));
-                forceRows(suanpan, history);
-                history.references().force();
+                fsyncRows(suanpan, history);
+                history.references().fsync();
                 assertEquals(List.of(), history.references().find("N-1", 10));
                 assertEquals(List.of(), history.references().find("N-2", 10));
                 assertEquals(List.of(id(2)), history.references().find("OTHER", 10));
@@ -190,10 +190,10 @@ class DerivedSearchTest {
             final long[] row = row(reversal, 1);
             history.append(1, 1, tombstone, 0, tombstone, RecordTable.ROW, tombstone, RecordHistory.UNCONFIRMED_AT);
             history.append(2, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
-            history.force();
+            history.fsync();
             appendReference(history, 1);
             history.references().endEntry(1);
-            history.references().force();
+            history.references().fsync();
             assertEquals(List.of(reversal), history.references().find("N-1", 10));
         }
     }
@@ -218,8 +218,8 @@ class DerivedSearchTest {
 
     private static void assertFound(final List<Id128> expected, final Suanpan suanpan, final DiskHistory history) {
         assertEquals(expected, history.references().find("N-1", 10), "in memory");
-        forceRows(suanpan, history);
-        history.references().force();
+        fsyncRows(suanpan, history);
+        history.references().fsync();
         assertEquals(expected, history.references().find("N-1", 10), "on disk");
     }
 
@@ -236,8 +236,8 @@ class DerivedSearchTest {
             suanpan.execute(OrderStream.opening());
             suanpan.execute(List.of(hold, payment(Operation.TRANSFER).merchantReference("N-1").build()));
             long nextId = 1;
-            forceRows(suanpan, history);
-            history.references().force();
+            fsyncRows(suanpan, history);
+            history.references().fsync();
             for (; history.find(hold.id().lo(), hold.id().hi(), row) > 0; nextId += 4_000) {
                 nowMs.addAndGet(10_000);
                 pay(suanpan, nextId, 4_000);
@@ -253,7 +253,7 @@ class DerivedSearchTest {
             final long[] row = row(id(order), order);
             history.append(order, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
         }
-        history.force();
+        history.fsync();
         for (int order = from + 1; order <= to; order++) {
             appendReference(history, order);
         }
@@ -294,7 +294,7 @@ class DerivedSearchTest {
         try (DiskHistory history = continued(new DiskHistory(context("history")), ORDERS / 2)) {
             final long[] row = new long[RecordHistory.ROW];
             history.append(ORDERS / 2 + 1, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
-            history.force();
+            history.fsync();
             history.copy();
         }
         try (DiskHistory history = continued(new DiskHistory(context("history-copy")), ORDERS)) {

@@ -33,7 +33,7 @@ class DiskHistoryTest {
             append(history, 1, 5, 50);
             assertEquals(0, history.written());
             assertEquals(0, find(history, 5, 0));
-            history.force();
+            history.fsync();
             assertEquals(1, history.written());
             assertEquals(1, history.durable());
             assertEquals(1, find(history, 5, 50));
@@ -59,7 +59,7 @@ class DiskHistoryTest {
                 words[at + RecordTable.KIND]++;
                 words[at + RecordTable.REFUNDED]++;
             }
-            history.force();
+            history.fsync();
             final long[] row = new long[RecordHistory.ROW];
             for (int ordinal = 1; ordinal <= rows; ordinal++) {
                 final int place = (399 + ordinal) % rows;
@@ -80,10 +80,10 @@ class DiskHistoryTest {
             append(history, 1, 5, 50);
             append(history, 2, 5, 51);
             append(history, 3, 6, 60);
-            history.force();
+            history.fsync();
             assertEquals(2, find(history, 5, 51));
             append(history, 4, 5, 52);
-            history.force();
+            history.fsync();
             assertEquals(4, find(history, 5, 52));
         }
     }
@@ -102,7 +102,7 @@ class DiskHistoryTest {
             assertEquals(1, find(history, 5, 50));
             assertEquals(0, find(history, 7, 0));
             append(history, 3, 8, 80);
-            history.force();
+            history.fsync();
         }
         try (DiskHistory history = opened()) {
             assertEquals(3, history.durable());
@@ -117,13 +117,13 @@ class DiskHistoryTest {
         final Path copy = directory.resolve("history-copy");
         try (DiskHistory history = new DiskHistory(new HistoryContext().directory(directory.resolve("history")))) {
             append(history, 1, 5, 50);
-            history.force();
+            history.fsync();
             history.copy();
             append(history, 2, 5, 51);
-            history.force();
+            history.fsync();
             history.copy();
             append(history, 3, 5, 52);
-            history.force();
+            history.fsync();
             try (DiskHistory copied = new DiskHistory(new HistoryContext().directory(copy))) {
                 assertEquals(2, copied.durable());
                 assertEquals(2, find(copied, 5, 51));
@@ -151,7 +151,7 @@ class DiskHistoryTest {
         Files.createFile(directory.resolve("IDENTITY"));
         try (DiskHistory history = opened()) {
             append(history, 1, 5, 50);
-            history.force();
+            history.fsync();
             assertEquals(1, find(history, 5, 50));
         }
     }
@@ -167,15 +167,15 @@ class DiskHistoryTest {
     void shouldThrowTheFaultOfTheWriter() throws IOException {
         final DiskHistory history = opened();
         append(history, 1, 5, 50);
-        history.force();
+        history.fsync();
         // the next file cannot be created
         Files.delete(directory.resolve("unfinished"));
         append(history, 2, 6, 60);
-        final HistoryException e = assertThrows(HistoryException.class, history::force);
+        final HistoryException e = assertThrows(HistoryException.class, history::fsync);
         assertTrue(e.getMessage().startsWith("history in " + directory + " cannot be written: "), e.getMessage());
         assertThrows(HistoryException.class, () -> append(history, 3, 6, 60));
         assertThrows(HistoryException.class, () -> find(history, 5, 50));
-        assertThrows(HistoryException.class, history::force);
+        assertThrows(HistoryException.class, history::fsync);
         assertEquals(1, history.durable());
         assertThrows(HistoryException.class, history::close);
         try (DiskHistory mended = opened()) {
@@ -190,7 +190,7 @@ class DiskHistoryTest {
             final HistoryException e = assertThrows(HistoryException.class, this::opened);
             assertTrue(e.getMessage().startsWith("another process uses the history in " + directory), e.getMessage());
             append(history, 1, 5, 50);
-            history.force();
+            history.fsync();
             assertEquals(1, find(history, 5, 50));
         }
     }
@@ -221,7 +221,7 @@ class DiskHistoryTest {
                 () -> history.behind() == 2 * SEGMENT_ROWS && history.durable() == SEGMENT_ROWS);
             writes.release(rows);
             ledger.join();
-            history.force();
+            history.fsync();
             for (int i = 1; i <= rows; i++) {
                 assertEquals(i, find(history, i, i));
             }
@@ -238,7 +238,7 @@ class DiskHistoryTest {
             for (int i = 1; i <= rows; i++) {
                 append(history, i, i, i);
             }
-            history.force();
+            history.fsync();
             bytes = history.bytes();
             assertEquals(1, find(history, 1, 1));
         }
@@ -248,7 +248,7 @@ class DiskHistoryTest {
             for (int i = rows + 1; i <= 2 * rows; i++) {
                 append(history, i, i, i);
             }
-            history.force();
+            history.fsync();
             assertEquals(0, find(history, 1, 1), "it is forgotten, not lost");
             assertFalse(history.read(1, new long[RecordHistory.ROW]), "a statement ends here");
             assertEquals(0, history.lost());
@@ -284,7 +284,7 @@ class DiskHistoryTest {
             history.continueAfter(1);
             assertEquals(1, history.written(), "a start from a snapshot whose rows are all deleted");
             append(history, 2, 2, 2);
-            history.force();
+            history.fsync();
             assertEquals(2, find(history, 2, 2));
         }
     }

@@ -49,7 +49,7 @@ class DiskReferencesTest {
             append(history.references(), 6, 60, "单".repeat(33) + "1");
             append(history.references(), 7, 70, "ORDER-1");
             checkAll(history);
-            history.references().force();
+            history.references().fsync();
             checkAll(history);
         }
         try (DiskHistory history = opened()) {
@@ -85,7 +85,7 @@ class DiskReferencesTest {
         try (DiskHistory history = opened(); Stream<Path> files = Files.list(directory)) {
             history.references().continueAfter(0, 0);
             append(history.references(), 5, 50, "ORDER-1");
-            history.references().force();
+            history.references().fsync();
             file = files.filter(each -> each.toString().endsWith(".log")).findFirst().orElseThrow();
             length = Files.size(file);
             append(history.references(), 6, 60, "ORDER-2");
@@ -127,7 +127,7 @@ class DiskReferencesTest {
             for (int i = 1; i <= many; i++) {
                 append(history.references(), i, i, "ORDER-" + i);
             }
-            history.references().force();
+            history.references().fsync();
             assertTrue(history.bytes() > 0, "all references are still in RocksDB's write buffer");
             for (int i = 1; i <= many; i += 997) {
                 assertEquals("ORDER-" + i, history.references().of(i));

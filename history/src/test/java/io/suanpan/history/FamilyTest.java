@@ -83,7 +83,7 @@ class FamilyTest {
             history.rules(RulesVersion.V7);
             assertEquals(0, find(history, id(1, -1), Long.MAX_VALUE));
             append(history, id(1, -1));
-            history.force();
+            history.fsync();
 
             assertEquals(rows.size(), find(history, id(1, -1), Long.MAX_VALUE));
             assertEquals(0, find(history, id(ORDERS - 1, 1), 1));
@@ -117,7 +117,7 @@ class FamilyTest {
             for (int i = 0; i < ORDERS * legs; i++) {
                 append(history, id(after % 500 + i / legs, 1 + i % legs));
             }
-            history.force();
+            history.fsync();
             Await.until("the index is whole", () -> history.indexer().isIdle());
             final Map<Id128, Long> newest = new HashMap<>();
             IntStream.range(0, rows.size())

@@ -79,7 +79,7 @@ class FileFilterTest {
                     row[RecordHistory.ID_HI] = Mixing.mix(ordinal);
                     history.append(ordinal, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
                 }
-                history.force();
+                history.fsync();
 
                 assertTrue(history.filterBytes() <= heapBytes);
                 final long passed = LongStream.rangeClosed(1, rows).filter(id -> history.mayHave(1, Mixing.mix(id), rows)).count();

@@ -162,7 +162,7 @@ class HistoryBackupTest {
             final long[] row = rows.next();
             history.append(ordinal, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
         }
-        history.force();
+        history.fsync();
     }
 
     private void assertCopyHas(final long last) {

@@ -28,7 +28,7 @@ class HistoryFaultTest {
         final Suanpan suanpan = Suanpan.open(new SuanpanContext().history(history).faultHandler(fault::complete)
             .ledger(new LedgerContext().accounts(2).transfers(1_000).holds(1).remembersAll(true)));
         history.append(1, 1, new long[DiskHistory.ROW], 0, new long[DiskHistory.ROW], 0, new long[DiskHistory.ROW], 0);
-        assertThrows(HistoryException.class, history::force); // the ledger's thread is idle, so it does not meet the fault
+        assertThrows(HistoryException.class, history::fsync); // the ledger's thread is idle, so it does not meet the fault
 
         final Throwable cause = fault.get(30, TimeUnit.SECONDS).getCause();
         assertTrue(cause.getMessage().contains("cannot be written: no space left"), cause::toString);

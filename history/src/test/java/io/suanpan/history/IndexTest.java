@@ -39,13 +39,13 @@ class IndexTest {
         try (DiskHistory history = opened(segmentRows, HASH.salt())) {
             append(history, 1, TWINS[0]);
             append(history, 2, Long.MAX_VALUE); // the range of the run contains both twins
-            history.force();
+            history.fsync();
             assertEquals(0, find(history, TWINS[1]), "its twin does not make an id known");
             append(history, 3, TWINS[0]);
             for (int ordinal = 4; ordinal <= rows; ordinal++) {
                 append(history, ordinal, ordinal % 2 == 0 ? TWINS[1] : -ordinal);
             }
-            history.force();
+            history.fsync();
             assertEquals(3, find(history, TWINS[0]));
             assertEquals(rows, find(history, TWINS[1]));
             assertEquals(0, history.lost());
@@ -60,7 +60,7 @@ class IndexTest {
             for (int ordinal = 1; ordinal <= rows; ordinal++) {
                 append(history, ordinal, ordinal % 2 == 0 ? 7 : 100 + ordinal);
             }
-            history.force();
+            history.fsync();
             final long[] row = new long[RecordHistory.ROW];
             for (int upTo = 0; upTo <= rows + 1; upTo++) {
                 assertEquals(upTo - upTo % 2, history.find(7, 0, upTo, row));
@@ -82,7 +82,7 @@ class IndexTest {
                     row[RecordHistory.ID_HI] = Mixing.mix(ordinal);
                     history.append(ordinal, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
                 }
-                history.force();
+                history.fsync();
                 assertTrue(needlessPasses(history, count, last) < 100);
             }
         }
@@ -117,7 +117,7 @@ class IndexTest {
         for (int opening = 1; opening <= 3; opening++) {
             try (DiskHistory history = opened(100, opening)) {
                 append(history, opening, opening);
-                history.force();
+                history.fsync();
                 for (int id = 1; id <= opening; id++) {
                     assertEquals(id, find(history, id));
                 }

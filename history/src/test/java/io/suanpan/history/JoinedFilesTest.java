@@ -149,7 +149,7 @@ class JoinedFilesTest {
         for (final long[] row : rows) {
             history.append(++ordinal, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
         }
-        history.force();
+        history.fsync();
     }
 
     private static long find(final DiskHistory history, final long[] row, final long[] found) {

@@ -57,22 +57,22 @@ class NoDamageTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void shouldOpenAfterAPowerCutLeftZerosWhereTheLogWasNotForced(final boolean isInFirstSector) throws Exception {
+    void shouldOpenAfterAPowerCutLeftZerosWhereTheLogWasNotSynced(final boolean isInFirstSector) throws Exception {
         final Path place = directory.resolve("history");
-        final long forced;
+        final long synced;
         final Path log;
         try (BlockFiles files = new BlockFiles(place, 1 << 20, Steps.NONE, HistoryException::of)) {
             files.writeCatalog(files.catalog());
             try (Stream<Path> all = Files.list(place)) {
                 log = all.filter(file -> file.toString().endsWith(".log")).max(Comparator.naturalOrder()).orElseThrow();
             }
-            forced = Files.size(log);
+            synced = Files.size(log);
             for (int i = 1; i <= 1_000; i++) {
                 files.writeNotes(List.of(new Notes.Note(Notes.chain(1, 0), i, i)));
             }
         }
         final byte[] bytes = Files.readAllBytes(log);
-        final int from = isInFirstSector ? (int) forced : ((int) forced / SECTOR + 2) * SECTOR;
+        final int from = isInFirstSector ? (int) synced : ((int) synced / SECTOR + 2) * SECTOR;
         Arrays.fill(bytes, from, (from / SECTOR + 1) * SECTOR, (byte) 0);
         Files.write(log, bytes);
         try (DiskHistory history = open(place)) {

@@ -72,7 +72,7 @@ class NotesTest {
             row[RecordTable.LINKS] = RecordTable.pair(before, before);
             history.append(ordinal, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
         }
-        history.force();
+        history.fsync();
     }
 
     /** Number of accounts whose debits have a note. */

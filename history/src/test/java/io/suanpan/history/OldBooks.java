@@ -115,7 +115,7 @@ final class OldBooks implements AutoCloseable {
 
     /** Waits until the index has all rows, and has nothing to merge. */
     void settle() {
-        history.force();
+        history.fsync();
         history.indexer().wake();
         Await.until("the indexer rests", history.indexer()::isIdle);
     }

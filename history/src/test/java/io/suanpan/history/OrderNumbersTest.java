@@ -80,13 +80,13 @@ class OrderNumbersTest {
             requireDone(suanpan, List.of(order, refund, again));
             final List<Id128> expected = Stream.of(legs(order, 1, 2, 3), legs(refund, 3, 2, 1), legs(again, 1, 2, 3)).flatMap(List::stream)
                 .toList();
-            for (int forces = 0; forces < 2; forces++) {
+            for (int fsyncs = 0; fsyncs < 2; fsyncs++) {
                 assertEquals(expected, history.references().find("ORDER-1", 100));
                 for (final Id128 id : expected) {
                     assertEquals("ORDER-1", history.references().of(
                         suanpan.execute(Command.of(Operation.LOOKUP_TRANSFER).id(id).build()).transfer().timestamp()));
                 }
-                history.references().force();
+                history.references().fsync();
             }
         }
     }

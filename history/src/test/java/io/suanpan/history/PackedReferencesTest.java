@@ -66,7 +66,7 @@ class PackedReferencesTest {
             while (replay.ordinal() < model.ordinal()) {
                 replay.pay(rebuilt.references());
             }
-            rebuilt.references().force();
+            rebuilt.references().fsync();
             for (long ordinal = 1; ordinal <= replay.ordinal(); ordinal++) {
                 rebuilt.append(ordinal, 1, new long[RecordHistory.ROW], 0, new long[RecordHistory.ROW], RecordTable.ROW,
                     new long[RecordHistory.ROW], RecordHistory.UNCONFIRMED_AT);
@@ -110,7 +110,7 @@ class PackedReferencesTest {
                 }
                 history.references().endEntry(3L * order);
             }
-            history.references().force();
+            history.references().fsync();
             assertTrue(history.bytes() > orders * 15L && history.bytes() <= orders * (length + 3L), history.bytes() + " bytes");
         }
     }
@@ -131,7 +131,7 @@ class PackedReferencesTest {
     void shouldRefuseSearchesAfterAnOlderCopyUntilItIsRebuilt() {
         try (DiskHistory history = open("history")) {
             pay(history, model);
-            history.references().force();
+            history.references().fsync();
             history.copy();
             model.pay(history.references());
         }

@@ -57,7 +57,7 @@ class RandomHistoryTest {
             for (int step = 0; step < STEPS; step++) {
                 step();
             }
-            history.force();
+            history.fsync();
             compareAll();
             history.close();
         }
@@ -78,7 +78,7 @@ class RandomHistoryTest {
         switch (random.nextInt(40)) {
             case 0 -> restart(model.size());
             case 1 -> restart(random.nextInt(model.size() + 1));
-            case 2, 3, 4, 5 -> history.force();
+            case 2, 3, 4, 5 -> history.fsync();
             default -> {
                 // the writer follows when it can
             }

@@ -48,18 +48,18 @@ class RandomReferencesTest {
         for (int i = 0; i < 50; i++) {
             model.pay(history.references());
         }
-        history.references().force();
+        history.references().fsync();
         snapshots.set(0, new Snapshot(model.ordinal(), model.timestamp(), RulesVersion.V2));
         history.rules(RulesVersion.NEWEST);
         for (int step = 0; step < STEPS; step++) {
             for (int i = random.nextInt(Math.min(4 * segment, 1_000)); i > 0; i--) {
                 model.pay(history.references());
-                if (random.nextInt(200) == 0) { // a snapshot forces later than it begins
+                if (random.nextInt(200) == 0) { // a snapshot fsyncs later than it begins
                     snapshots.add(new Snapshot(model.ordinal(), model.timestamp(), RulesVersion.NEWEST));
                 }
             }
             if (random.nextInt(4) == 0) {
-                history.references().force();
+                history.references().fsync();
             } else if (random.nextInt(5) == 0) {
                 history.close();
                 snapshots.subList(Math.max(1, snapshots.size() - random.nextInt(3)), snapshots.size()).clear();
@@ -135,7 +135,7 @@ class RandomReferencesTest {
         for (int payments = start + 1;; payments++) {
             model.pay(history.references());
             if (payments % PAYMENTS_A_SNAPSHOT == 0) {
-                history.references().force();
+                history.references().fsync();
                 out.println(payments);
             }
         }

@@ -20,7 +20,7 @@ import io.suanpan.journal.recovery.RecoveryReport;
  *
  * <p>{@link #open} locks the data directory for this process; {@link #replay} restores the journal and returns its
  * entries; after that, one thread appends. With {@link Durability#PROCESS} an entry is in Chronicle's mapped file when
- * {@link #append} returns. With {@link Durability#DISK} {@link #commit} forces it into the commit ring, and
+ * {@link #append} returns. With {@link Durability#DISK} {@link #commit} fsyncs it into the commit ring, and
  * {@link #doDeferredWork} copies the same bytes to Chronicle.
  *
  * <p>Allocates nothing and takes no lock in steady state. {@code append} and {@code commit} wait only if the disk is
@@ -155,10 +155,10 @@ public final class ChronicleCommandLog implements CommandLog {
      * Returns when everything appended so far survives a loss of power, for every durability. Too slow for the hot
      * path.
      */
-    public void force() {
+    public void fsync() {
         requireWritable();
         try {
-            store.force();
+            store.fsync();
             if (durability() == Durability.PROCESS) {
                 lock.opened(context.boot(), false, lastSequence());
             }
@@ -168,8 +168,8 @@ public final class ChronicleCommandLog implements CommandLog {
     }
 
     @Override
-    public void forceCommitted() {
-        store.files().force();
+    public void fsyncCommitted() {
+        store.files().fsync();
     }
 
     @Override

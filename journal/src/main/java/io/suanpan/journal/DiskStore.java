@@ -7,26 +7,26 @@ import io.suanpan.journal.entry.EntryLayout;
 import io.suanpan.journal.entry.EntryOrder;
 import io.suanpan.journal.entry.EntryView;
 import io.suanpan.journal.queue.EntryAppender;
-import io.suanpan.journal.queue.QueueForcer;
-import io.suanpan.journal.queue.UnforcedFiles;
+import io.suanpan.journal.queue.QueueSyncer;
+import io.suanpan.journal.queue.UnsyncedFiles;
 import io.suanpan.journal.ring.CommitRing;
 
 /**
- * Storage that survives a loss of power. {@link #commit} forces entries into the commit ring, {@link #doDeferredWork} copies
- * them to Chronicle, and a background thread forces Chronicle before the ring overwrites them.
+ * Storage that survives a loss of power. {@link #commit} fsyncs entries into the commit ring, {@link #doDeferredWork} copies
+ * them to Chronicle, and a background thread fsyncs Chronicle before the ring overwrites them.
  */
 final class DiskStore implements EntryStore, CommitStatus {
     private final EntryAppender appender;
     private final CommitRing ring;
-    private final QueueForcer forcer;
+    private final QueueSyncer syncer;
     private final EntryEncoder encoder;
     private final EntryView view = new EntryView();
-    private final Durations forces = new Durations();
+    private final Durations fsyncs = new Durations();
 
-    DiskStore(final EntryAppender appender, final CommitRing ring, final QueueForcer forcer) {
+    DiskStore(final EntryAppender appender, final CommitRing ring, final QueueSyncer syncer) {
         this.appender = appender;
         this.ring = ring;
-        this.forcer = forcer;
+        this.syncer = syncer;
         encoder = new EntryEncoder(ring.memory());
     }
 
@@ -54,11 +54,11 @@ final class DiskStore implements EntryStore, CommitStatus {
     public void commit() {
         final long startNs = System.nanoTime();
         ring.commit();
-        forces.record(System.nanoTime() - startNs);
+        fsyncs.record(System.nanoTime() - startNs);
     }
 
     @Override
-    public void force() {
+    public void fsync() {
         commit();
     }
 
@@ -73,19 +73,19 @@ final class DiskStore implements EntryStore, CommitStatus {
             offset += appender.append(ring.buffer(), offset);
             entries++;
         }
-        forcer.appended(ring.lastSequence(), ring.end() - ring.start(), ring.position());
+        syncer.appended(ring.lastSequence(), ring.end() - ring.start(), ring.position());
         ring.clear();
         return entries;
     }
 
     @Override
-    public Durations forces() {
-        return forces;
+    public Durations fsyncs() {
+        return fsyncs;
     }
 
     @Override
     public long usedBytes() {
-        return forcer.unforcedBytes();
+        return syncer.unsyncedBytes();
     }
 
     @Override
@@ -94,21 +94,21 @@ final class DiskStore implements EntryStore, CommitStatus {
     }
 
     @Override
-    public UnforcedFiles files() {
-        return appender.unforced();
+    public UnsyncedFiles files() {
+        return appender.unsynced();
     }
 
     @Override
     public void finish() {
         commit();
         doDeferredWork();
-        forcer.close();
-        appender.force();
+        syncer.close();
+        appender.fsync();
     }
 
     @Override
     public void close() {
-        forcer.close();
+        syncer.close();
         appender.close();
         ring.close();
     }

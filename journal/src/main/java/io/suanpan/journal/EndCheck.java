@@ -31,7 +31,7 @@ record EndCheck(long tornBytes, long ringSequence, String fault, JournalPlace pl
         }
         try {
             final RingScan ring = RingScan.of(ringFile);
-            if (ring != null && end.sequence() <= ring.forcedThrough()) {
+            if (ring != null && end.sequence() <= ring.syncedThrough()) {
                 throw DamagedJournalException.endsEarly(end, end.sequence() - 1, RingScan.TEXT, ring.lastSequence());
             }
             if (ring != null && point != null) {

@@ -3,7 +3,7 @@ package io.suanpan.journal;
 import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.journal.entry.EntryOrder;
 import io.suanpan.journal.queue.EntryAppender;
-import io.suanpan.journal.queue.UnforcedFiles;
+import io.suanpan.journal.queue.UnsyncedFiles;
 
 /**
  * Storage of journal entries, with one implementation for each level of durability. Used by the journal stage's thread.
@@ -16,7 +16,7 @@ interface EntryStore extends AutoCloseable {
     void commit();
 
     /** Returns when all appended entries survive a loss of power. */
-    void force();
+    void fsync();
 
     /** Does work that no answer waits for. Returns the units of work done. */
     int doDeferredWork();
@@ -24,10 +24,10 @@ interface EntryStore extends AutoCloseable {
     /** Appender that has all entries; null = some are still on their way to it. */
     EntryAppender caughtUp();
 
-    /** Chronicle's files, for a force on any thread. */
-    UnforcedFiles files();
+    /** Chronicle's files, for an fsync on any thread. */
+    UnsyncedFiles files();
 
-    /** Does all deferred work and forces everything. */
+    /** Does all deferred work and fsyncs everything. */
     void finish();
 
     /** Closes all files. */

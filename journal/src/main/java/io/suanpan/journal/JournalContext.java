@@ -239,7 +239,7 @@ public final class JournalContext extends Context<JournalContext> {
     }
 
     /**
-     * Sets the id of the machine's current boot. If the last writer was killed in an earlier boot, its unforced pages
+     * Sets the id of the machine's current boot. If the last writer was killed in an earlier boot, its unsynced pages
      * may be lost.
      *
      * @param value changes with every boot of the machine
@@ -254,7 +254,7 @@ public final class JournalContext extends Context<JournalContext> {
     }
 
     /**
-     * Sets the disk that forces files while the journal runs.
+     * Sets the disk that fsyncs files while the journal runs.
      *
      * @param value tests use other disks than {@link Disk#REAL}
      */

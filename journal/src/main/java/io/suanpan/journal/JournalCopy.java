@@ -87,13 +87,13 @@ public final class JournalCopy implements AutoCloseable {
         QueueRewrite.clear(settings.directory());
         final List<JournalFile> files = JournalFile.list(settings.directory());
         final TailRepair repair = new TailRepair(settings, files.stream().map(JournalFile::path).toList(), null,
-            new LastRun(lock.powerMayHaveFailed(context.boot()), false, true, lock.forcedSequence(), lock.wasClosedCleanly()));
-        try (JournalWalk walk = new JournalWalk(files.subList(JournalFile.indexOf(files, lock.forcedSequence()), files.size()))) {
+            new LastRun(lock.powerMayHaveFailed(context.boot()), false, true, lock.syncedSequence(), lock.wasClosedCleanly()));
+        try (JournalWalk walk = new JournalWalk(files.subList(JournalFile.indexOf(files, lock.syncedSequence()), files.size()))) {
             while (walk.next()) {
                 // The walk checks each entry.
             }
             repair.repair(walk);
-            repair.secureFrom(lock.forcedSequence());
+            repair.secureFrom(lock.syncedSequence());
             if (walk.parameters() != null) {
                 order.begin(walk.order().point());
                 append(repair.continued() ? QueueAppender.continuing(settings, repair.newest(), walk.place().offset())
@@ -180,7 +180,7 @@ public final class JournalCopy implements AutoCloseable {
 
     private void sync() {
         if (appender != null) {
-            appender.force();
+            appender.fsync();
         }
         lock.opened(context.boot(), false, order.nextSequence() - 1);
     }

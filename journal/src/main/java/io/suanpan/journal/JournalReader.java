@@ -147,14 +147,14 @@ public final class JournalReader implements AutoCloseable {
      *
      * @return 0 = there is no ring, or it is empty
      * @throws DamagedJournalException if the ring is unreadable, or the journal ends before the sequence to which it
-     *                                 was forced
+     *                                 was synced
      */
     public long ringSequence() {
         final RingScan ring = RingScan.of(ringFile);
         if (ring == null) {
             return 0;
         }
-        if (lastSequence() < ring.forcedThrough()) {
+        if (lastSequence() < ring.syncedThrough()) {
             throw DamagedJournalException.endsEarly(place(), lastSequence(), RingScan.TEXT, ring.lastSequence());
         }
         return ring.lastSequence();

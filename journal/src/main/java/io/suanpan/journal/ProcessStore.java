@@ -6,7 +6,7 @@ import io.suanpan.journal.entry.EntryLayout;
 import io.suanpan.journal.entry.EntryOrder;
 import io.suanpan.journal.entry.EntryView;
 import io.suanpan.journal.queue.EntryAppender;
-import io.suanpan.journal.queue.UnforcedFiles;
+import io.suanpan.journal.queue.UnsyncedFiles;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -43,8 +43,8 @@ final class ProcessStore implements EntryStore {
     }
 
     @Override
-    public void force() {
-        appender.force();
+    public void fsync() {
+        appender.fsync();
     }
 
     @Override
@@ -58,13 +58,13 @@ final class ProcessStore implements EntryStore {
     }
 
     @Override
-    public UnforcedFiles files() {
-        return appender.unforced();
+    public UnsyncedFiles files() {
+        return appender.unsynced();
     }
 
     @Override
     public void finish() {
-        appender.force();
+        appender.fsync();
     }
 
     @Override

@@ -15,15 +15,15 @@ import io.suanpan.journal.entry.Parameters;
 import io.suanpan.journal.file.DirectoryLock;
 import io.suanpan.journal.file.JournalFile;
 import io.suanpan.journal.file.JournalWalk;
-import io.suanpan.journal.file.StoreHeader;
 import io.suanpan.journal.file.RestoreMark;
+import io.suanpan.journal.file.StoreHeader;
 import io.suanpan.journal.file.UnwrittenPages;
 import io.suanpan.journal.file.WalkAhead;
 import io.suanpan.journal.queue.EntryAppender;
 import io.suanpan.journal.queue.QueueAppender;
-import io.suanpan.journal.queue.QueueForcer;
 import io.suanpan.journal.queue.QueueRewrite;
 import io.suanpan.journal.queue.QueueSettings;
+import io.suanpan.journal.queue.QueueSyncer;
 import io.suanpan.journal.queue.UnreadableQueueException;
 import io.suanpan.journal.recovery.LastRun;
 import io.suanpan.journal.recovery.RecoveryReport;
@@ -73,18 +73,18 @@ final class Recovery {
         files = JournalFile.list(settings.directory());
         final List<JournalFile> all = context.files().list();
         ring = RingScan.of(context.ringFile());
-        lastRun = new LastRun(lock.powerMayHaveFailed(context.boot()), ring != null, context.followsLog(), lock.forcedSequence(),
+        lastRun = new LastRun(lock.powerMayHaveFailed(context.boot()), ring != null, context.followsLog(), lock.syncedSequence(),
             lock.wasClosedCleanly());
         walked = all.subList(firstToWalk(all), all.size());
         totalBytes = walked.stream().mapToLong(JournalFile::bytes).sum();
         parameters = Parameters.encode(context.parameters());
     }
 
-    /** With a ring, a state can be ahead of the forced files. After an unclean end, the ring must complete them too. */
+    /** With a ring, a state can be ahead of the synced files. After an unclean end, the ring must complete them too. */
     private int firstToWalk(final List<JournalFile> all) {
         final int needed = JournalFile.indexOf(all, after + 1);
         return ring == null || lock.wasClosedCleanly() ? needed
-            : Math.min(needed, all.size() - files.size() + JournalFile.indexOf(files, ring.forcedThrough() + 1));
+            : Math.min(needed, all.size() - files.size() + JournalFile.indexOf(files, ring.syncedThrough() + 1));
     }
 
     EntryStore run(final EntryHandler entryHandler) {
@@ -104,7 +104,7 @@ final class Recovery {
             final TailRepair repair = new TailRepair(beginsAFile(walk) ? settings.withFullFiles() : settings,
                 files.stream().map(JournalFile::path).toList(), ring, lastRun);
             repair.repair(walk);
-            repair.secureFrom(forcedSequence());
+            repair.secureFrom(syncedSequence());
             if (walk.parameters() != null) {
                 order.begin(walk.order().point());
             }
@@ -120,9 +120,9 @@ final class Recovery {
         return context.isMigrating() || (walk.documentsInFile() > 1 && RestoreMark.exists(context.directory()));
     }
 
-    /** Sequence up to which the files were certainly forced. */
-    private long forcedSequence() {
-        return ring == null ? Math.max(after, lastRun.forcedSequence()) : ring.forcedThrough();
+    /** Sequence up to which the files were certainly synced. */
+    private long syncedSequence() {
+        return ring == null ? Math.max(after, lastRun.syncedSequence()) : ring.syncedThrough();
     }
 
     /** Before the walk: a page that only the cache has could leave it between the walk and a later comparison. */
@@ -131,7 +131,7 @@ final class Recovery {
             return;
         }
         try {
-            for (final JournalFile file : files.subList(JournalFile.indexOf(files, forcedSequence()), files.size())) {
+            for (final JournalFile file : files.subList(JournalFile.indexOf(files, syncedSequence()), files.size())) {
                 UnwrittenPages.write(file.path());
             }
         } catch (final IOException e) {
@@ -321,10 +321,10 @@ final class Recovery {
         });
     }
 
-    /** Forces Chronicle before the ring starts again, because the ring's old entries are lost then. */
+    /** Fsyncs Chronicle before the ring starts again, because the ring's old entries are lost then. */
     private EntryStore open(final EntryAppender appender) throws IOException {
         final long base = order.nextSequence() - 1;
-        appender.force();
+        appender.fsync();
         if (context.durability() == Durability.PROCESS) {
             if (ring != null) {
                 lock.opened(context.boot(), false, base); // first, because a start refuses a lock that names a missing ring
@@ -332,11 +332,11 @@ final class Recovery {
             }
             return new ProcessStore(appender, context.entryCommands());
         }
-        final QueueForcer forcer = new QueueForcer(appender.unforced(), context.disk(), context.ringBytes());
+        final QueueSyncer syncer = new QueueSyncer(appender.unsynced(), context.disk(), context.ringBytes());
         final CommitRing commits = new CommitRing(context.ringFile(), context.disk(), context.ringBytes(),
-            EntryLayout.maxBytes(context.entryCommands()), base, forcer);
-        forcer.start(base);
-        return new DiskStore(appender, commits, forcer);
+            EntryLayout.maxBytes(context.entryCommands()), base, syncer);
+        syncer.start(base);
+        return new DiskStore(appender, commits, syncer);
     }
 
     RecoveryReport report() {

@@ -71,9 +71,9 @@ class ArchiveKillTest {
     @ParameterizedTest
     @Tag(Campaign.LONG)
     @CsvSource({
-        "COMPRESSED, 0, 0, 0", "FORCED,     0, 0, 0", "READ_BACK,  0, 0, 0",
+        "COMPRESSED, 0, 0, 0", "SYNCED,     0, 0, 0", "READ_BACK,  0, 0, 0",
         "SIGNED,     0, 0, 0", "DESCRIBED,  0, 1, 0", "REMOVED,    0, 1, 1",
-        "COMPRESSED, 1, 1, 1", "FORCED,     1, 1, 1", "READ_BACK,  1, 1, 1", "NAMED,      1, 1, 1",
+        "COMPRESSED, 1, 1, 1", "SYNCED,     1, 1, 1", "READ_BACK,  1, 1, 1", "NAMED,      1, 1, 1",
         "SIGNED,     1, 1, 1", "REMOVED,    1, 2, 2", "DESCRIBED,  3, 4, 3"})
     void shouldHoldWhatTheJournalHeldAfterEachStep(final ArchiveStep step, final int file, final int archives, final int removed)
         throws Exception {

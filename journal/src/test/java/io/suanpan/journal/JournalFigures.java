@@ -71,11 +71,11 @@ final class JournalFigures {
         final ByteBuffer block = ByteBuffer.allocateDirect(bytes);
         final byte[] document = new byte[bytes];
         final long[][] ns = new long[5][COMMITS];
-        final JournalContext forced = context(directory.resolve("forced"), Durability.PROCESS);
+        final JournalContext synced = context(directory.resolve("synced"), Durability.PROCESS);
         try (FileChannel raw = preallocated(directory, block);
             ChronicleCommandLog disk = opened(context(directory.resolve("disk"), Durability.DISK));
-            ChronicleCommandLog process = opened(forced);
-            FileChannel chronicle = FileChannel.open(Bytes.newestFile(forced.directory()), StandardOpenOption.WRITE);
+            ChronicleCommandLog process = opened(synced);
+            FileChannel chronicle = FileChannel.open(Bytes.newestFile(synced.directory()), StandardOpenOption.WRITE);
             SyncedQueue asked = new SyncedQueue(directory.resolve("sync-async"), SyncMode.ASYNC);
             SyncedQueue waited = new SyncedQueue(directory.resolve("sync-sync"), SyncMode.SYNC)) {
             final Frames diskFrames = new Frames(new FrameSource(1));
@@ -100,7 +100,7 @@ final class JournalFigures {
                 ns[3][i] = asked.commit(document);
                 ns[4][i] = waited.commit(document);
             }
-            print("%d commands, %d bytes: raw file %s; ring %s; Chronicle's file forced %s; sync() as it comes %s, %d KiB of %d left dirty;"
+            print("%d commands, %d bytes: raw file %s; ring %s; Chronicle's file synced %s; sync() as it comes %s, %d KiB of %d left dirty;"
                 + " sync() with SyncMode.SYNC %s, %d KiB left dirty%n", size, bytes, percentiles(ns[0]), percentiles(ns[1]),
                 percentiles(ns[2]), percentiles(ns[3]), asked.dirtyKiB(), asked.writtenKiB(), percentiles(ns[4]), waited.dirtyKiB());
         }

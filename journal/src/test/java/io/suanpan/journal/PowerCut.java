@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /**
  * Simulated loss of power: creates a copy of a data directory as it could look afterwards.
  *
- * <p>Forced data is copied as it was at the time of the force. For data that was not forced, a seeded random choice
+ * <p>Synced data is copied as it was at the time of the fsync. For data that was not synced, a seeded random choice
  * keeps or loses each 4 KiB page, because disks write pages in any order.
  */
 public final class PowerCut {
@@ -37,18 +37,18 @@ public final class PowerCut {
     }
 
     /**
-     * Merges forced and unforced data.
+     * Merges synced and unsynced data.
      *
-     * @param forced directory as of the last force
+     * @param synced directory as of the last fsync
      * @param now    directory with all data from the page cache; changed to the state after the loss of power
-     * @param random decides for each page; null = all unforced pages are lost
-     * @param intact names of completely forced files
+     * @param random decides for each page; null = all unsynced pages are lost
+     * @param intact names of completely synced files
      */
-    public static void cut(final Path forced, final Path now, final SplittableRandom random, final List<String> intact) {
+    public static void cut(final Path synced, final Path now, final SplittableRandom random, final List<String> intact) {
         try (Stream<Path> paths = Files.walk(now)) {
             for (final Path path : paths.filter(Files::isRegularFile).toList()) {
                 if (!intact.contains(path.getFileName().toString())) {
-                    final Path old = forced.resolve(now.relativize(path).toString());
+                    final Path old = synced.resolve(now.relativize(path).toString());
                     Files.write(path, merge(Files.exists(old) ? Files.readAllBytes(old) : new byte[0], Files.readAllBytes(path), random));
                 }
             }

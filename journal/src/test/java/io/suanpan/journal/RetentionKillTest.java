@@ -28,9 +28,9 @@ class RetentionKillTest {
 
     @ParameterizedTest
     @CsvSource({
-        "BEFORE_DELETE, 0, 5", "DELETED, 0, 4", "FORCED, 0, 4",
-        "BEFORE_DELETE, 1, 4", "DELETED, 1, 3", "FORCED, 1, 3",
-        "BEFORE_DELETE, 2, 3", "DELETED, 2, 2", "FORCED, 2, 2"})
+        "BEFORE_DELETE, 0, 5", "DELETED, 0, 4", "SYNCED, 0, 4",
+        "BEFORE_DELETE, 1, 4", "DELETED, 1, 3", "SYNCED, 1, 3",
+        "BEFORE_DELETE, 2, 3", "DELETED, 2, 2", "SYNCED, 2, 2"})
     void shouldRecoverBehindTheFloor(final RetentionProcess.Point point, final int file, final int filesLeft) throws Exception {
         final JournalContext context = JournalRig.context(directory, Durability.PROCESS).rollBytes(1 << 16);
         try (JournalRig rig = new JournalRig(context)) {

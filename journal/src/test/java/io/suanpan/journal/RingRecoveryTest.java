@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Durability {@code disk} after losses of power: some or all unforced pages of Chronicle's files are missing. */
+/** Durability {@code disk} after losses of power: some or all unsynced pages of Chronicle's files are missing. */
 @Tag(Campaign.SCALED)
 class RingRecoveryTest {
     private static final int CUTS = Campaign.size(2, 6);
@@ -52,7 +52,7 @@ class RingRecoveryTest {
         return JournalRig.context(data, Durability.DISK).ringBytes(1 << 20).rollBytes(1 << 18);
     }
 
-    /** Keeps, of each file of Chronicle's, the bytes at its last force: what certainly is on the platter. */
+    /** Keeps, of each file of Chronicle's, the bytes at its last fsync: what certainly is on the platter. */
     private Disk remembering() {
         return (file, channel) -> {
             if (file.toString().endsWith(CycleFiles.SUFFIX)) {
@@ -61,7 +61,7 @@ class RingRecoveryTest {
                 Files.copy(file, copying, StandardCopyOption.REPLACE_EXISTING);
                 Files.move(copying, kept, StandardCopyOption.ATOMIC_MOVE);
             }
-            Disk.REAL.force(file, channel);
+            Disk.REAL.fsync(file, channel);
         };
     }
 
@@ -79,22 +79,22 @@ class RingRecoveryTest {
             rig.append(17);
             rig.log().commit();
             last = rig.lastWritten();
-            // The platter first: what is forced from here on is not in it, and no record of the ring says so any more.
-            final Path forced = temporary.resolve("forced-" + after.getFileName());
-            PowerCut.copy(platter, forced);
+            // The platter first: what is synced from here on is not in it, and no record of the ring says so any more.
+            final Path synced = temporary.resolve("synced-" + after.getFileName());
+            PowerCut.copy(platter, synced);
             PowerCut.copy(directory, after);
-            PowerCut.cut(forced, after, anyPage ? random : null, INTACT);
+            PowerCut.cut(synced, after, anyPage ? random : null, INTACT);
         }
         return last;
     }
 
     @Test
-    void shouldHaveEverythingAcknowledgedWhenNoUnforcedPageIsThere() throws IOException {
+    void shouldHaveEverythingAcknowledgedWhenNoUnsyncedPageIsThere() throws IOException {
         surviveManyCuts(false);
     }
 
     @Test
-    void shouldHaveEverythingAcknowledgedWhenAnyUnforcedPageMayBeThere() throws IOException {
+    void shouldHaveEverythingAcknowledgedWhenAnyUnsyncedPageMayBeThere() throws IOException {
         surviveManyCuts(true);
     }
 
@@ -118,15 +118,15 @@ class RingRecoveryTest {
     }
 
     @Test
-    void shouldNeverWriteOverARecordThatChronicleHasNotForced() throws Exception {
+    void shouldNeverWriteOverARecordThatChronicleHasNotSynced() throws Exception {
         final CountDownLatch held = new CountDownLatch(1);
-        final AtomicInteger forces = new AtomicInteger();
+        final AtomicInteger fsyncs = new AtomicInteger();
         final Disk slow = (file, channel) -> {
             if (file.toString().endsWith(CycleFiles.SUFFIX)) {
-                forces.incrementAndGet();
+                fsyncs.incrementAndGet();
                 await(held);
             }
-            Disk.REAL.force(file, channel);
+            Disk.REAL.fsync(file, channel);
         };
         final JournalContext context = context(directory).rollBytes(1 << 26).disk(slow);
         final Thread writer;
@@ -146,7 +146,7 @@ class RingRecoveryTest {
             held.countDown();
             writer.join();
             assertEquals(1_000, written.get());
-            assertTrue(forces.get() > 2);
+            assertTrue(fsyncs.get() > 2);
             try (JournalRig copy = new JournalRig(context(after).boot("the next"))) {
                 assertTrue(copy.replayed().last() >= 8 * 200);
             }
@@ -223,7 +223,7 @@ class RingRecoveryTest {
     }
 
     @Test
-    void shouldRefuseWhereForcedEntriesAreMissing() {
+    void shouldRefuseWhereSyncedEntriesAreMissing() {
         try (JournalRig rig = new JournalRig(context(directory))) {
             rig.write(100);
         }
@@ -265,7 +265,7 @@ class RingRecoveryTest {
             if (broken[0] && file.toString().endsWith(RingFile.NAME)) {
                 throw new IOException("Input/output error");
             }
-            Disk.REAL.force(file, channel);
+            Disk.REAL.fsync(file, channel);
         };
         try (JournalRig rig = new JournalRig(context(directory).disk(disk))) {
             rig.write(5);

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Slow disk with commands in flight. Accepted commands are answered exactly once, and only after the force. Refused
+ * Slow disk with commands in flight. Accepted commands are answered exactly once, and only after the fsync. Refused
  * commands change nothing. If the disk fails, no command is answered as done.
  */
 class SlowDiskTest {
@@ -145,13 +145,13 @@ class SlowDiskTest {
     }
 
     /**
-     * Disk whose forces take up to some milliseconds, and one in fifty a third of a second. From a given force on, all
+     * Disk whose fsyncs take up to some milliseconds, and one in fifty a third of a second. From a given fsync on, all
      * fail.
      */
     private static final class SlowDisk implements Disk {
         private final SplittableRandom random = new SplittableRandom(7);
         private final int failing;
-        private int forces;
+        private int fsyncs;
         private volatile boolean slow;
 
         SlowDisk(final int failing) {
@@ -159,13 +159,13 @@ class SlowDiskTest {
         }
 
         @Override
-        public synchronized void force(final Path file, final FileChannel channel) throws IOException {
+        public synchronized void fsync(final Path file, final FileChannel channel) throws IOException {
             if (slow) {
-                forces++;
-                if (forces >= failing) {
+                fsyncs++;
+                if (fsyncs >= failing) {
                     throw new IOException("I/O error");
                 }
-                LockSupport.parkNanos(forces % 50 == 49 ? STALL_NS : random.nextLong(MOST_DELAY_NS));
+                LockSupport.parkNanos(fsyncs % 50 == 49 ? STALL_NS : random.nextLong(MOST_DELAY_NS));
             }
             channel.force(false);
         }

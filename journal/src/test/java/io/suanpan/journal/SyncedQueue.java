@@ -11,7 +11,7 @@ import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
 import net.openhft.chronicle.wire.DocumentContext;
 
 /**
- * Writer that uses Chronicle's own way to force, {@code appender.sync()} after each document. Nothing touches its pages
+ * Writer that uses Chronicle's own way to fsync, {@code appender.sync()} after each document. Nothing touches its pages
  * ahead, so its figures include the page faults.
  */
 final class SyncedQueue implements AutoCloseable {
@@ -30,7 +30,7 @@ final class SyncedQueue implements AutoCloseable {
         this.appender = queue.createAppender();
     }
 
-    /** Nanoseconds that it took to append a document and to have it forced. */
+    /** Nanoseconds that it took to append a document and to have it synced. */
     long commit(final byte[] document) {
         final long start = System.nanoTime();
         try (DocumentContext context = appender.writingDocument()) {

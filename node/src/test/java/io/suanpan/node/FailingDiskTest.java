@@ -53,7 +53,7 @@ class FailingDiskTest extends OrdersThroughFailures {
         return true;
     }
 
-    /** The journal is small in the cache, and has an archive. So several threads force it, and any of them can be told of a failure. */
+    /** The journal is small in the cache, and has an archive. So several threads fsync it, and any of them can be told of a failure. */
     @ParameterizedTest
     @ValueSource(strings = {"disk", "process", "cluster+disk", "cluster"})
     void shouldKeepEachAnsweredOrder(final String durability) throws IOException {
@@ -78,7 +78,7 @@ class FailingDiskTest extends OrdersThroughFailures {
 
     /** Some kernels read zeros in place of the dropped pages. Others refuse to read them until the next mount. */
     @Test
-    void shouldKeepEachForcedOrderIfTheKernelDropsTheFailedPages() throws IOException {
+    void shouldKeepEachSyncedOrderIfTheKernelDropsTheFailedPages() throws IOException {
         final PoweredNode node = add("node.durability = disk, journal.touch-bytes = 0", "serve"); // touched pages have their blocks
         begin();
         paySome();

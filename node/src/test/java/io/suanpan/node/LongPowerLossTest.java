@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** As {@link PowerLossTest}, at every kind of moment, also for old orders, a standby, and a node that does not force. */
+/** As {@link PowerLossTest}, at every kind of moment, also for old orders, a standby, and a node that does not fsync. */
 @Tag(Campaign.LONG)
 class LongPowerLossTest extends PowerCuts {
     private static final int MOST_CONTROL_CUTS = 20;
@@ -41,9 +41,9 @@ class LongPowerLossTest extends PowerCuts {
         requireNoLoss();
     }
 
-    /** Control: the cuts do lose what is not forced. The node still starts, and says what has happened. */
+    /** Control: the cuts do lose what is not synced. The node still starts, and says what has happened. */
     @Test
-    void shouldLoseOrdersAndSaySoWithoutForcing() throws IOException {
+    void shouldLoseOrdersAndSaySoWithoutSyncing() throws IOException {
         final PoweredNode node = add("node.durability = process", "serve");
         begin();
         await("a snapshot has saved the accounts", () -> !node.post("/v1/snapshots", "").join().isEmpty()

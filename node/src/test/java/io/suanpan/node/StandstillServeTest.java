@@ -49,16 +49,16 @@ class StandstillServeTest {
     }
 
     @Test
-    void shouldEndWhenThePortsThreadHangsInTheForce() throws Exception {
+    void shouldEndWhenThePortsThreadHangsInTheFsync() throws Exception {
         try (ServingNode node = new ServingNode(home, home.resolve("single"),
             ServingNode.SETTINGS + SETTINGS + ", tcp.port = 0, node { threading-mode = shared, durability = disk }", DEBUGGER);
             SuanpanClient client = SuanpanClient.connect(node.out().replaceFirst("(?s).*tcp port +([0-9.:]+).*", "$1"))) {
             final VirtualMachine machine = attach(node);
             client.execute(Account.read(1));
-            final Location force = machine.classesByName("io.suanpan.journal.DiskStore").get(0).methodsByName("commit").get(0).location();
+            final Location fsync = machine.classesByName("io.suanpan.journal.DiskStore").get(0).methodsByName("commit").get(0).location();
             final List<ThreadReference> ports = machine.allThreads().stream().filter(one -> one.name().startsWith("suanpan-tcp")).toList();
             for (final ThreadReference port : ports) {
-                final BreakpointRequest hang = machine.eventRequestManager().createBreakpointRequest(force);
+                final BreakpointRequest hang = machine.eventRequestManager().createBreakpointRequest(fsync);
                 hang.addThreadFilter(port);
                 hang.setSuspendPolicy(EventRequest.SUSPEND_EVENT_THREAD);
                 hang.enable();

@@ -279,7 +279,7 @@ class VerbsTest {
         return copy;
     }
 
-    /** Opens and closes it: afterwards all is forced in the journal, and the commit ring is empty. */
+    /** Opens and closes it: afterwards all is synced in the journal, and the commit ring is empty. */
     private void restart(final Path directory) {
         final Program.Ended restarted = new Program(home).run("exec", "--config", settings, "--data", directory.toString());
         assertEquals(0, restarted.exitCode(), restarted::err);

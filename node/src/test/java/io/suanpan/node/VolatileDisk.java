@@ -109,7 +109,7 @@ final class VolatileDisk implements AutoCloseable {
 
     /** Cuts the power, and boots again. No process may use the disk. Returns the number of lost pages. */
     int cut(final SplittableRandom random) throws IOException {
-        if (random.nextBoolean()) { // the force of any new file saves the names and lengths of all others
+        if (random.nextBoolean()) { // the fsync of any new file saves the names and lengths of all others
             DurableFiles.write(root.resolve("other"), "");
         }
         final Path copy = image.resolveSibling("next.img");

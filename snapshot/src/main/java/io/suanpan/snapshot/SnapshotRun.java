@@ -35,7 +35,7 @@ final class SnapshotRun {
     private final SnapshotCatalog catalog;
     private final Consumer<SnapshotPhase> phases;
     private final LedgerThread ledger;
-    private final Runnable forceLog;
+    private final Runnable fsyncLog;
     private final SnapshotTrigger trigger;
     private final Supplier<ImageMemory> memory;
     private final long startNs = System.nanoTime();
@@ -51,7 +51,7 @@ final class SnapshotRun {
     SnapshotRun(
         final SnapshotContext context, final SnapshotCatalog catalog, final SortedMap<String, String> parameters,
         final Consumer<SnapshotPhase> phases, final LedgerThread ledger, final SnapshotTrigger trigger,
-        final Supplier<ImageMemory> memory, final Runnable forceLog) {
+        final Supplier<ImageMemory> memory, final Runnable fsyncLog) {
         this.context = context;
         this.catalog = catalog;
         this.parameters = parameters;
@@ -59,7 +59,7 @@ final class SnapshotRun {
         this.ledger = ledger;
         this.trigger = trigger;
         this.memory = memory;
-        this.forceLog = forceLog;
+        this.fsyncLog = fsyncLog;
     }
 
     /** Lets it take a {@link RestartPoint} after a complete snapshot, if the history allows that; 0 = it must not. */
@@ -129,7 +129,7 @@ final class SnapshotRun {
         capture = new StateCapture(tables[0], memory.get());
         facts = ledger.ask(this::begin);
         if (references != null) {
-            references.force(); // the journal after the snapshot does not have the references before it
+            references.fsync(); // the journal after the snapshot does not have the references before it
         }
         phases.accept(SnapshotPhase.BEGUN);
         return true;
@@ -151,7 +151,7 @@ final class SnapshotRun {
         final SnapshotHeader header = writer.header(capture, facts, parameters);
         try (SnapshotSink sink = new SnapshotSink(file, context.freeBytes(), phases)) {
             final long bytes = writer.write(capture, header, sink);
-            forceLog.run(); // a start refuses a journal that ends before its snapshot
+            fsyncLog.run(); // a start refuses a journal that ends before its snapshot
             sink.finish();
             return bytes;
         }

@@ -45,7 +45,7 @@ public final class Snapshotter implements AutoCloseable {
     private volatile SnapshotStatus status = SnapshotStatus.NONE;
     private volatile boolean closing;
     private LedgerThread ledger;
-    private Runnable forceLog;
+    private Runnable fsyncLog;
     private SnapshotSchedule schedule;
     private ImageMemory memory;
     private long copiedBytes;
@@ -80,7 +80,7 @@ public final class Snapshotter implements AutoCloseable {
     /** As {@link #start(Suanpan, SnapshotFacts)}, for an engine that has started from a later restart point; null = it has not. */
     public void start(final Suanpan engine, final SnapshotFacts recovered, final SnapshotFacts restartPoint) throws IOException {
         catalog.prepare();
-        forceLog = engine::forceLog;
+        fsyncLog = engine::fsyncLog;
         ledger = LedgerThread.of(engine, () -> closing);
         try {
             final int bookDate = ledger.ask(Ledger::bookDate);
@@ -143,7 +143,7 @@ public final class Snapshotter implements AutoCloseable {
 
     private SnapshotOutcome take(final SnapshotTrigger trigger) {
         while (true) {
-            final SnapshotRun run = new SnapshotRun(context, catalog, parameters, this::onPhase, ledger, trigger, this::memory, forceLog)
+            final SnapshotRun run = new SnapshotRun(context, catalog, parameters, this::onPhase, ledger, trigger, this::memory, fsyncLog)
                 .after(trigger == SnapshotTrigger.COMMANDS && schedule.isPointEnough() ? schedule.lastSequence() : 0);
             final SnapshotOutcome outcome = run.take(schedule.lastSequence(), context.bytesPerSecond(), () -> closing);
             if (outcome.kind() == Kind.TAKEN && run.isRestartPoint()) {
@@ -216,7 +216,7 @@ public final class Snapshotter implements AutoCloseable {
         stop();
         if (schedule != null && context.atShutdown()) {
             ended(new SnapshotRun(context, catalog, parameters, this::onPhase, LedgerThread.owner(atRest), SnapshotTrigger.SHUTDOWN,
-                this::memory, forceLog)
+                this::memory, fsyncLog)
                 .take(schedule.lastSequence(), 0, () -> false));
         }
     }

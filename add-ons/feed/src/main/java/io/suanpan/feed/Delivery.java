@@ -140,7 +140,7 @@ final class Delivery implements AutoCloseable {
             storedNs = System.nanoTime();
         }
         if (uncommitted == 0 || isBarrier) {
-            sink.force();
+            sink.fsync();
         }
         uncommitted = 0;
         committedNs = System.nanoTime();

@@ -86,7 +86,7 @@ final class Feed {
         if (stored == null) {
             progress.begin(Math.max(snapshotSequence, source.baseSequence()));
             sink.commit(place);
-            sink.force();
+            sink.fsync();
         }
         LOG.info("The feed {} after {}", stored == null ? "begins" : "continues", place);
         return true;

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * Measurements on which a plan rests, and the model that carries them over to another machine.
  *
- * <p>A node is a pipeline of {@link Stages}. The slowest stage limits its rate, with one forced write for each journal entry. So does
+ * <p>A node is a pipeline of {@link Stages}. The slowest stage limits its rate, with one fsync for each journal entry. So does
  * the sum of all stages, if cores are few. A report without the stages' times gives no more than its measured rate.
  *
  * @param source  report that contains the runs
@@ -32,7 +32,7 @@ public record Calibration(Results source, Report engine, Report port, Report clu
     private static final double ROOMY_P99_US = 5_000;
     /** Values for older reports, which do not contain them. */
     private static final double USUAL_ENTRY_COMMANDS = 4_096;
-    private static final double USUAL_FORCE_US = 200;
+    private static final double USUAL_FSYNC_US = 200;
 
     /**
      * Lists the runs that calibrate a plan.
@@ -132,13 +132,13 @@ public record Calibration(Results source, Report engine, Report port, Report clu
         return Integer.parseInt(source.environment().get("cores"));
     }
 
-    /** Median time of a forced write, with the delay that the run added. */
-    public double forceUs() {
-        return (bareForceUs() > 0 ? bareForceUs() : USUAL_FORCE_US) + engine.number("force_delay_us");
+    /** Median time of an fsync, with the delay that the run added. */
+    public double fsyncUs() {
+        return (bareFsyncUs() > 0 ? bareFsyncUs() : USUAL_FSYNC_US) + engine.number("force_delay_us");
     }
 
-    /** Median time of a forced write; 0 = no run measured it. */
-    double bareForceUs() {
+    /** Median time of an fsync; 0 = no run measured it. */
+    double bareFsyncUs() {
         return source.runs().stream().mapToDouble(run -> run.number("force_p50_us")).max().orElse(0);
     }
 
@@ -146,19 +146,19 @@ public record Calibration(Results source, Report engine, Report port, Report clu
         return engine.number("entry_commands") > 0 ? engine.number("entry_commands") * transfersACommand(engine) : USUAL_ENTRY_COMMANDS;
     }
 
-    /** Share of a transfer in the forced write of its journal entry. */
-    double waitNs(final double otherForceUs) {
-        return 1e3 * Math.max(otherForceUs, forceUs()) / entryCommands();
+    /** Share of a transfer in the fsync of its journal entry. */
+    double waitNs(final double otherFsyncUs) {
+        return 1e3 * Math.max(otherFsyncUs, fsyncUs()) / entryCommands();
     }
 
     /** Predicts the highest throughput with another disk and number of cores, which also make the load, in transfers a second. */
-    public double predict(final double otherForceUs, final int otherCores) {
+    public double predict(final double otherFsyncUs, final int otherCores) {
         final Stages stages = Stages.of(engine);
         if (stages.areKnown()) {
             final double loadNs = 1e9 * engine.number("cpu_cores") / ceiling(engine);
-            return Math.min(stages.rate(waitNs(otherForceUs)), 1e9 * otherCores / (stages.totalNs() + loadNs));
+            return Math.min(stages.rate(waitNs(otherFsyncUs)), 1e9 * otherCores / (stages.totalNs() + loadNs));
         }
-        final double roundSeconds = entryCommands() / ceiling(engine) + Math.max(0, otherForceUs - forceUs()) / 1e6;
+        final double roundSeconds = entryCommands() / ceiling(engine) + Math.max(0, otherFsyncUs - fsyncUs()) / 1e6;
         return Math.min(entryCommands() / roundSeconds,
             ceiling(engine) * otherCores / (engine.number("cpu_cores") + engine.number("server_cores")));
     }

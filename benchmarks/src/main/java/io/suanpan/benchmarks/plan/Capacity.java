@@ -51,23 +51,23 @@ final class Capacity {
         return hasLeaderStages ? (wish.members() - 1) / (calibration.cluster().number("members") - 1) : 1;
     }
 
-    double forceUs() {
-        return wish.forceUs() > 0 ? wish.forceUs() : calibration.forceUs();
+    double fsyncUs() {
+        return wish.fsyncUs() > 0 ? wish.fsyncUs() : calibration.fsyncUs();
     }
 
-    /** A payment waits for the forced write that has just begun, and then for its own. */
+    /** A payment waits for the fsync that has just begun, and then for its own. */
     boolean isDiskFastEnough() {
-        return 2 * forceUs() < wish.p99Us();
+        return 2 * fsyncUs() < wish.p99Us();
     }
 
-    /** Extra wait of a payment on the planned disk. At the usable load, a round takes twice as long as its forced write. */
+    /** Extra wait of a payment on the planned disk. At the usable load, a round takes twice as long as its fsync. */
     double slowerUs() {
-        return 2 * Math.max(0, forceUs() - calibration.forceUs()) / (1 - USABLE);
+        return 2 * Math.max(0, fsyncUs() - calibration.fsyncUs()) / (1 - USABLE);
     }
 
     private double engineRate() {
-        return stages.areKnown() ? stages.rate(calibration.waitNs(forceUs()) * wish.callsAnOrder())
-            : calibration.predict(forceUs(), calibration.cores()) / prices.factor(wish);
+        return stages.areKnown() ? stages.rate(calibration.waitNs(fsyncUs()) * wish.callsAnOrder())
+            : calibration.predict(fsyncUs(), calibration.cores()) / prices.factor(wish);
     }
 
     /** Work of a new order and its share of all other calls, in mean calls of a standalone run. */
@@ -108,7 +108,7 @@ final class Capacity {
     }
 
     private double usable() {
-        return Math.min(USABLE, 1 - 2 * forceUs() / wish.p99Us());
+        return Math.min(USABLE, 1 - 2 * fsyncUs() / wish.p99Us());
     }
 
     /** Transfers a second that the engine of one leader carries. */
@@ -209,14 +209,14 @@ final class Capacity {
 
     Section explain() {
         final Report engine = calibration.engine();
-        final boolean isDiskKnown = calibration.bareForceUs() > 0;
+        final boolean isDiskKnown = calibration.bareFsyncUs() > 0;
         final Section section = new Section("Throughput")
             .add("load", rate(wish.transfers()), CALCULATED, number(wish.payments()) + " payments/s × " + wish.legs() + " legs")
             .add("engine at full speed", rate(Calibration.ceiling(engine)), MEASURED, "Run " + engine.name() + ": in batches, forced to "
                 + "disk, " + number(engine.number("accounts")) + " accounts, "
                 + (engine.hasOrders() ? "orders with numbers through the TCP port" : "no network")
                 + (engine.isTrue("history") ? "" : ". It had no history, which costs a node about a tenth"))
-            .add("forced write", time(calibration.forceUs()), isDiskKnown ? MEASURED : ASSUMED,
+            .add("forced write", time(calibration.fsyncUs()), isDiskKnown ? MEASURED : ASSUMED,
                 isDiskKnown ? "Median for 4 KiB on the measured disk" : "The report does not contain this time");
         if (stages.areKnown()) {
             section.add("CPU for a new order", time(stages.totalNs() * wish.legs() / 1e3),
@@ -229,7 +229,7 @@ final class Capacity {
                     + "), and one forced write for " + number(calibration.entryCommands()) + " transfers");
         } else if (slowerUs() > 0) {
             section.add("engine on your disk", rate(engineRate()), EXTRAPOLATED, "Each journal entry of "
-                + number(calibration.entryCommands()) + " transfers takes " + time(forceUs() - calibration.forceUs()) + " longer");
+                + number(calibration.entryCommands()) + " transfers takes " + time(fsyncUs() - calibration.fsyncUs()) + " longer");
         }
         if (wish.isCluster() && calibration.cluster() != null) {
             final Report cluster = calibration.cluster();

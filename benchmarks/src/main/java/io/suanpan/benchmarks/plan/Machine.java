@@ -103,7 +103,7 @@ final class Machine {
 
     /** Transfers that share a journal entry at the mean rate. */
     private double entryTransfers() {
-        return Math.max(wish.legs(), dailyTransfers / Wish.DAY_SECONDS * capacity.forceUs() / 1e6);
+        return Math.max(wish.legs(), dailyTransfers / Wish.DAY_SECONDS * capacity.fsyncUs() / 1e6);
     }
 
     private double dailyJournalBytes() {
@@ -168,7 +168,7 @@ final class Machine {
     }
 
     Section explainMachine() {
-        final double forces = Math.min(capacity.load() / wish.legs(), 1e6 / capacity.forceUs());
+        final double fsyncs = Math.min(capacity.load() / wish.legs(), 1e6 / capacity.fsyncUs());
         final long written = JOURNAL_BYTES + Math.round(historyBytesATransfer()) + (wish.isCluster() ? CommandFrame.BYTES : JOURNAL_BYTES);
         return new Section("Each machine")
             .add("cores", Long.toString(cores()), EXTRAPOLATED, calibration.cores() + " measured cores × " + number(capacity.load()) + " / "
@@ -184,9 +184,9 @@ final class Machine {
             .add("memory", memoryGib() + " GB", CALCULATED, "((" + bytes(tableBytes) + " of tables + " + bytes(BUFFER_BYTES)
                 + " of buffers) / " + HEAP_SHARE + " for the heap's share + filters) × " + RESERVE + "; rounded up. The tables hold "
                 + number(accounts) + " accounts, " + number(RETAINED) + " transfers and " + number(holds) + " open holds")
-            .add("forced writes", number(forces) + "/s", CALCULATED,
-                "At most one for each payment, and one in " + time(capacity.forceUs()) + "; payments that wait share one")
-            .add("disk writes", bytes(forces * BLOCK_BYTES + capacity.load() * written) + "/s", CALCULATED,
+            .add("forced writes", number(fsyncs) + "/s", CALCULATED,
+                "At most one for each payment, and one in " + time(capacity.fsyncUs()) + "; payments that wait share one")
+            .add("disk writes", bytes(fsyncs * BLOCK_BYTES + capacity.load() * written) + "/s", CALCULATED,
                 "Forced writes × 4 KiB + " + rate(capacity.load()) + " × " + written + " bytes; without snapshots")
             .add("network", bits(CommandFrame.BYTES * wish.members() + ResultFrame.BYTES), CALCULATED, rate(capacity.load()) + " × ("
                 + CommandFrame.BYTES + " bytes in + " + ResultFrame.BYTES + " out + " + CommandFrame.BYTES + " × " + (wish.members() - 1)

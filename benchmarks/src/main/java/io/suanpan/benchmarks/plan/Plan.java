@@ -49,7 +49,7 @@ public final class Plan {
         final Report report = Report.of("plan", new Report("plan").members());
         if (!capacity.isDiskFastEnough()) {
             return report.put("unmet", true).put("answer", "No: this disk is too slow for p99 within " + time(wish.p99Us()))
-                .put("remarks", List.of(question(), "An order waits for up to two fsyncs of " + time(capacity.forceUs())
+                .put("remarks", List.of(question(), "An order waits for up to two fsyncs of " + time(capacity.fsyncUs())
                     + " each. More machines do not help. You need a disk with an fsync in " + time(wish.p99Us() / 4) + "."));
         }
         final Machine machine = new Machine(wish, calibration, capacity);
@@ -77,7 +77,7 @@ public final class Plan {
                 + " during the measurement. Repeat it on a quiet machine";
         }
         final String purchase = count(capacity.machines(), "machine") + " of " + machine.cores() + " cores, "
-            + machine.memoryGib() + " GB, " + bytes(machine.diskBytes()) + " of disk with an fsync in " + time(capacity.forceUs())
+            + machine.memoryGib() + " GB, " + bytes(machine.diskBytes()) + " of disk with an fsync in " + time(capacity.fsyncUs())
             + (capacity.coordinators() == 0 ? "" : ", and " + capacity.coordinators() + " more for cross-shard payments");
         if (capacity.isUnshown()) {
             return "Not shown on the measured machine. Test " + purchase;
@@ -166,7 +166,7 @@ public final class Plan {
         return "Not measured: "
             + (wish.isCluster() ? (calibration.cluster() == null ? "a cluster, " : "the latency of a cluster, ") : "")
             + (wish.accounts() > accounts ? "more than " + number(accounts) + " accounts, " : "")
-            + (wish.forceUs() > 0 ? "your disk, " : "") + "a history of " + bytes(machine.historyBytes())
+            + (wish.fsyncUs() > 0 ? "your disk, " : "") + "a history of " + bytes(machine.historyBytes())
             + (calibration.engine().hasOrders() ? "" : ", order numbers")
             + ", snapshots under load, a real network, TLS, and hours of load. "
             + "Test the real machines before you promise the limit.";

@@ -14,7 +14,7 @@ import io.suanpan.benchmarks.load.Mix;
  * @param keepDays     time for which the journal is kept
  * @param historyDays  days of history for which a machine has room
  * @param members      members of a cluster; 1 = a standalone node
- * @param forceUs      time of a forced write on the planned disk; 0 = as on the measured disk
+ * @param fsyncUs      time of an fsync on the planned disk; 0 = as on the measured disk
  * @param crossing     share of the payments that cross between clusters, if there are several
  * @param hasRandomNumbers false = the order numbers rise with time
  * @param forgets      nodes delete older history; false = they keep all, as by default
@@ -23,7 +23,7 @@ import io.suanpan.benchmarks.load.Mix;
  */
 public record Wish(
     double payments, int legs, double p99Us, long accounts, double daily, double keepDays, double historyDays, int members,
-    double forceUs, double crossing, boolean hasRandomNumbers, boolean forgets, Mix mix, double holdSeconds) {
+    double fsyncUs, double crossing, boolean hasRandomNumbers, boolean forgets, Mix mix, double holdSeconds) {
     static final double DAY_SECONDS = 86_400;
 
     /** Assumed ratio of the mean rate to the peak. */
@@ -70,7 +70,7 @@ public record Wish(
 
     /** The same wish with another load. */
     Wish with(final double otherPayments, final int otherLegs, final double otherCrossing) {
-        return new Wish(otherPayments, otherLegs, p99Us, accounts, daily, keepDays, historyDays, members, forceUs, otherCrossing,
+        return new Wish(otherPayments, otherLegs, p99Us, accounts, daily, keepDays, historyDays, members, fsyncUs, otherCrossing,
             hasRandomNumbers, forgets, mix, holdSeconds);
     }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * PostgreSQL, which forces each transaction to disk before it answers. {@code postgresql-orders.sql} has the tables, and makes the
+ * PostgreSQL, which syncs each transaction to disk before it answers. {@code postgresql-orders.sql} has the tables, and makes the
  * payments. It refuses to run as root; then it runs as the user postgres, whom its packages create.
  */
 public final class Postgres extends RivalTarget {

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Redis, which forces each command to disk before it answers. A script pays and refunds the orders. */
+/** Redis, which syncs each command to disk before it answers. A script pays and refunds the orders. */
 public final class Redis extends RivalTarget {
     private final int accounts;
 

@@ -26,7 +26,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.agrona.CloseHelper;
 
 /**
- * Server that writes what it receives to a file, and sends it back: the least work for a durable call over TCP. It forces the file if a
+ * Server that writes what it receives to a file, and sends it back: the least work for a durable call over TCP. It fsyncs the file if a
  * node would. Each connection has a thread in this process. Thread-safe.
  */
 public final class TcpEcho implements Target {
@@ -36,7 +36,7 @@ public final class TcpEcho implements Target {
     private static final int FILE_BYTES = 64 << 20;
     private static final int PAGE_BYTES = 4_096;
 
-    private final boolean forces;
+    private final boolean fsyncs;
     private final FileChannel file;
     private final ServerSocketChannel listener;
     private final Callers callers = new Callers(Connection::new);
@@ -45,9 +45,9 @@ public final class TcpEcho implements Target {
 
     private record Sent(int orders, ResultHandler handler) {}
 
-    /** Starts the server. Its file is written once before, so that a forced write changes no metadata. */
+    /** Starts the server. Its file is written once before, so that an fsync changes no metadata. */
     public TcpEcho(final RunSettings settings) throws IOException {
-        forces = settings.durability() == Durability.DISK;
+        fsyncs = settings.durability() == Durability.DISK;
         file = FileChannel.open(settings.directory().resolve("echo.raw"), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         while (file.position() < FILE_BYTES + BUFFER_BYTES) {
             file.write(ByteBuffer.allocate(PAGE_BYTES));
@@ -111,7 +111,7 @@ public final class TcpEcho implements Target {
         try (client) {
             while (client.read(bytes.clear()) > 0) {
                 position = (position + file.write(bytes.flip(), position)) % FILE_BYTES;
-                if (forces) {
+                if (fsyncs) {
                     file.force(false);
                 }
                 client.write(bytes.rewind());

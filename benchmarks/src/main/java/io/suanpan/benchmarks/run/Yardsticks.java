@@ -3,7 +3,7 @@ package io.suanpan.benchmarks.run;
 import io.suanpan.benchmarks.load.Load;
 import io.suanpan.benchmarks.load.LoadShape;
 import io.suanpan.benchmarks.measure.EmptyPipeline;
-import io.suanpan.benchmarks.measure.ForceRate;
+import io.suanpan.benchmarks.measure.FsyncRate;
 import io.suanpan.benchmarks.measure.Hiccups;
 import io.suanpan.benchmarks.measure.Tally;
 import io.suanpan.benchmarks.report.Report;
@@ -17,7 +17,7 @@ import org.HdrHistogram.Histogram;
 /** Capabilities of the machine without the engine, measured in the same run, as far as they matter to its settings. One thread. */
 final class Yardsticks {
     private static final double GLANCE_SHARE = 0.1;
-    private static final double FORCE_SECONDS = 3;
+    private static final double FSYNC_SECONDS = 3;
     private static final double HICCUP_SECONDS = 5;
     private static final int PIPELINE_SECONDS = 5;
     private static final int PIPELINE_WARMUP_SECONDS = 3;
@@ -40,9 +40,9 @@ final class Yardsticks {
         }
         progress.onProgress("measuring the machine", 0, "");
         if (settings.durability() == Durability.DISK && settings.members() == 0) {
-            final double seconds = settings.yardsticks() ? shortened(FORCE_SECONDS) : briefly;
-            add("force", ForceRate.measure(settings.directory(), seconds));
-            add("force_busy", ForceRate.measureBusy(settings.directory(), seconds));
+            final double seconds = settings.yardsticks() ? shortened(FSYNC_SECONDS) : briefly;
+            add("force", FsyncRate.measure(settings.directory(), seconds));
+            add("force_busy", FsyncRate.measureBusy(settings.directory(), seconds));
         }
         add("hiccup", Hiccups.measure(settings.yardsticks() ? shortened(HICCUP_SECONDS) : briefly));
     }

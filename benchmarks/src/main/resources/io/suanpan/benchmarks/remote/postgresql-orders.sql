@@ -21,7 +21,7 @@ CREATE TABLE orders (
 );
 CREATE UNIQUE INDEX one_refund ON orders (original) WHERE original IS NOT NULL;
 
--- The fee account has a row for each connection. With one row, all transactions would wait for each other's forced writes.
+-- The fee account has a row for each connection. With one row, all transactions would wait for each other's fsyncs.
 CREATE TABLE fees (connection int PRIMARY KEY, debits bigint NOT NULL, credits bigint NOT NULL) WITH (fillfactor = 10);
 
 CREATE VIEW balances AS SELECT id,

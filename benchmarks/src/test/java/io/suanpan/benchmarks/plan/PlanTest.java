@@ -29,7 +29,7 @@ class PlanTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        // payments, p99, accounts, members, forced write
+        // payments, p99, accounts, members, fsync
         "20000  | 10000 | 50000000  | 3 | 0    | true  | Yes: 3 machines of 8 cores, 32 GB, 75.8 TB of disk with an fsync in 200 µs; head-room 3 ×",
         "20000  | 10000 | 1000000   | 1 | 0    | true  | Yes: 1 machine of 4 cores,",
         "20000  | 10000 | 1000000   | 3 | 1000 | true  | Probably: 3 machines",
@@ -39,9 +39,9 @@ class PlanTest {
         "583000 | 10000 | 1000000   | 3 | 0    | false | Not shown on the measured machine. Test 15 machines",
         "20000  | 10000 | 1000000   | 3 | 5000 | false | No: this disk is too slow",
     })
-    void shouldAnswer(final int payments, final int p99Us, final long accounts, final int members, final int forceUs, final boolean isMet,
+    void shouldAnswer(final int payments, final int p99Us, final long accounts, final int members, final int fsyncUs, final boolean isMet,
         final String answer) {
-        final Report plan = new Plan(wish(payments, 3, p99Us, accounts, 0, 1_826, 1_826, members, forceUs, 0.1, false, true),
+        final Report plan = new Plan(wish(payments, 3, p99Us, accounts, 0, 1_826, 1_826, members, fsyncUs, 0.1, false, true),
             of(engine, port, crossing)).report();
         assertTrue(plan.headline().startsWith(answer), plan::headline);
         assertEquals(isMet, plan.isGood());
@@ -297,9 +297,9 @@ class PlanTest {
 
     /** A wish for new payments alone. */
     private static Wish wish(final double payments, final int legs, final double p99Us, final long accounts, final double daily,
-        final double keepDays, final double historyDays, final int members, final double forceUs, final double crossing,
+        final double keepDays, final double historyDays, final int members, final double fsyncUs, final double crossing,
         final boolean areRandom, final boolean forgets) {
-        return new Wish(payments, legs, p99Us, accounts, daily, keepDays, historyDays, members, forceUs, crossing, areRandom, forgets,
+        return new Wish(payments, legs, p99Us, accounts, daily, keepDays, historyDays, members, fsyncUs, crossing, areRandom, forgets,
             Mix.of(CallKind.PAY), 600);
     }
 

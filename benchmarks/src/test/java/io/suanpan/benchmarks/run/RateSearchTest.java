@@ -42,17 +42,17 @@ class RateSearchTest {
 
     @ParameterizedTest
     @CsvSource({
-        // p50, pause of the collector, longest force, shares of disk and ledger, times that the ring was full
+        // p50, pause of the collector, longest fsync, shares of disk and ledger, times that the ring was full
         "100,   30, 30000, 0.5, 0.1, 0, collector of the load generator: pauses of up to 30 ms",
         "100,   0,  30000, 0.1, 0.5, 0, disk: it took up to 30 ms",
         "50000, 30, 30000, 0.2, 0.7, 9, ledger: it took 70 %",
         "50000, 0,  100,   0.2, 0.2, 9, ring: it was full 9 times",
         "100,   0,  100,   0.2, 0.2, 0, load generator or machine",
     })
-    void shouldNameWhatGaveWay(final int p50Us, final int gcMs, final int forceUs, final double disk, final double ledger,
+    void shouldNameWhatGaveWay(final int p50Us, final int gcMs, final int fsyncUs, final double disk, final double ledger,
         final int overloads, final String expected) {
         final String named = Bottleneck.of(period(1_000, 1, false).put("p50_us", p50Us).put("gc_max_pause_ms", gcMs)
-            .put("gc_pause_ms", gcMs).put("stage_longest_us", Map.of("disk", forceUs, "ledger", 50))
+            .put("gc_pause_ms", gcMs).put("stage_longest_us", Map.of("disk", fsyncUs, "ledger", 50))
             .put("stage_share", Map.of("disk", disk, "ledger", ledger)).put("overloads", overloads), 10_000);
         assertTrue(named.startsWith(expected), named);
     }

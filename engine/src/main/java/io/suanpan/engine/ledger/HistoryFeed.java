@@ -142,7 +142,7 @@ final class HistoryFeed {
         // What leaves the newest records must be found in the history. After a growth, it must release the old ring.
         if (fed - history.written() > (isLate ? MOST_LATE_UNWRITTEN : retention.near() / 2) || words != records.words
             || isLate != wasLate) {
-            history.force();
+            history.fsync();
             wasLate = isLate;
             words = records.words;
         }

@@ -51,8 +51,8 @@ public interface CommandLog extends AutoCloseable {
         return false;
     }
 
-    /** Forces all committed entries, so that a power failure cannot leave a snapshot without them. Any thread; appends continue. */
-    default void forceCommitted() {}
+    /** Fsyncs all committed entries, so that a power failure cannot leave a snapshot without them. Any thread; appends continue. */
+    default void fsyncCommitted() {}
 
     /** Whether other threads may take turns with the journal stage's thread. Nobody interrupts them, and one follows the other. */
     default boolean allowsGuests() {

@@ -218,7 +218,7 @@ public interface RecordHistory extends AutoCloseable {
     /**
      * Makes all appended rows {@link #written() written} and {@link #durable() durable}. The ledger's thread only.
      */
-    void force();
+    void fsync();
 
     /**
      * Continues after an earlier ordinal, because the ledger restarts from a snapshot. Rows after it no longer count and
@@ -283,7 +283,7 @@ public interface RecordHistory extends AutoCloseable {
      */
     long lost();
 
-    /** Forces everything and closes the files. */
+    /** Fsyncs everything and closes the files. */
     @Override
     void close();
 }

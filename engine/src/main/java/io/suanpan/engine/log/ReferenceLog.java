@@ -109,5 +109,5 @@ public interface ReferenceLog {
     List<Id128> find(String reference, int most);
 
     /** Makes all entries durable that have ended. Every snapshot needs it, even without references. Any thread; waits for the disk. */
-    void force();
+    void fsync();
 }

@@ -80,7 +80,7 @@ class AccountAgeTest {
         }
 
         @Override
-        public void force() {
+        public void fsync() {
             // is never late
         }
 

@@ -17,7 +17,7 @@ public final class Ageing {
     /** Lets a running engine continue after a record. Its history keeps the rows so far. */
     public static void skipTo(final Suanpan engine, final MapHistory history, final long ordinal) {
         engine.lists(lists -> lists.read(ledger -> {
-            history.force();
+            history.fsync();
             OtherBusiness.upTo(ledger.books, ordinal, ledger.timestamp);
             history.skipTo(ledger.memoryAfter(), ledger.timestamp);
             ledger.history(history);

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * History in memory. Its rows can be found only after {@link #write} or {@link #force}, as on a slow disk. Then it checks that
+ * History in memory. Its rows can be found only after {@link #write} or {@link #fsync}, as on a slow disk. Then it checks that
  * the ledger has kept them for it.
  */
 public final class MapHistory implements RecordHistory {
@@ -263,7 +263,7 @@ public final class MapHistory implements RecordHistory {
     }
 
     @Override
-    public synchronized void force() {
+    public synchronized void fsync() {
         write(last());
     }
 

@@ -38,7 +38,7 @@ public final class MapReferences implements ReferenceLog {
     }
 
     @Override
-    public void force() {
+    public void fsync() {
         // everything is in memory
     }
 }

@@ -124,7 +124,7 @@ final class OrderRig {
         ledger.endCapture();
         ledger = StateCopy.of(ledger).restored(new Ledger(context, postings), capture);
         if (context.remembersAll()) {
-            history.force();
+            history.fsync();
             ledger.history(history);
         }
     }
@@ -161,7 +161,7 @@ final class OrderRig {
         cutPages.clear();
         for (int i = before; i < results.count(); i++) {
             if (results.isPage(i) && results.details(i).dryRun() && isAheadOfHistory(results.page(i))) {
-                history.force();
+                history.fsync();
                 if (isAheadOfHistory(results.page(i))) {
                     new PageResultEncoder()
                         .wrap(results.frames().buffer(), results.frames().offset(i) + MessageHeaderEncoder.ENCODED_LENGTH)

@@ -148,10 +148,10 @@ public final class BlockFiles implements AutoCloseable {
         return read(() -> database.get(CATALOG));
     }
 
-    /** Replaces the catalog. Forces it to disk, with all notes that were written before. */
+    /** Replaces the catalog. Syncs it to disk, with all notes that were written before. */
     public synchronized void writeCatalog(final byte[] catalog) throws RocksDBException {
         final boolean isTooOld = needsVersions && ByteBuffer.wrap(catalog).getLong() < VERSIONED_FORMAT;
-        database.put(settings.forced, CATALOG, isTooOld ? ByteBuffer.wrap(catalog.clone()).putLong(VERSIONED_FORMAT).array() : catalog);
+        database.put(settings.synced, CATALOG, isTooOld ? ByteBuffer.wrap(catalog.clone()).putLong(VERSIONED_FORMAT).array() : catalog);
     }
 
     /** Lets builds without versions refuse this history from now on. They would delete the files of packed references. */
@@ -162,7 +162,7 @@ public final class BlockFiles implements AutoCloseable {
     }
 
     /**
-     * Replaces the catalog of the references, together with notes about their blocks. Forces it as {@link #writeCatalog} does.
+     * Replaces the catalog of the references, together with notes about their blocks. Fsyncs it as {@link #writeCatalog} does.
      *
      * @param staleFromNs time from which on earlier notes about blocks are deleted; 0 = none are
      */
@@ -174,7 +174,7 @@ public final class BlockFiles implements AutoCloseable {
             }
             Notes.add(blocks, batch, notes);
             batch.put(notes, Notes.key(Notes.REFERENCE_CATALOG, 0), catalog);
-            database.write(settings.forced, batch);
+            database.write(settings.synced, batch);
         }
     }
 
@@ -184,11 +184,11 @@ public final class BlockFiles implements AutoCloseable {
         steps.between();
     }
 
-    /** Writes notes together. {@link #forceNotes} forces them. */
+    /** Writes notes together. {@link #fsyncNotes} fsyncs them. */
     public void writeBatch(final NoteSource source) throws RocksDBException {
         try (WriteBatch batch = new WriteBatch()) {
             source.addTo(batch, notes);
-            database.write(settings.unforced, batch);
+            database.write(settings.unsynced, batch);
         }
     }
 
@@ -197,13 +197,13 @@ public final class BlockFiles implements AutoCloseable {
         void addTo(WriteBatch batch, ColumnFamilyHandle notes) throws RocksDBException;
     }
 
-    /** Writes one note, and forces it. */
+    /** Writes one note, and fsyncs it. */
     public void writeNote(final long chain, final long timestamp, final byte[] content) throws RocksDBException {
-        database.put(notes, settings.forced, Notes.key(chain, timestamp), content);
+        database.put(notes, settings.synced, Notes.key(chain, timestamp), content);
     }
 
-    /** Forces all notes that were written. */
-    public void forceNotes() {
+    /** Fsyncs all notes that were written. */
+    public void fsyncNotes() {
         read(() -> {
             try {
                 database.syncWal();

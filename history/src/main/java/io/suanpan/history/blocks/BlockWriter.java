@@ -37,7 +37,7 @@ public final class BlockWriter implements AutoCloseable {
         steps.between();
     }
 
-    /** Finishes the file and forces it to disk. Returns its path. */
+    /** Finishes the file and syncs it to disk. Returns its path. */
     public String finish() throws RocksDBException {
         writer.finish();
         isFinished = true;

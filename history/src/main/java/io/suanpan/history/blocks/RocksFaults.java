@@ -46,7 +46,7 @@ public final class RocksFaults {
     }
 
     /**
-     * Whether a log of the database has a part that never reached the disk. A power cut leaves that where the log was not forced, and
+     * Whether a log of the database has a part that never reached the disk. A power cut leaves that where the log was not synced, and
      * later parts can still be there.
      */
     static boolean hasUnwrittenLog(final Path directory) {
@@ -64,7 +64,7 @@ public final class RocksFaults {
         }
     }
 
-    /** A hole has zeros up to the end of a sector. It begins with a sector, or with the first record that was not forced. */
+    /** A hole has zeros up to the end of a sector. It begins with a sector, or with the first record that was not synced. */
     private static boolean hasHole(final InputStream log) throws IOException {
         for (byte[] block = log.readNBytes(BLOCK_BYTES); block.length > 0; block = log.readNBytes(BLOCK_BYTES)) {
             final ByteBuffer records = ByteBuffer.wrap(block).order(ByteOrder.LITTLE_ENDIAN);

@@ -55,8 +55,8 @@ public final class RocksSettings implements AutoCloseable {
     private static final long WARNINGS_BYTES = 4 << 20;
 
     final EnvOptions environment = new EnvOptions().setBytesPerSync(WRITE_STEP_BYTES).setWritableFileMaxBufferSize(WRITE_STEP_BYTES);
-    final WriteOptions forced = new WriteOptions().setSync(true);
-    final WriteOptions unforced = new WriteOptions();
+    final WriteOptions synced = new WriteOptions().setSync(true);
+    final WriteOptions unsynced = new WriteOptions();
     final ReadOptions once = new ReadOptions().setFillCache(false).setReadaheadSize(MERGE_READ_BYTES);
     final IngestExternalFileOptions move = new IngestExternalFileOptions().setMoveFiles(true);
     final CompactionOptions join = new CompactionOptions();
@@ -107,7 +107,7 @@ public final class RocksSettings implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(join, move, once, forced, unforced, environment, notes, blocks, database, filter, files, cache,
+        CloseHelper.closeAll(join, move, once, synced, unsynced, environment, notes, blocks, database, filter, files, cache,
             pace);
     }
 }

@@ -20,22 +20,22 @@ public final class WriterPace implements Steps {
     private static final double YIELDS = 0.5;
 
     private final Thread writer;
-    private final EarlyForcer forcer;
+    private final EarlySyncer syncer;
     private final boolean hasFewCores;
     private final Courtesy courtesy = new Courtesy();
     private volatile boolean isLedgerBusy;
     private volatile double backlog;
 
-    public WriterPace(final Thread writer, final EarlyForcer forcer, final int cores) {
+    public WriterPace(final Thread writer, final EarlySyncer syncer, final int cores) {
         this.writer = writer;
-        this.forcer = forcer;
+        this.syncer = syncer;
         this.hasFewCores = cores <= FEW_CORES;
     }
 
     /** Notes the start or the end of a long entry. The ledger's thread. */
     public void ledgerBusy(final boolean value) {
         if (value) {
-            forcer.onDiskFree();
+            syncer.onDiskFree();
         }
         if (hasFewCores && isLedgerBusy != value) {
             isLedgerBusy = value;
@@ -64,7 +64,7 @@ public final class WriterPace implements Steps {
 
     @Override
     public void onWritten(final Path file, final int bytes) {
-        forcer.onWritten(file, bytes);
+        syncer.onWritten(file, bytes);
     }
 
     @Override

@@ -27,7 +27,7 @@ public final class ReferenceNotes {
 
     private ReferenceNotes() {}
 
-    /** Writes the references of a ring before a number, without forcing them. */
+    /** Writes the references of a ring before a number, without syncing them. */
     public static void write(final BlockFiles files, final ReferenceRing ring, final long end) throws RocksDBException {
         files.writeBatch((batch, notes) -> {
             for (long number = ring.removed(); number < end; number++) {

@@ -31,7 +31,7 @@ class WriterPaceTest {
     }
 
     private void startBesideABusyLedger(final int cores) {
-        pace = new WriterPace(writer, new EarlyForcer(fault -> {}), cores);
+        pace = new WriterPace(writer, new EarlySyncer(fault -> {}), cores);
         pace.ledgerBusy(true);
         writer.setDaemon(true);
         writer.start();

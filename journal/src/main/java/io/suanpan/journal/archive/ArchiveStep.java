@@ -4,8 +4,8 @@ package io.suanpan.journal.archive;
 public enum ArchiveStep {
     /** The documents are compressed into a temporary file. */
     COMPRESSED,
-    /** The temporary file is forced to disk. */
-    FORCED,
+    /** The temporary file is synced to disk. */
+    SYNCED,
     /** The archive was read back from the disk, and its content equals the journal's. */
     READ_BACK,
     /** The archive has its final name. */

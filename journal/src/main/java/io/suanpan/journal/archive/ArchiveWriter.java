@@ -18,7 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 
 /**
- * Archives one roll file. It writes each file under a temporary name, forces it and renames it, the manifest last. So
+ * Archives one roll file. It writes each file under a temporary name, fsyncs it and renames it, the manifest last. So
  * each file with its final name is complete. It reads the compressed file back from the disk and checks it before the
  * renaming.
  */
@@ -51,7 +51,7 @@ final class ArchiveWriter {
             compress(original, part);
             settings.onStep().accept(ArchiveStep.COMPRESSED);
             DurableFiles.force(part);
-            settings.onStep().accept(ArchiveStep.FORCED);
+            settings.onStep().accept(ArchiveStep.SYNCED);
             final ArchiveManifest manifest = readBack(original, part);
             settings.onStep().accept(ArchiveStep.READ_BACK);
             DurableFiles.rename(part, archived.archive());

@@ -163,9 +163,9 @@ public final class JournalArchiver {
         requireFollows(original.end(), end, new JournalPlace(follower, 0, 0, end.nextSequence()));
         requireFollows(archivedEnd(archived), original.begin(), original.beginPlace());
         // A power failure must not take entries from the journal that the archive has.
-        CycleFiles.force(file);
-        CycleFiles.force(follower);
-        CycleFiles.force(settings.queueDirectory());
+        CycleFiles.fsync(file);
+        CycleFiles.fsync(follower);
+        CycleFiles.fsync(settings.queueDirectory());
         identity.requirePresent(); // a volume can go during a long run
         final ArchiveManifest manifest = described ? signed(archived) : new ArchiveWriter(settings, archived).write(original);
         names.add(archived.name());

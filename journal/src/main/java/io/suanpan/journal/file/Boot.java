@@ -1,6 +1,6 @@
 package io.suanpan.journal.file;
 
-/** Id of the machine's current boot. Pages that were not forced survive the end of a process, but not a reboot. */
+/** Id of the machine's current boot. Pages that were not synced survive the end of a process, but not a reboot. */
 public final class Boot {
 
     private Boot() {}

@@ -34,8 +34,8 @@ public final class CycleFiles {
         }
     }
 
-    /** Forces a file of the journal, or the names in its directory. A file that retention has deleted meanwhile needs nothing. */
-    public static void force(final Path path) {
+    /** Fsyncs a file of the journal, or the names in its directory. A file that retention has deleted meanwhile needs nothing. */
+    public static void fsync(final Path path) {
         try {
             DurableFiles.force(path);
         } catch (final IOException e) {

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.agrona.BufferUtil;
 
-/** Writes to a file without the page cache. A forced write then needs a third less CPU time, and is done sooner. */
+/** Writes to a file without the page cache. A synced write then needs a third less CPU time, and is done sooner. */
 public final class DirectFile {
     /** Every write must start at a multiple of this, in memory and in the file, and have such a length. */
     public static final int BLOCK_BYTES = 4096;
@@ -18,7 +18,7 @@ public final class DirectFile {
 
     /**
      * Opens an existing file for writing. If its file system has no direct writes of such blocks, they use the page cache.
-     * In both cases the caller must force them.
+     * In both cases the caller must fsync them.
      *
      * @throws IOException if the file cannot be opened
      */

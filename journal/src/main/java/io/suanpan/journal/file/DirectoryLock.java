@@ -17,7 +17,7 @@ import java.util.Set;
  * Lock that gives a data directory to one process, and records how the last process left it.
  *
  * <p>The file has five lines: the owner's process id; the boot of the machine in which the journal was last recovered;
- * {@code open}, {@code ring} (open, with a commit ring) or {@code clean}; a sequence up to which the journal is forced; and the durability
+ * {@code open}, {@code ring} (open, with a commit ring) or {@code clean}; a sequence up to which the journal is synced; and the durability
  * of a cluster's log. Older builds drop the last lines. All but the first change only after a completed recovery, so that a crash during
  * recovery does not hide an earlier failure of the machine.
  */
@@ -41,7 +41,7 @@ public final class DirectoryLock implements AutoCloseable {
     private boolean isClosed;
     private final String lastBoot;
     private final String lastState;
-    private long forcedSequence;
+    private long syncedSequence;
     private String durability;
 
     private DirectoryLock(final Path taken, final FileChannel channel, final Closeable held) throws IOException {
@@ -51,9 +51,9 @@ public final class DirectoryLock implements AutoCloseable {
         final String[] lines = read(channel).split("\n", -1);
         lastBoot = lines.length > 1 ? lines[1] : "";
         lastState = lines.length > 2 && !lines[2].isEmpty() ? lines[2] : OPEN;
-        forcedSequence = lines.length > 3 && lines[3].matches("\\d{1,18}") ? Long.parseLong(lines[3]) : 0;
+        syncedSequence = lines.length > 3 && lines[3].matches("\\d{1,18}") ? Long.parseLong(lines[3]) : 0;
         durability = lines.length > 4 ? lines[4] : "";
-        if (lastBoot.isEmpty() && OPEN.equals(lastState) && forcedSequence == 0 && durability.isEmpty()) {
+        if (lastBoot.isEmpty() && OPEN.equals(lastState) && syncedSequence == 0 && durability.isEmpty()) {
             channel.truncate(0); // the file tells nothing yet, and its page may be one that must not be written again; see UnwrittenPages
         }
         write(lastBoot, lastState);
@@ -155,7 +155,7 @@ public final class DirectoryLock implements AutoCloseable {
     }
 
     private void write(final String boot, final String state) throws IOException {
-        final String text = ProcessHandle.current().pid() + "\n" + boot + '\n' + state + '\n' + forcedSequence + '\n'
+        final String text = ProcessHandle.current().pid() + "\n" + boot + '\n' + state + '\n' + syncedSequence + '\n'
             + (durability.isEmpty() ? "" : durability + '\n');
         final ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
         channel.write(bytes, 0);
@@ -164,11 +164,11 @@ public final class DirectoryLock implements AutoCloseable {
     }
 
     /**
-     * Whether the last owner may have lost unforced data: it did not close cleanly, and the machine was booted since
+     * Whether the last owner may have lost unsynced data: it did not close cleanly, and the machine was booted since
      * then.
      *
      * @param boot id of the current boot
-     * @return true = unforced pages may be missing
+     * @return true = unsynced pages may be missing
      */
     public boolean powerMayHaveFailed(final String boot) {
         return !CLEAN.equals(lastState) && !lastBoot.isEmpty() && !lastBoot.equals(boot);
@@ -188,9 +188,9 @@ public final class DirectoryLock implements AutoCloseable {
         return CLEAN.equals(lastState);
     }
 
-    /** Sequence up to which the journal was certainly forced; 0 = unknown. */
-    public long forcedSequence() {
-        return forcedSequence;
+    /** Sequence up to which the journal was certainly synced; 0 = unknown. */
+    public long syncedSequence() {
+        return syncedSequence;
     }
 
     /**
@@ -198,10 +198,10 @@ public final class DirectoryLock implements AutoCloseable {
      *
      * @param boot     id of the current boot
      * @param withRing whether there is a commit ring
-     * @param forced   sequence up to which the journal is forced now
+     * @param synced   sequence up to which the journal is synced now
      */
-    public void opened(final String boot, final boolean withRing, final long forced) {
-        forcedSequence = forced;
+    public void opened(final String boot, final boolean withRing, final long synced) {
+        syncedSequence = synced;
         note(boot, withRing ? RING : OPEN);
     }
 

@@ -14,11 +14,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Repair of a file after a failed write. Linux then marks the pages as clean, and keeps them in its cache. Reads still show them, and a
- * later force succeeds without writing them. So a start must not rely on the files of an unclean end before it has compared the cache with
+ * later fsync succeeds without writing them. So a start must not rely on the files of an unclean end before it has compared the cache with
  * the disk.
  *
  * <p>Such a page must never be written again. ext4 can leave its extent marked as unwritten, and then reads zeros from the disk, although
- * the second write and its force have succeeded. So failed data moves into a new file, and pages of zeros leave the cache.
+ * the second write and its fsync have succeeded. So failed data moves into a new file, and pages of zeros leave the cache.
  */
 public final class UnwrittenPages {
     private static final Logger LOG = LoggerFactory.getLogger(UnwrittenPages.class);
@@ -34,7 +34,7 @@ public final class UnwrittenPages {
     private UnwrittenPages() {}
 
     /**
-     * Forces a file that this process has not opened and nobody writes, so that the disk has all that a read shows.
+     * Fsyncs a file that this process has not opened and nobody writes, so that the disk has all that a read shows.
      *
      * @throws IOException if the disk still fails, or has no room for a copy of a file whose write has failed
      */
@@ -66,7 +66,7 @@ public final class UnwrittenPages {
         final ByteBuffer stored = DirectFile.memory(PIECE_BYTES);
         try (FileChannel cache = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
             FileChannel disk = openDisk.apply(file)) {
-            forceIfPossible(cache);
+            fsyncIfPossible(cache);
             for (long at = 0; at < cache.size(); at += PIECE_BYTES) {
                 readShown(cache, shown, at);
                 if (disk == null) {
@@ -90,11 +90,11 @@ public final class UnwrittenPages {
         }
     }
 
-    private static void forceIfPossible(final FileChannel cache) {
+    private static void fsyncIfPossible(final FileChannel cache) {
         try {
             cache.force(false);
         } catch (final IOException e) {
-            // It can report a failure of the last run. The comparison finds those pages, and the last force decides.
+            // It can report a failure of the last run. The comparison finds those pages, and the last fsync decides.
         }
     }
 

@@ -26,7 +26,7 @@ final class CacheTrimmer implements Runnable {
     private static final int NOT_OPEN = -1;
 
     private final long cachedBytes;
-    private final UnforcedFiles files;
+    private final UnsyncedFiles files;
     private final Thread thread;
     private volatile ReservedRoom target;
     private volatile boolean closed;
@@ -40,7 +40,7 @@ final class CacheTrimmer implements Runnable {
      *
      * @param cachedBytes bytes that may stay in memory behind the appender
      */
-    CacheTrimmer(final long cachedBytes, final UnforcedFiles files) {
+    CacheTrimmer(final long cachedBytes, final UnsyncedFiles files) {
         this.files = files;
         this.cachedBytes = cachedBytes;
         thread = new Thread(this, "suanpan-journal-trimmer");

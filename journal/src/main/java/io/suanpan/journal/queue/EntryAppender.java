@@ -117,17 +117,17 @@ public final class EntryAppender implements AutoCloseable {
         return length;
     }
 
-    /** Forces everything appended. Not for the hot path. */
-    public void force() {
-        appender.force();
+    /** Fsyncs everything appended. Not for the hot path. */
+    public void fsync() {
+        appender.fsync();
     }
 
-    /** Files that the next force writes. */
-    public UnforcedFiles unforced() {
-        return appender.unforced();
+    /** Files that the next fsync writes. */
+    public UnsyncedFiles unsynced() {
+        return appender.unsynced();
     }
 
-    /** Closes the files without forcing them. */
+    /** Closes the files without syncing them. */
     @Override
     public void close() {
         appender.close();

@@ -28,7 +28,7 @@ public final class QueueAppender implements AutoCloseable {
     private final PageToucher toucher;
     private final CacheTrimmer trimmer;
     private final UnsafeBuffer document = new UnsafeBuffer(0, 0);
-    private final UnforcedFiles unforced;
+    private final UnsyncedFiles unsynced;
     private ReservedRoom room;
     private boolean fresh;
     /** Chronicle's index of the last entry; -1 = this appender has written none. */
@@ -41,8 +41,8 @@ public final class QueueAppender implements AutoCloseable {
         queue = ChronicleFiles.open(settings, clock);
         appender = appenderOf(queue);
         toucher = new PageToucher(queue, settings);
-        unforced = new UnforcedFiles(settings.directory());
-        trimmer = new CacheTrimmer(settings.cachedBytes(), unforced);
+        unsynced = new UnsyncedFiles(settings.directory());
+        trimmer = new CacheTrimmer(settings.cachedBytes(), unsynced);
         try {
             // Only after the appender was created: before that, it would wait for the header of an empty file.
             Files.deleteIfExists(settings.directory().resolve(PageToucher.SPARE));
@@ -109,7 +109,7 @@ public final class QueueAppender implements AutoCloseable {
         final Path file = CycleClock.file(settings.directory(), clock.cycle());
         final ReservedRoom next = new ReservedRoom(file, settings.blockBytes(), limit);
         next.begin(position);
-        unforced.add(file);
+        unsynced.add(file);
         room = next;
     }
 
@@ -163,14 +163,14 @@ public final class QueueAppender implements AutoCloseable {
      * @param length size of the entry in bytes
      */
     public void append(final UnsafeBuffer source, final int offset, final int length) {
-        unforced.requireHealthy();
+        unsynced.requireHealthy();
         room.await(room.appended() + length + QueueSettings.SLACK_BYTES, toucher.thread());
         final long end = write(source, offset, length);
         room.appended(end);
         lastIndex = appender.lastIndexAppended();
         if (fresh) {
             fresh = false;
-            unforced.completeBefore(room.file());
+            unsynced.completeBefore(room.file());
             work();
         }
     }
@@ -234,24 +234,24 @@ public final class QueueAppender implements AutoCloseable {
         return room.file();
     }
 
-    /** Closes the files without forcing them. */
+    /** Closes the files without syncing them. */
     @Override
     public void close() {
         toucher.close();
         trimmer.close();
-        unforced.close();
+        unsynced.close();
         appender.close();
         queue.close();
     }
 
-    /** Forces every file that this appender may have written. Not for the hot path. */
-    public void force() {
-        unforced.force();
+    /** Fsyncs every file that this appender may have written. Not for the hot path. */
+    public void fsync() {
+        unsynced.fsync();
     }
 
-    /** Files that the next force writes. */
-    public UnforcedFiles unforced() {
-        return unforced;
+    /** Files that the next fsync writes. */
+    public UnsyncedFiles unsynced() {
+        return unsynced;
     }
 
     /** Start of the minute in which the file was begun, or a later time: milliseconds since 1970. */

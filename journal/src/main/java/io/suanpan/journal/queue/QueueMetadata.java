@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Chronicle's table beside the cycle files. Tailers in other processes map it to learn of new files, so a start must keep it. But nothing
- * forces it, and Chronicle believes all that it says. So it is kept only if it is exactly as Chronicle creates it, apart from five values.
+ * fsyncs it, and Chronicle believes all that it says. So it is kept only if it is exactly as Chronicle creates it, apart from five values.
  */
 public final class QueueMetadata {
     private static final Logger LOG = LoggerFactory.getLogger(QueueMetadata.class);

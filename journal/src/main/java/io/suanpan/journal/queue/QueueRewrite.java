@@ -16,7 +16,7 @@ import java.nio.file.Path;
  * same name.
  *
  * <p>So the index, write position and end mark are written by Chronicle, and do not depend on what a crash left. The
- * new file is written in a separate directory, forced, and renamed over the old one in one step. A crash at any moment
+ * new file is written in a separate directory, synced, and renamed over the old one in one step. A crash at any moment
  * leaves either the old file or the new one, and the next start repeats the work.
  */
 public final class QueueRewrite {
@@ -83,7 +83,7 @@ public final class QueueRewrite {
                 appender.append(scanner.window().buffer(), scanner.offset() + EntryLayout.LEAD_BYTES,
                     scanner.length() - EntryLayout.LEAD_BYTES);
             }
-            appender.force();
+            appender.fsync();
         }
     }
 

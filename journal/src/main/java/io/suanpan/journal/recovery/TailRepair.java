@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides where a journal ends, and cuts it if that is safe.
  *
- * <p>The rules in order: Everything that Chronicle had forced must be present. A gap with whole entries or files behind
+ * <p>The rules in order: Everything that Chronicle had synced must be present. A gap with whole entries or files behind
  * it is damage, unless the commit ring has all of them, or the power has failed in a run without a ring.
  * Everything else after the last complete entry was being written
  * when the writer died, and is cut. Unpublished bytes are overwritten in place. The file is written again if a
@@ -37,8 +37,8 @@ public final class TailRepair {
 
     private final QueueSettings settings;
     private final List<Path> files;
-    /** Last sequence that Chronicle had certainly forced; 0 = unknown. The commit ring has the later ones. */
-    private final long forcedThrough;
+    /** Last sequence that Chronicle had certainly synced; 0 = unknown. The commit ring has the later ones. */
+    private final long syncedThrough;
     /** Last sequence in the commit ring; 0 = there is no ring. */
     private final long ringSequence;
     private final LastRun lastRun;
@@ -61,7 +61,7 @@ public final class TailRepair {
     public TailRepair(final QueueSettings settings, final List<Path> files, final RingScan ring, final LastRun lastRun) {
         this.settings = settings;
         this.files = List.copyOf(files);
-        this.forcedThrough = ring == null ? 0 : ring.forcedThrough();
+        this.syncedThrough = ring == null ? 0 : ring.syncedThrough();
         this.ringSequence = ring == null ? 0 : ring.lastSequence();
         this.lastRun = lastRun;
     }
@@ -74,11 +74,11 @@ public final class TailRepair {
      */
     public void repair(final JournalWalk walk) {
         final JournalPlace place = walk.place();
-        if (place.sequence() <= forcedThrough) {
+        if (place.sequence() <= syncedThrough) {
             throw walk.fault() == null
                 ? DamagedJournalException.endsEarly(place, place.sequence() - 1, RingScan.TEXT, ringSequence)
                 : new DamagedJournalException(place,
-                    walk.fault() + ", but the disk confirmed all entries up to sequence " + forcedThrough);
+                    walk.fault() + ", but the disk confirmed all entries up to sequence " + syncedThrough);
         }
         if (place.file() == null) {
             report(place);
@@ -97,14 +97,14 @@ public final class TailRepair {
         report(place);
     }
 
-    /** Forces the remaining files from the one with a sequence on, and restores the end marks that a power failure has taken. */
+    /** Fsyncs the remaining files from the one with a sequence on, and restores the end marks that a power failure has taken. */
     public void secureFrom(final long sequence) {
         final List<JournalFile> left = JournalFile.list(settings.directory());
         for (final JournalFile file : left.subList(JournalFile.indexOf(left, sequence), left.size())) {
             if (lastRun.powerFailed() && !file.path().equals(newest)) {
                 EndMark.write(file.path());
             }
-            CycleFiles.force(file.path());
+            CycleFiles.fsync(file.path());
         }
     }
 
@@ -121,7 +121,7 @@ public final class TailRepair {
     private void requireTail(final JournalWalk walk, final int index, final long highest) {
         final long next = walk.place().sequence();
         final boolean gap = highest > next || (walk.fault() != null && index < files.size() - 1);
-        if (lastRun.mayHaveGaps() ? next <= lastRun.forcedSequence() : gap && Math.max(next, highest) > ringSequence) {
+        if (lastRun.mayHaveGaps() ? next <= lastRun.syncedSequence() : gap && Math.max(next, highest) > ringSequence) {
             throw new DamagedJournalException(walk.place(), fault(walk));
         }
     }

@@ -27,7 +27,7 @@ import java.util.function.Predicate;
  * }</pre>
  */
 public final class JournalRetention {
-    /** Newest files that are never judged: the one that is written, and the one before, which may not be forced yet. */
+    /** Newest files that are never judged: the one that is written, and the one before, which may not be synced yet. */
     private static final int IN_USE = 2;
 
     private final Path directory;

@@ -2,7 +2,7 @@ package io.suanpan.journal.retention;
 
 /** Retention decision about a journal file. Constants are in order of precedence. */
 public enum Verdict {
-    /** It is written, or was left last and may not be forced yet. */
+    /** It is written, or was left last and may not be synced yet. */
     IN_USE("is in use"),
     /** The beginning of the file, or of the next one, is unreadable. */
     UNREADABLE("its range of sequences cannot be read"),

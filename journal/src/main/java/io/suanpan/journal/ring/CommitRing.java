@@ -3,7 +3,7 @@ package io.suanpan.journal.ring;
 import io.suanpan.journal.entry.Checksums;
 import io.suanpan.journal.file.DirectFile;
 import io.suanpan.journal.file.Disk;
-import io.suanpan.journal.queue.QueueForcer;
+import io.suanpan.journal.queue.QueueSyncer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -12,11 +12,11 @@ import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Forces any number of entries to disk with one write and one force.
+ * Syncs any number of entries to disk with one write and one fsync.
  *
- * <p>The caller puts entries into {@link #memory()}. {@link #commit} writes them as one record and forces it. The
+ * <p>The caller puts entries into {@link #memory()}. {@link #commit} writes them as one record and fsyncs it. The
  * entries stay in memory until {@link #clear()}, so that they can be copied to the files behind the ring. A record is
- * overwritten only when all its entries are forced in those files; otherwise {@code commit} waits. Journal stage's
+ * overwritten only when all its entries are synced in those files; otherwise {@code commit} waits. Journal stage's
  * thread; allocates nothing after construction.
  */
 public final class CommitRing implements AutoCloseable {
@@ -27,7 +27,7 @@ public final class CommitRing implements AutoCloseable {
     private final FileChannel channel;
     private final long nonce;
     private final long ringBytes;
-    private final QueueForcer behind;
+    private final QueueSyncer behind;
     private final ByteBuffer memory;
     private final UnsafeBuffer buffer;
     private final Checksums crc;
@@ -38,18 +38,18 @@ public final class CommitRing implements AutoCloseable {
     private long position;
 
     /**
-     * Opens the ring and begins a generation. Call it only when everything so far is forced in the files behind the
+     * Opens the ring and begins a generation. Call it only when everything so far is synced in the files behind the
      * ring.
      *
      * @param file       file of the ring; created if missing
-     * @param disk       forces the file
+     * @param disk       fsyncs the file
      * @param ringBytes  size of the ring
      * @param entryBytes size of the largest entry
      * @param base       last sequence so far
-     * @param behind     forces the files behind the ring
+     * @param behind     fsyncs the files behind the ring
      */
     public CommitRing(final Path file, final Disk disk, final long ringBytes, final int entryBytes, final long base,
-        final QueueForcer behind) {
+        final QueueSyncer behind) {
         this.file = file;
         this.disk = disk;
         this.ringBytes = ringBytes;
@@ -131,7 +131,7 @@ public final class CommitRing implements AutoCloseable {
         final int length = RingLayout.aligned(used);
         final long untilWrap = ringBytes - position % ringBytes;
         final long start = length > untilWrap ? position + untilWrap : position;
-        behind.awaitForced(start + length - ringBytes);
+        behind.awaitSynced(start + length - ringBytes);
         putHeader(start);
         buffer.setMemory(used, length - used, (byte) 0);
         write(RingLayout.RING_START + start % ringBytes, length);
@@ -144,7 +144,7 @@ public final class CommitRing implements AutoCloseable {
         buffer.putLong(RingLayout.NONCE_OFFSET, nonce);
         buffer.putLong(RingLayout.FIRST_OFFSET, first);
         buffer.putLong(RingLayout.LAST_OFFSET, last);
-        buffer.putLong(RingLayout.FORCED_OFFSET, behind.forcedSequence());
+        buffer.putLong(RingLayout.SYNCED_OFFSET, behind.syncedSequence());
         buffer.putLong(RingLayout.POSITION_OFFSET, start);
         buffer.putLong(RingLayout.LENGTH_OFFSET, used - RingLayout.HEADER_BYTES);
         buffer.putLong(RingLayout.LENGTH_OFFSET + Long.BYTES, 0);
@@ -157,7 +157,7 @@ public final class CommitRing implements AutoCloseable {
             while (memory.hasRemaining()) {
                 channel.write(memory, offset + memory.position());
             }
-            disk.force(file, channel);
+            disk.fsync(file, channel);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot write the commit ring: " + e.getMessage(), e);
         } finally {

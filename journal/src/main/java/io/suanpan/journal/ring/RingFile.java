@@ -85,7 +85,7 @@ public final class RingFile {
     }
 
     /**
-     * Deletes a ring whose entries Chronicle has forced.
+     * Deletes a ring whose entries Chronicle has synced.
      *
      * @param file file of the ring
      * @throws IOException if it cannot be removed

@@ -12,7 +12,7 @@ import java.nio.channels.FileChannel;
  * @param generation number of this opening
  * @param nonce      nonce of its records
  * @param ringBytes  size of the ring
- * @param base       last sequence that Chronicle had forced at the start of the generation
+ * @param base       last sequence that Chronicle had synced at the start of the generation
  */
 record RingHeader(long generation, long nonce, long ringBytes, long base) {
     /** The newest generation that a file holds; null = none can be read. */
@@ -38,7 +38,7 @@ record RingHeader(long generation, long nonce, long ringBytes, long base) {
             memory.getLong(RingLayout.RING_BYTES_OFFSET), memory.getLong(RingLayout.BASE_OFFSET));
     }
 
-    /** Writes this generation over the one before the last, and forces it. */
+    /** Writes this generation over the one before the last, and fsyncs it. */
     void write(final FileChannel channel) throws IOException {
         final ByteBuffer memory = memory();
         memory.putInt(RingLayout.MAGIC_OFFSET, RingLayout.SLOT_MAGIC);

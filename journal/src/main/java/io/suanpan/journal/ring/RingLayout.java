@@ -14,7 +14,7 @@ import io.suanpan.journal.entry.Checksums;
  *       8  8  generation                     8  8  nonce of the generation
  *      16  8  nonce                         16  8  first sequence
  *      24  8  bytes of the ring             24  8  last sequence
- *      32  8  Chronicle forced through      32  8  Chronicle forced through
+ *      32  8  Chronicle synced through      32  8  Chronicle synced through
  *      40     zeros                         40  8  position: bytes written to the ring before
  *                                           48  4  bytes of the entries
  *                                           52     zeros
@@ -45,7 +45,7 @@ final class RingLayout {
     static final int NONCE_OFFSET = 8;
     static final int FIRST_OFFSET = 16;
     static final int LAST_OFFSET = 24;
-    static final int FORCED_OFFSET = 32;
+    static final int SYNCED_OFFSET = 32;
     static final int POSITION_OFFSET = 40;
     static final int LENGTH_OFFSET = 48;
 

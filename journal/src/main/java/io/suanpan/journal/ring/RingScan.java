@@ -23,8 +23,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Entries in the commit ring that Chronicle may not have.
  *
- * <p>Each record of the last generation that reaches beyond "Chronicle forced through" must be whole and follow the
- * record before it. Only the very last record may be torn: its force never returned, so nobody received an answer.
+ * <p>Each record of the last generation that reaches beyond "Chronicle synced through" must be whole and follow the
+ * record before it. Only the very last record may be torn: its fsync never returned, so nobody received an answer.
  * Anything else is damage, or an entry of another version.
  */
 public final class RingScan {
@@ -32,19 +32,19 @@ public final class RingScan {
     public static final String TEXT = "the commit ring";
 
     private final Path file;
-    private final long forcedThrough;
+    private final long syncedThrough;
     private final List<Placed> records;
     private final ByteBuffer memory;
     private final UnsafeBuffer buffer;
     private final EntryView view = new EntryView();
 
     /** Record with a valid header. */
-    private record Placed(long offset, long first, long last, long forced, int length) {}
+    private record Placed(long offset, long first, long last, long synced, int length) {}
 
     private RingScan(final Path file, final RingHeader header, final List<Placed> found) {
         this.file = file;
-        forcedThrough = found.stream().mapToLong(Placed::forced).reduce(header.base(), Math::max);
-        records = new ArrayList<>(found.stream().filter(record -> record.last > forcedThrough)
+        syncedThrough = found.stream().mapToLong(Placed::synced).reduce(header.base(), Math::max);
+        records = new ArrayList<>(found.stream().filter(record -> record.last > syncedThrough)
             .sorted(Comparator.comparingLong(Placed::first)).toList());
         final int longest = records.stream().mapToInt(Placed::length).max().orElse(0);
         memory = ByteBuffer.allocateDirect(longest).order(ByteOrder.LITTLE_ENDIAN);
@@ -93,7 +93,7 @@ public final class RingScan {
                     && window.getLong(i + RingLayout.NONCE_OFFSET) == ring.nonce()
                     && window.getInt(i + RingLayout.CRC_OFFSET) == RingLayout.seal(crc, i)) {
                     found.add(new Placed(start + i, window.getLong(i + RingLayout.FIRST_OFFSET),
-                        window.getLong(i + RingLayout.LAST_OFFSET), window.getLong(i + RingLayout.FORCED_OFFSET),
+                        window.getLong(i + RingLayout.LAST_OFFSET), window.getLong(i + RingLayout.SYNCED_OFFSET),
                         (int) window.getLong(i + RingLayout.LENGTH_OFFSET)));
                 }
             }
@@ -102,7 +102,7 @@ public final class RingScan {
     }
 
     private void checkRecords(final FileChannel channel) throws IOException {
-        long next = forcedThrough + 1;
+        long next = syncedThrough + 1;
         for (int i = 0; i < records.size(); i++) {
             final Placed record = records.get(i);
             if (record.first > next) {
@@ -149,14 +149,14 @@ public final class RingScan {
         return next == record.last + 1 ? null : "entries of a record are missing";
     }
 
-    /** Last sequence that Chronicle had certainly forced. */
-    public long forcedThrough() {
-        return forcedThrough;
+    /** Last sequence that Chronicle had certainly synced. */
+    public long syncedThrough() {
+        return syncedThrough;
     }
 
-    /** Last sequence in the ring; {@link #forcedThrough()} if it has nothing newer. */
+    /** Last sequence in the ring; {@link #syncedThrough()} if it has nothing newer. */
     public long lastSequence() {
-        return records.isEmpty() ? forcedThrough : records.get(records.size() - 1).last;
+        return records.isEmpty() ? syncedThrough : records.get(records.size() - 1).last;
     }
 
     /**

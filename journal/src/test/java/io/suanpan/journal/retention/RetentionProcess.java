@@ -13,10 +13,10 @@ public final class RetentionProcess {
     public enum Point {
         /** The file is to go. */
         BEFORE_DELETE,
-        /** The file is deleted; the directory is not forced. */
+        /** The file is deleted; the directory is not synced. */
         DELETED,
         /** The file is deleted permanently. */
-        FORCED
+        SYNCED
     }
 
     private RetentionProcess() {}
@@ -43,7 +43,7 @@ public final class RetentionProcess {
             switch (point) {
                 case BEFORE_DELETE -> SelfKill.now();
                 case DELETED -> Files.delete(file);
-                case FORCED -> QueueRewrite.drop(file, false);
+                case SYNCED -> QueueRewrite.drop(file, false);
             }
         } catch (final IOException e) {
             throw new UncheckedIOException(e);

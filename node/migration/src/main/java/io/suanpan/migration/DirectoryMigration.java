@@ -226,7 +226,7 @@ final class DirectoryMigration {
             try (ChronicleCommandLog journal = FormatOneJournal.openCopy(journal(context.parameters()))) {
                 journal.replay(ledger.sequence(), (frames, digestSequence, digest, bookDate) -> {});
                 commands.finish(journal, history, logPosition);
-                history.force();
+                history.fsync();
                 report.accept(String.format(Locale.ROOT, "history     %,d records", history.durable() - forgotten));
                 if (log != null) {
                     history.copy();

@@ -77,7 +77,7 @@ final class MigrationTarget implements AutoCloseable {
         }
     }
 
-    /** Forces all files, and then lets nodes open the directory. */
+    /** Fsyncs all files, and then lets nodes open the directory. */
     void finish() throws IOException {
         for (final Path file : contents(directory, mark)) {
             DurableFiles.forceTree(file);

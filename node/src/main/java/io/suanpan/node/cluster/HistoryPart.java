@@ -25,7 +25,7 @@ import org.agrona.IoUtil;
  */
 final class HistoryPart {
     private static final String LIST = "copied-from.json";
-    /** Note that exists during a write: the name of the file, and its forced length. */
+    /** Note that exists during a write: the name of the file, and its synced length. */
     private static final String APPENDING = "appending";
 
     private final Path whole;
@@ -119,7 +119,7 @@ final class HistoryPart {
     }
 
     /**
-     * Adds the next part to a file, and forces it. A file counts as complete only after its check, also if the process is killed.
+     * Adds the next part to a file, and fsyncs it. A file counts as complete only after its check, also if the process is killed.
      *
      * @return damage of the complete file, which is deleted then; null = none
      */
@@ -135,7 +135,7 @@ final class HistoryPart {
     }
 
     /**
-     * Replaces the last complete copy. Each file was forced when it was written, so only the names are left to force.
+     * Replaces the last complete copy. Each file was synced when it was written, so only the names are left to fsync.
      *
      * @return damage that keeps this copy from being used; null = none
      */

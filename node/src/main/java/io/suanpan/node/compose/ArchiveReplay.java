@@ -183,7 +183,7 @@ public record ArchiveReplay(NodeSettings settings, Path data, Path archive, Jour
                 JournalReader reader = JournalReader.open(archived, before + 1, end.sequence())) {
                 reader.replay(new LedgerReplay(ledger), progress);
                 if (history != null) {
-                    history.force();
+                    history.fsync();
                     history.copy();
                 }
             }

@@ -126,7 +126,7 @@ public final class Conversion {
     private Written write(final Ledger ledger, final NodeEngine engine) throws IOException {
         report.accept(String.format(Locale.ROOT, "books       sequence %,d, %,d accounts", ledger.sequence(), ledger.accounts()));
         if (engine.history() != null) {
-            engine.history().force();
+            engine.history().fsync();
             engine.history().copy();
             report.accept(String.format(Locale.ROOT, "history     %,d records", engine.history().durable()));
         }

@@ -86,7 +86,7 @@ public record HistoryRebuild(NodeSettings settings, JournalFiles files, JournalP
                 new IdMemory(ledger).prepareHistory();
                 ledger.history(rebuilt);
                 reader.replay(new LedgerReplay(ledger), progress);
-                rebuilt.force();
+                rebuilt.fsync();
                 result = new Result(rebuilt.durable(), ledger.sequence());
             }
             finish.accept(history);

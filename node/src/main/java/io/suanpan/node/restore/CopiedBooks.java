@@ -189,7 +189,7 @@ abstract class CopiedBooks implements RestoredBooks, AutoCloseable {
 
         @Override
         void finish(final Path scratch) {
-            log.force();
+            log.fsync();
         }
 
         @Override

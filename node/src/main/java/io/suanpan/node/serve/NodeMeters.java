@@ -101,7 +101,7 @@ final class NodeMeters {
 
     NodeMeters commits(final CommitStatus commits, final long ringBytes) {
         add(Meter.histogram("suanpan_journal_force_duration_seconds", "Time to write a journal entry and sync it to disk (fsync).",
-            commits.forces()));
+            commits.fsyncs()));
         add(Meter.gauge("suanpan_commit_ring_used_bytes", "Part of the commit ring that the journal's files do not have on disk yet.",
             commits::usedBytes));
         return add(Meter.gauge("suanpan_commit_ring_size_bytes", "Size of the commit ring.", () -> (double) ringBytes));

@@ -65,10 +65,10 @@ class ClusterReportTest {
     void shouldSayThatMembersDifferInTheirDurability() {
         final ClusterReport same = report("follower 3 7 aa, leader 3 7 aa, -");
         assertFalse(same.text().contains("durability"), same.text());
-        final MemberReport forcing = MemberReport.read(NODE, """
+        final MemberReport syncing = MemberReport.read(NODE, """
             {"member":2,"role":"follower","term":3,"has_leader":true,"sequence":7,"digest":"aa","lag_bytes":0,"journal_sequence":7,\
             "snapshots":1,"rules":8,"newest_rules":8,"durability":"cluster+disk"}""");
-        final String text = new ClusterReport(List.of(same.nodes().get(0), same.nodes().get(1), forcing)).text();
+        final String text = new ClusterReport(List.of(same.nodes().get(0), same.nodes().get(1), syncing)).text();
         assertTrue(text.contains("The members differ in cluster.durability"), text);
     }
 

@@ -94,7 +94,7 @@ class HistoryFetchTest {
                 row[RecordHistory.ID_LO] = ++rows;
                 history.append(rows, 1, row, 0, row, RecordTable.ROW, row, RecordHistory.UNCONFIRMED_AT);
             }
-            history.force();
+            history.fsync();
             history.copy();
             final Path copy = directory.resolveSibling("history-copy");
             // as if it had been a while ago

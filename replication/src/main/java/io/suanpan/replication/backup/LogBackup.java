@@ -28,7 +28,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 /**
  * Running backup: media driver, archive and Aeron's {@code ClusterBackup}. It copies all snapshots, and the log as far
  * as the members have agreed on it, from any member that answers. If that member is lost, it continues with another.
- * The copy is forced, so it survives a power failure.
+ * The copy is synced, so it survives a power failure.
  *
  * <p>One thread must open it, call it and close it.
  */

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * log is found before anything is appended to it. A journal that ends before the snapshot would have a gap, and is
  * refused.
  *
- * <p>The service's thread calls {@link #start}, {@link #onApplied} and {@link #force}; another thread appends. If the
+ * <p>The service's thread calls {@link #start}, {@link #onApplied} and {@link #fsync}; another thread appends. If the
  * journal cannot be written, the node stops.
  */
 public final class JournalFeed implements Feed {
@@ -42,9 +42,9 @@ public final class JournalFeed implements Feed {
     private final Thread thread = new Thread(this::run, "suanpan-journal-feed");
     private ChronicleCommandLog log;
     private long journaled;
-    private JournalPoint forced; // published by forceWanted
-    private long forceAfter; // published by forceWanted
-    private volatile boolean forceWanted;
+    private JournalPoint synced; // published by fsyncWanted
+    private long fsyncAfter; // published by fsyncWanted
+    private volatile boolean fsyncWanted;
     private volatile JournalMark mark;
     private volatile long appended;
     private volatile boolean closing;
@@ -82,11 +82,11 @@ public final class JournalFeed implements Feed {
             }
         }
 
-        /** Most bytes are forced on the calling thread, so that appends wait only for the last few. */
+        /** Most bytes are synced on the calling thread, so that appends wait only for the last few. */
         @Override
-        public void force(final IdleStrategy waiting) {
-            log.forceCommitted();
-            JournalFeed.this.force(sequence, waiting);
+        public void fsync(final IdleStrategy waiting) {
+            log.fsyncCommitted();
+            JournalFeed.this.fsync(sequence, waiting);
         }
     }
 
@@ -138,19 +138,19 @@ public final class JournalFeed implements Feed {
     }
 
     @Override
-    public JournalPoint force(final IdleStrategy waiting) {
-        return force(Long.MAX_VALUE, waiting);
+    public JournalPoint fsync(final IdleStrategy waiting) {
+        return fsync(Long.MAX_VALUE, waiting);
     }
 
-    private JournalPoint force(final long sequence, final IdleStrategy waiting) {
+    private JournalPoint fsync(final long sequence, final IdleStrategy waiting) {
         requireHealthy();
-        forceAfter = sequence;
-        forceWanted = true;
+        fsyncAfter = sequence;
+        fsyncWanted = true;
         waiting.reset();
-        while (forceWanted) {
+        while (fsyncWanted) {
             await(waiting);
         }
-        return forced;
+        return synced;
     }
 
     @Override
@@ -200,17 +200,17 @@ public final class JournalFeed implements Feed {
 
     private int doWork() {
         // Read this first: the ring now contains everything that was passed on before the request.
-        final boolean force = forceWanted;
+        final boolean fsync = fsyncWanted;
         final int runs = ring.take(append, TAKEN_AT_ONCE);
         if (runs > 0) {
             log.commit();
             appended = log.lastSequence();
         }
         noteMark();
-        if (force && (runs == 0 || appended >= forceAfter)) {
-            log.force();
-            forced = log.point();
-            forceWanted = false;
+        if (fsync && (runs == 0 || appended >= fsyncAfter)) {
+            log.fsync();
+            synced = log.point();
+            fsyncWanted = false;
         }
         return runs + log.doDeferredWork();
     }

@@ -7,7 +7,7 @@ public enum ClusterDurability {
      * majority loses power at once.
      */
     CLUSTER(0),
-    /** Answered commands survive the loss of power of all members too, because each member forces its log to disk. */
+    /** Answered commands survive the loss of power of all members too, because each member syncs its log to disk. */
     CLUSTER_DISK(1);
 
     private final int fileSyncLevel;
@@ -16,7 +16,7 @@ public enum ClusterDurability {
         this.fileSyncLevel = fileSyncLevel;
     }
 
-    /** Level in Aeron's settings: 0 = written, 1 = forced to disk. */
+    /** Level in Aeron's settings: 0 = written, 1 = synced to disk. */
     public int fileSyncLevel() {
         return fileSyncLevel;
     }

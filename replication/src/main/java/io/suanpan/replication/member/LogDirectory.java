@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 public final class LogDirectory implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogDirectory.class);
     private static final int TERM_ENTRY_BYTES = 64;
-    /** Most entries that Aeron adds to its list of terms and snapshots before it forces them: two of each. */
-    private static final int UNFORCED_TERM_ENTRIES = 4;
+    /** Most entries that Aeron adds to its list of terms and snapshots before it fsyncs them: two of each. */
+    private static final int UNSYNCED_TERM_ENTRIES = 4;
 
     private final Path directory;
     private final DirectoryLock lock;
@@ -77,15 +77,15 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     /**
-     * Ends the recordings, and forces them. Call it before the archive starts.
+     * Ends the recordings, and fsyncs them. Call it before the archive starts.
      *
      * @throws DamagedRecordingException if no crash explains the end of a recording
      */
     public void open(final ClusterDurability durability) {
         // Older builds have left no note. Their settings have probably not changed.
         final String written = lock.durability().isEmpty() ? durability.text() : lock.durability();
-        final boolean wasUnforced = !lock.wasClosedCleanly() && written.equals(ClusterDurability.CLUSTER.text());
-        final boolean mayHaveGaps = powerFailed && wasUnforced;
+        final boolean wasUnsynced = !lock.wasClosedCleanly() && written.equals(ClusterDurability.CLUSTER.text());
+        final boolean mayHaveGaps = powerFailed && wasUnsynced;
         final ClusterFiles files = new ClusterFiles(directory);
         if (mayHaveGaps) {
             LOG.error("ANSWERED PAYMENTS MAY BE LOST if other members lost power too: the machine stopped while this member ran with"
@@ -93,10 +93,10 @@ public final class LogDirectory implements AutoCloseable {
         }
         try {
             wasLogCut = new RecordingEnds(DurableFiles.createDirectories(directory.resolve(MemberParts.ARCHIVE)), mayHaveGaps,
-                wasUnforced && !powerFailed && files.exist() ? files.reached().snapshot() : Long.MAX_VALUE,
+                wasUnsynced && !powerFailed && files.exist() ? files.reached().snapshot() : Long.MAX_VALUE,
                 () -> mayHaveGaps ? files.reached().snapshot() : journaledPosition(directory)).store()
                 || mayHaveGaps;
-            force();
+            fsync();
         } catch (final IOException e) {
             throw unrepaired(directory, e);
         }
@@ -109,7 +109,7 @@ public final class LogDirectory implements AutoCloseable {
         return wasLogCut;
     }
 
-    /** Creates a member's file of votes, if it has none. Aeron would give it its name before its content, and not force the name. */
+    /** Creates a member's file of votes, if it has none. Aeron would give it its name before its content, and not fsync the name. */
     void createVotes() {
         final Path votes = directory.resolve(MemberParts.CLUSTER).resolve(NodeStateFile.FILENAME);
         final Path aside = directory.resolve(MemberParts.MARKS);
@@ -123,13 +123,13 @@ public final class LogDirectory implements AutoCloseable {
         }
     }
 
-    /** Forces what Aeron has written, and releases the lock. Aeron must have stopped. */
+    /** Fsyncs what Aeron has written, and releases the lock. Aeron must have stopped. */
     @Override
     public void close() {
         try (lock) {
             if (isOpened) {
                 isOpened = false;
-                force();
+                fsync();
                 lock.cleanlyClosed(Boot.id());
             }
         } catch (final IOException e) {
@@ -145,7 +145,7 @@ public final class LogDirectory implements AutoCloseable {
             end--;
         }
         end = BitUtil.align(end, TERM_ENTRY_BYTES);
-        if (end < terms.length && terms.length - end <= UNFORCED_TERM_ENTRIES * TERM_ENTRY_BYTES) {
+        if (end < terms.length && terms.length - end <= UNSYNCED_TERM_ENTRIES * TERM_ENTRY_BYTES) {
             DurableFiles.write(file, Arrays.copyOf(terms, end));
         }
     }
@@ -164,7 +164,7 @@ public final class LogDirectory implements AutoCloseable {
         return position;
     }
 
-    private void force() throws IOException {
+    private void fsync() throws IOException {
         DurableFiles.forceTree(directory.resolve(MemberParts.ARCHIVE).toRealPath());
         for (final String name : List.of(ClusterFiles.TERMS, NodeStateFile.FILENAME)) {
             final Path file = directory.resolve(MemberParts.CLUSTER).resolve(name);

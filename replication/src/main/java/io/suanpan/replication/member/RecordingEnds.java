@@ -45,18 +45,18 @@ final class RecordingEnds {
 
     private final Path archive;
     private final boolean mayHaveGaps;
-    private final long unforcedFrom;
+    private final long unsyncedFrom;
     private final LongSupplier neededLogPosition;
     private boolean wasLogCut;
 
     /**
      * Prepares the work for a directory in which no archive runs. {@link RecordingTail} explains the other parameters.
      *
-     * @param unforcedFrom position from which a start needs a log that nobody has forced; {@link Long#MAX_VALUE} = it was forced
+     * @param unsyncedFrom position from which a start needs a log that nobody has synced; {@link Long#MAX_VALUE} = it was synced
      */
-    RecordingEnds(final Path archive, final boolean mayHaveGaps, final long unforcedFrom, final LongSupplier neededLogPosition) {
+    RecordingEnds(final Path archive, final boolean mayHaveGaps, final long unsyncedFrom, final LongSupplier neededLogPosition) {
         this.archive = archive;
-        this.unforcedFrom = unforcedFrom;
+        this.unsyncedFrom = unsyncedFrom;
         this.mayHaveGaps = mayHaveGaps;
         this.neededLogPosition = neededLogPosition;
     }
@@ -64,7 +64,7 @@ final class RecordingEnds {
     /** Gives every recording its end. Returns whether it has removed a part of the log. */
     boolean store() throws IOException {
         final Path file = archive.resolve(RecordedLog.CATALOG);
-        if (FileLookup.isRegularFile(file) && isBlank(file) && !hasFilesAfter(-1)) { // Aeron forces a new catalog only with its first entry
+        if (FileLookup.isRegularFile(file) && isBlank(file) && !hasFilesAfter(-1)) { // Aeron fsyncs a new catalog only with its first entry
             DurableFiles.delete(file);
         }
         if (FileLookup.isRegularFile(file) && Files.size(file) >= CatalogHeaderDecoder.BLOCK_LENGTH) {
@@ -129,7 +129,7 @@ final class RecordingEnds {
             lastId = recording.recordingId();
             at += BitUtil.align(ENTRY_HEADER + length, header.alignment());
         }
-        // A new entry and the header can lie in three pages. Aeron forces them before it creates a file for the recording.
+        // A new entry and the header can lie in three pages. Aeron fsyncs them before it creates a file for the recording.
         if (header.nextRecordingId() <= lastId + 2 && !hasFilesAfter(lastId) && at < catalog.capacity()) {
             catalog.setMemory(at, Math.min(ENTRY_BYTES, catalog.capacity() - at), (byte) 0);
         }
@@ -149,8 +149,8 @@ final class RecordingEnds {
     private void end(final RecordingDescriptorDecoder recording, final RecordingDescriptorEncoder stored) throws IOException {
         final boolean isLog = recording.streamId() == ConsensusModule.Configuration.logStreamId();
         final RecordingTail tail = new RecordingTail(archive, recording.recordingId(), isLog ? neededLogPosition : () -> 0);
-        if (unforcedFrom != Long.MAX_VALUE) {
-            tail.writeUnwritten(isLog ? unforcedFrom : 0);
+        if (unsyncedFrom != Long.MAX_VALUE) {
+            tail.writeUnwritten(isLog ? unsyncedFrom : 0);
         }
         if (recording.stopPosition() == AeronArchive.NULL_POSITION) {
             stored.stopPosition(tail.end(recording.startPosition(), mayHaveGaps)).stopTimestamp(System.currentTimeMillis());

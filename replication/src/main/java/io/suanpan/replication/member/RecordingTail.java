@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Cuts a recording at the first frame that a crash has left incomplete, and forces the rest. Any part of the last write can be missing.
- * An archive that forces begins no write before the last one is on disk. So a gap is damage if more than one write lies behind it, or
+ * Cuts a recording at the first frame that a crash has left incomplete, and fsyncs the rest. Any part of the last write can be missing.
+ * An archive that fsyncs begins no write before the last one is on disk. So a gap is damage if more than one write lies behind it, or
  * if the node has used the log behind it.
  */
 final class RecordingTail {
@@ -53,7 +53,7 @@ final class RecordingTail {
      * Ends a recording that was being written, and returns the position of its end.
      *
      * @param start       position at which it begins
-     * @param mayHaveGaps whether the power has failed while the archive did not force its writes
+     * @param mayHaveGaps whether the power has failed while the archive did not fsync its writes
      * @throws DamagedRecordingException if no crash explains a gap; nothing has changed then
      */
     long end(final long start, final boolean mayHaveGaps) throws IOException {
@@ -73,7 +73,7 @@ final class RecordingTail {
                     cut(i, end);
                     wasCut = true;
                 }
-                DurableFiles.force(file); // a kill can come between a write and its force
+                DurableFiles.force(file); // a kill can come between a write and its fsync
                 return end;
             }
         }
@@ -85,7 +85,7 @@ final class RecordingTail {
         return wasCut;
     }
 
-    /** Removes bytes behind the end of a stopped recording. When Aeron truncates one, it forces the new end, but not the files. */
+    /** Removes bytes behind the end of a stopped recording. When Aeron truncates one, it fsyncs the new end, but not the files. */
     void clearBehind(final long end) throws IOException {
         final int index = (int) segments.stream().filter(file -> LogFrames.base(file) <= end).count() - 1;
         if (index >= 0 && (index < segments.size() - 1 || strayBytes(segments.get(index), end, WRITE_BYTES) > 0)) {

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * File {@code cluster/restart} of a standby: the log position of the newest snapshot up to which its journal and its history are forced.
+ * File {@code cluster/restart} of a standby: the log position of the newest snapshot up to which its journal and its history are synced.
  * A standby copies its snapshots. So, unlike those of a member, they prove nothing about its other files.
  */
 public final class RestartPoint {

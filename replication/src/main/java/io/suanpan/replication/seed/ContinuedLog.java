@@ -51,7 +51,7 @@ public final class ContinuedLog {
     }
 
     /**
-     * Writes log and snapshot. The caller forces the files.
+     * Writes log and snapshot. The caller fsyncs the files.
      *
      * @param journal end of the member's journal after the ledger's last command
      */

@@ -162,7 +162,7 @@ public final class MemberSeed {
     }
 
     /** Checks the copy as a member would, and adjusts terms and journal. */
-    private SeedReport examine(final long forcedPosition) throws IOException {
+    private SeedReport examine(final long syncedPosition) throws IOException {
         try (OpenedCopy copied = new OpenedCopy(part)) {
             final AeronArchive archive = copied.archive();
             final RecordedLog log = RecordedLog.find(archive);
@@ -171,7 +171,7 @@ public final class MemberSeed {
             }
             try (RecordingLog recordingLog = new RecordingLog(part.resolve(MemberParts.CLUSTER).toFile(), false)) {
                 return new SeededJournal(archive, recordingLog, journal, new NetworkContext().idleStrategy().get())
-                    .fit(log.startPosition(), log.end(archive), forcedPosition, copy.bytes(), new ClusterFiles(from).isCopy());
+                    .fit(log.startPosition(), log.end(archive), syncedPosition, copy.bytes(), new ClusterFiles(from).isCopy());
             }
         }
     }

@@ -90,9 +90,9 @@ public final class SeededBooks implements AutoCloseable {
 
     /** Makes further commands a part of the member: no log has them, so it gets an empty log and a snapshot after them. */
     public void finish(final Path scratch) throws IOException {
-        final JournalPoint journaled = feed.force(idle);
+        final JournalPoint journaled = feed.fsync(idle);
         if (history != null) {
-            history.force();
+            history.fsync();
             history.copy();
         }
         if (position > end.position()) {

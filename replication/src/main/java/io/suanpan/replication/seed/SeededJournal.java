@@ -43,14 +43,14 @@ final class SeededJournal {
     }
 
     /**
-     * Chooses the snapshot. An existing journal and its history count only up to the forced position.
+     * Chooses the snapshot. An existing journal and its history count only up to the synced position.
      *
      * @param isCopy the source is a backup or standby. Until it has a history, a whole log makes one
      */
-    SeedReport fit(final long logStart, final long logEnd, final long forcedPosition, final long bytes, final boolean isCopy) {
+    SeedReport fit(final long logStart, final long logEnd, final long syncedPosition, final long bytes, final boolean isCopy) {
         DamagedJournalException why = null;
         for (RecordingLog.Entry entry = newest(); entry != null; entry = newest()) {
-            if (exists && entry.logPosition > forcedPosition) {
+            if (exists && entry.logPosition > syncedPosition) {
                 recordingLog.invalidateLatestSnapshot();
                 passedOver++;
                 continue;

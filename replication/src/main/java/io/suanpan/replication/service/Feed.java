@@ -18,12 +18,12 @@ public interface Feed extends AppliedHandler {
     default void start(final long sequence, final long digest) {}
 
     /**
-     * Forces all commands so far to disk.
+     * Syncs all commands so far to disk.
      *
      * @param idle idle strategy for waiting
      * @return end of the journal; null = there is no journal
      */
-    default JournalPoint force(final IdleStrategy idle) {
+    default JournalPoint fsync(final IdleStrategy idle) {
         return null;
     }
 
@@ -48,7 +48,7 @@ public interface Feed extends AppliedHandler {
         /** End of the journal at the mark; null = there is no journal. */
         JournalPoint point(IdleStrategy idle);
 
-        /** Forces all commands up to the mark to disk. */
-        default void force(final IdleStrategy idle) {}
+        /** Syncs all commands up to the mark to disk. */
+        default void fsync(final IdleStrategy idle) {}
     }
 }

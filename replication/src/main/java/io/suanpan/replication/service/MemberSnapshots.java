@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The service's part of the cluster's snapshots. Commands wait only while the state is captured and Aeron writes its own part. Then
- * a thread appends the state to Aeron's recording, and forces journal and history. It writes the trailer last: without that, the
+ * a thread appends the state to Aeron's recording, and fsyncs journal and history. It writes the trailer last: without that, the
  * snapshot does not count.
  *
  * <p>The service's thread calls it, unless a method says otherwise. One snapshot is written at a time.
@@ -100,7 +100,7 @@ final class MemberSnapshots {
             return;
         }
         // Older builds trust every snapshot that Aeron lists.
-        final JournalPoint journal = context.feed().force(cluster.idleStrategy());
+        final JournalPoint journal = context.feed().fsync(cluster.idleStrategy());
         final boolean isHere = journal != null && journal.nextSequence() == ledger.sequence() + 1;
         context.snapshots().write(ledger, context.ledger().parameters(), isHere ? journal : null, publication, cluster.idleStrategy());
         secureHistory();
@@ -133,7 +133,7 @@ final class MemberSnapshots {
             recording.append(client, publication -> {
                 try (state) { // after a failure, the ledger must not wait until the recording is cut
                     state.write(mark.point(idle), publication, idle, () -> {
-                        mark.force(idle);
+                        mark.fsync(idle);
                         secureHistory();
                     });
                 }
@@ -148,12 +148,12 @@ final class MemberSnapshots {
         }
     }
 
-    /** Forces the references, which the log after the snapshot does not have, and copies the history. */
+    /** Fsyncs the references, which the log after the snapshot does not have, and copies the history. */
     private void secureHistory() {
         if (history == null) {
             return;
         }
-        history.references().force();
+        history.references().fsync();
         copyHistory();
     }
 

@@ -120,9 +120,9 @@ public final class Standby implements CommandSource, AutoCloseable {
         if (snapshotPosition <= restartPosition) {
             return;
         }
-        begun.feed().force(idle);
+        begun.feed().fsync(idle);
         if (begun.history() != null) {
-            begun.history().references().force();
+            begun.history().references().fsync();
         }
         new RestartPoint(backup.clusterDirectory()).write(snapshotPosition);
         restartPosition = snapshotPosition;

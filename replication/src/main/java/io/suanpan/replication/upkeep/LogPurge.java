@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Purges the part of a member's log that no member needs. The limits are the oldest snapshot to keep, and the position
- * that the slowest member has. A snapshot counts only after this member's journal is forced beyond it. Only the leader
+ * that the slowest member has. A snapshot counts only after this member's journal is synced beyond it. Only the leader
  * knows the other members' positions; followers look at the beginning of the leader's log, and purge up to there.
  */
 final class LogPurge {

@@ -36,7 +36,7 @@ final class ChaosCluster implements AutoCloseable {
         startMissing();
     }
 
-    /** Starts members with a history and a forced log. */
+    /** Starts members with a history and a synced log. */
     static ChaosCluster onDisk(final Path directory) {
         return new ChaosCluster(directory, new DressedLoopback().set(MemberMain.ON_DISK, "true"), MemberMain.ledgerWithHistory());
     }

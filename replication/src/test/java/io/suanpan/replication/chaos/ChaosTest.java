@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Faults in a cluster of real processes that are really killed: no acknowledged command is lost, none is applied twice,
- * and all members are equal. Members have a secret, a history and a forced log, and the model judges every answer.
+ * and all members are equal. Members have a secret, a history and a synced log, and the model judges every answer.
  *
  * <p>All faults are dealt out to two schedules, N times with {@code -Dsuanpan.times=N}.
  */

@@ -39,7 +39,7 @@ final class MemberMain {
     /** Variables of a member's environment: names of timeouts, and the log's version. */
     static final String TIMEOUTS = "SUANPAN_TIMEOUTS";
     static final String LOG_VERSION = "SUANPAN_LOG_VERSION";
-    /** Variable that gives a member a history and a forced log. */
+    /** Variable that gives a member a history and a synced log. */
     static final String ON_DISK = "SUANPAN_ON_DISK";
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberMain.class);

@@ -34,7 +34,7 @@ class AppliedRingTest {
     }
 
     /**
-     * A reader that finds the ring empty forces the journal, or ends. So the ring must never look empty while it has
+     * A reader that finds the ring empty fsyncs the journal, or ends. So the ring must never look empty while it has
      * data.
      */
     @Test

@@ -78,7 +78,7 @@ class JournalFeedTest {
         final JournalFeed feed = feed(0);
         apply(feed, 1, 3);
         apply(feed, 4, 1);
-        feed.force(idle);
+        feed.fsync(idle);
         assertEquals(4, feed.appended());
         assertEquals(List.of("1+3@64 1000", "4+1@256 1003"), entries());
         feed.close();
@@ -97,18 +97,18 @@ class JournalFeedTest {
         final Feed.Mark mark = feed.mark(3, 3);
         apply(feed, 4, 2);
         final JournalPoint point = mark.point(idle);
-        mark.force(idle);
+        mark.fsync(idle);
         feed.close();
         final JournalFeed other = feed(directory.resolve("other"), 0, null);
         apply(other, 1, 3);
-        assertEquals(other.force(idle), point);
+        assertEquals(other.fsync(idle), point);
         assertEquals(point, other.mark(3, 3).point(idle), "no command follows");
         other.close();
         final JournalFeed again = feed(0);
         apply(again, 1, 3);
         final Feed.Mark repeated = again.mark(3, 3);
         assertEquals(point, repeated.point(idle), "the journal is ahead after a restart");
-        repeated.force(idle);
+        repeated.fsync(idle);
         again.close();
     }
 
@@ -140,7 +140,7 @@ class JournalFeedTest {
         final Path other = directory.resolve("other");
         final JournalFeed feed = feed(0);
         apply(feed, 1, 3);
-        final JournalPoint point = feed.force(idle);
+        final JournalPoint point = feed.fsync(idle);
         assertEquals(4, point.nextSequence());
         apply(feed, 4, 2);
         feed.close();

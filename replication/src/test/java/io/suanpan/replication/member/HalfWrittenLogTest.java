@@ -148,7 +148,7 @@ class HalfWrittenLogTest {
 
     /** The catalog has a new entry that its header does not count, and the list of terms has grown without its bytes. */
     @Test
-    void shouldForgetEntriesThatAeronHasNotForced() throws IOException {
+    void shouldForgetEntriesThatAeronHasNotSynced() throws IOException {
         final LedgerProgress.Reading before;
         final Path log;
         try (ClusterRig rig = new ClusterRig(directory, 1).startAll(); PlainClient client = new PlainClient(rig.addresses())) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Recordings whose last write has reached the disk in part, and recordings with damage that looks similar. */
 class RecordingTailTest {
     private static final int FRAME_BYTES = 1_408;
-    private static final int FORCED = 10 * FRAME_BYTES;
+    private static final int SYNCED = 10 * FRAME_BYTES;
     private static final int SECTOR_BYTES = 512;
 
     @TempDir
@@ -38,11 +38,11 @@ class RecordingTailTest {
         return bytes;
     }
 
-    /** Loses the unforced bytes of a sector, and returns the position of the first frame that it touches. */
-    private static int lose(final byte[] bytes, final int unforcedSector) {
-        final int sector = (FORCED / SECTOR_BYTES + unforcedSector) * SECTOR_BYTES;
-        Arrays.fill(bytes, Math.max(FORCED, sector), sector + SECTOR_BYTES, (byte) 0);
-        return Math.max(FORCED, sector) / FRAME_BYTES * FRAME_BYTES;
+    /** Loses the unsynced bytes of a sector, and returns the position of the first frame that it touches. */
+    private static int lose(final byte[] bytes, final int unsyncedSector) {
+        final int sector = (SYNCED / SECTOR_BYTES + unsyncedSector) * SECTOR_BYTES;
+        Arrays.fill(bytes, Math.max(SYNCED, sector), sector + SECTOR_BYTES, (byte) 0);
+        return Math.max(SYNCED, sector) / FRAME_BYTES * FRAME_BYTES;
     }
 
     private RecordingTail tail(final byte[] bytes, final long neededPosition) throws IOException {
@@ -63,7 +63,7 @@ class RecordingTailTest {
             for (int sector = 0; sector < sectors; sector++) {
                 end = (lost & 1 << sector) == 0 ? end : Math.min(end, lose(bytes, sector));
             }
-            final RecordingTail tail = tail(bytes, FORCED);
+            final RecordingTail tail = tail(bytes, SYNCED);
             assertEquals(end, tail.end(0, false), "lost sectors: " + Integer.toBinaryString(lost));
             assertEquals(!Arrays.equals(bytes, Files.readAllBytes(archive.resolve("0-0.rec"))), tail.wasCut());
             requireKept(bytes, end);
@@ -79,19 +79,19 @@ class RecordingTailTest {
     }
 
     @Test
-    void shouldRefuseAGapBeforeTheLastWriteUnlessNothingWasForced() throws IOException {
+    void shouldRefuseAGapBeforeTheLastWriteUnlessNothingWasSynced() throws IOException {
         final byte[] bytes = frames(11 + RecordingTail.WRITE_BYTES / FRAME_BYTES);
         final RecordingTail tail = tail(bytes, lose(bytes, 0));
         assertThrows(DamagedRecordingException.class, () -> tail.end(0, false));
         requireKept(bytes, bytes.length);
-        assertEquals(FORCED, tail.end(0, true));
-        requireKept(bytes, FORCED);
+        assertEquals(SYNCED, tail.end(0, true));
+        requireKept(bytes, SYNCED);
     }
 
     @Test
     void shouldLeaveAFlippedBitToTheReplay() throws IOException {
         final byte[] bytes = frames(11);
-        bytes[FORCED + 100]++;
+        bytes[SYNCED + 100]++;
         assertEquals(11 * FRAME_BYTES, tail(bytes, 0).end(0, false));
     }
 
@@ -99,8 +99,8 @@ class RecordingTailTest {
     void shouldFinishATruncation() throws IOException {
         final byte[] bytes = frames(12);
         final Path later = Files.write(archive.resolve("0-" + bytes.length + ".rec"), bytes);
-        tail(bytes, FORCED).clearBehind(FORCED);
-        requireKept(bytes, FORCED);
+        tail(bytes, SYNCED).clearBehind(SYNCED);
+        requireKept(bytes, SYNCED);
         assertFalse(Files.exists(later));
     }
 }

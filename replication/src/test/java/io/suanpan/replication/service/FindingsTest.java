@@ -89,7 +89,7 @@ class FindingsTest {
         final UnsafeBuffer withFindings = found(first);
         for (final HistoryMember each : members) {
             send(each, each.equals(member) ? withFindings : Messages.packed(first), Principal.ANYONE);
-            each.history.force();
+            each.history.fsync();
         }
     }
 
@@ -110,7 +110,7 @@ class FindingsTest {
             assertEquals(expected, send(member, found(plain), Principal.ANYONE));
             assertEquals(expected, send(unfiltered, found(plain), Principal.ANYONE));
             if (random.nextInt(10) == 0) {
-                member.history.force();
+                member.history.fsync();
             }
         }
 

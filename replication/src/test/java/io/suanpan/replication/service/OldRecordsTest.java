@@ -81,7 +81,7 @@ class OldRecordsTest {
     }
 
     private List<Result> send(final UnsafeBuffer message) {
-        one.history.force(); // the other one writes as late as it may
+        one.history.fsync(); // the other one writes as late as it may
         one.applier.prepared(early == null ? one.prepare(message) : early);
         early = null;
         final List<UnsafeBuffer> answers = new ArrayList<>();
@@ -222,7 +222,7 @@ class OldRecordsTest {
         send(List.of(List.of(open(1), open(2), OrderCall.pay("N", 1, 2, 5).scope("shop").build()), List.of(refund)));
         payOthers(1_000_000);
         payOthers(2_000_000);
-        one.history.force();
+        one.history.fsync();
         for (final UnsafeBuffer message : List.of(Messages.reads(Messages.of(++messages, OrderCall.read("N").scope("shop").build())),
             Messages.of(++messages, refund))) {
             one.applier.prepared(one.prepare(message));
@@ -244,7 +244,7 @@ class OldRecordsTest {
     void shouldNotTrustRecordsThatWereFoundTooEarly() {
         send(List.of(List.of(open(1), open(2), transfer(7))));
         payOthers(1_000_000);
-        one.history.force();
+        one.history.fsync();
         final List<List<Command>> second = List.of(List.of(refund(9, 7, 3)));
         final CommandApplier.Prepared stale = one.prepare(Messages.of(50, second));
         send(List.of(List.of(refund(8, 7, 3))));

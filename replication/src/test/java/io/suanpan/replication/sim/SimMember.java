@@ -69,7 +69,7 @@ final class SimMember implements AutoCloseable {
         StillState.write(ledger, context.parameters(), Compression.LZ4,
             record -> snapshot.add(ByteBuffer.allocateDirect(record.remaining()).order(ByteOrder.LITTLE_ENDIAN).put(record).flip()));
         if (history != null) {
-            history.references().force();
+            history.references().fsync();
         }
         appliedAtSnapshot = applied;
     }

@@ -9,12 +9,12 @@ public enum SnapshotPhase {
     BEGUN,
     /** The file is begun under another name. */
     OPENED,
-    /** Pages are being written. Reported each time that a part is forced to disk. */
+    /** Pages are being written. Reported each time that a part is synced to disk. */
     WRITING,
-    /** Everything is written, but not everything is forced to disk. */
-    FORCING,
+    /** Everything is written, but not everything is synced to disk. */
+    SYNCING,
     /** All is on the disk, under the other name. */
-    FORCED,
+    SYNCED,
     /** It has its name, of which the disk may not know yet. */
     RENAMED,
     /** It is there for good and is being read back. */

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /**
  * Writes a snapshot under a temporary name, and renames it when all of it is on disk.
  *
- * <p>It forces the file in small parts, so that others who force files on the same disk do not wait for the whole
+ * <p>It fsyncs the file in small parts, so that others who fsync files on the same disk do not wait for the whole
  * snapshot.
  */
 public final class SnapshotSink implements PageSink, AutoCloseable {
@@ -89,10 +89,10 @@ public final class SnapshotSink implements PageSink, AutoCloseable {
      */
     public void finish() throws IOException {
         flush();
-        phases.accept(SnapshotPhase.FORCING);
+        phases.accept(SnapshotPhase.SYNCING);
         channel.force(true);
         channel.close();
-        phases.accept(SnapshotPhase.FORCED);
+        phases.accept(SnapshotPhase.SYNCED);
         DurableFiles.rename(aside, file);
         phases.accept(SnapshotPhase.RENAMED);
         finished = true;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** Cursor in a file, for receivers that cannot keep one. It is written at most five times a second, unless it is forced. */
+/** Cursor in a file, for receivers that cannot keep one. It is written at most five times a second, and at each {@link #fsync}. */
 public final class CursorFile {
     private static final long EVERY_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
@@ -52,11 +52,11 @@ public final class CursorFile {
     void note(final Cursor cursor) throws IOException {
         unwritten = cursor;
         if (System.nanoTime() - writtenNs >= EVERY_NS) {
-            force();
+            fsync();
         }
     }
 
-    void force() throws IOException {
+    void fsync() throws IOException {
         if (file != null && unwritten != null) {
             DurableFiles.write(file, unwritten + "\n" + receiver + '\n');
         }

@@ -24,7 +24,7 @@ public interface Sink extends AutoCloseable {
     void commit(Cursor place) throws IOException, InterruptedException;
 
     /** Returns when the place of the last commit survives a crash. */
-    default void force() throws IOException {
+    default void fsync() throws IOException {
         // Only a cursor in a file is stored later than its commit.
     }
 

@@ -36,8 +36,8 @@ public final class StreamSink implements Sink {
     }
 
     @Override
-    public void force() throws IOException {
-        cursor.force();
+    public void fsync() throws IOException {
+        cursor.fsync();
     }
 
     @Override

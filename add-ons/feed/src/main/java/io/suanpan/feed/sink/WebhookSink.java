@@ -115,15 +115,15 @@ public final class WebhookSink implements Sink {
     }
 
     @Override
-    public void force() throws IOException {
-        cursor.force();
+    public void fsync() throws IOException {
+        cursor.fsync();
     }
 
     /** Returns when the receiver has taken one request, with the first of the waiting events. */
     private void deliver() throws IOException, InterruptedException {
         final Backoff backoff = new Backoff("The webhook at " + client.host(), FIRST_PAUSE_MS, MOST_PAUSE_MS);
         for (boolean isRetry = false; !attempt(backoff, isRetry); isRetry = true) {
-            cursor.force();
+            cursor.fsync();
         }
         backoff.onSuccess();
         refused.onPassed();

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * File that appears completely or not at all. It is written as {@code FILE.part}, forced to disk, and only then
+ * File that appears completely or not at all. It is written as {@code FILE.part}, synced to disk, and only then
  * renamed. An existing file stays until then.
  */
 public final class WholeFile implements AutoCloseable {

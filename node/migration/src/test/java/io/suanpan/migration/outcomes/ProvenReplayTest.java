@@ -80,7 +80,7 @@ class ProvenReplayTest {
         mark(frames, commands.size(), outcomes);
         node.apply(frames, results);
         node.rows().freeAll();
-        history.force();
+        history.fsync();
         final List<Finding> findings = List.copyOf(wrong.of(frames, results).values());
         mark(frames, commands.size(), () -> KeptOutcomes.NONE);
         return findings;

@@ -327,7 +327,7 @@ public final class EngineOpening {
             }
             if (isRestored && engine.host().rules().has(RuleChange.IDENTITY)) {
                 engine.engine().execute(Act.RESTORED.command());
-                engine.engine().forceLog();
+                engine.engine().fsyncLog();
                 RestoreMark.remove(data);
             }
             LineageNote.writeAll(data, engine.host().lineage());

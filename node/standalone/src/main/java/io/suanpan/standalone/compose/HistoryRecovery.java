@@ -136,9 +136,9 @@ public final class HistoryRecovery {
     }
 
     private void save(final LedgerRecovery steps, final Ledger ledger) throws IOException {
-        log.force();
-        steps.history().force();
-        steps.history().references().force();
+        log.fsync();
+        steps.history().fsync();
+        steps.history().references().fsync();
         StillState.write(ledger, steps.settings().parameters(), new SnapshotCatalog(files.directory()));
     }
 }

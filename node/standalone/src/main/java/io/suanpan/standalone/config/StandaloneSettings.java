@@ -305,7 +305,7 @@ public class StandaloneSettings {
         return threads(cores, threadingMode(cores) == ThreadingMode.SHARED ? 1 : STAGES);
     }
 
-    /** With a thread for each stage, the ledger applies one entry while the disk forces the next. */
+    /** With a thread for each stage, the ledger applies one entry while the disk fsyncs the next. */
     protected ThreadingMode threadingMode(final Cores cores) {
         final boolean hasCores = cores.count() >= STAGES + (wantsLowestLatency() ? ThreadPlan.SPARE_CORES : 1);
         return reader().choiceOrAuto("node.threading-mode",

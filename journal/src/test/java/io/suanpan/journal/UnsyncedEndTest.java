@@ -19,10 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Journals whose last files have lost unforced pages. */
-class UnforcedEndTest {
+/** Journals whose last files have lost unsynced pages. */
+class UnsyncedEndTest {
     private static final int COMMANDS = 100;
-    private static final int FORCED_ENTRIES = 5;
+    private static final int SYNCED_ENTRIES = 5;
     private static final int ENTRIES = 14;
 
     @TempDir
@@ -32,14 +32,14 @@ class UnforcedEndTest {
         return JournalRig.context(home.resolve(name), Durability.PROCESS).rollBytes(1 << 16);
     }
 
-    /** Leaves the directories "forced" and "killed". */
+    /** Leaves the directories "synced" and "killed". */
     private void write() {
         try (JournalRig rig = new JournalRig(context("live"))) {
             for (int entry = 1; entry <= ENTRIES; entry++) {
                 rig.write(COMMANDS);
-                if (entry == FORCED_ENTRIES) {
-                    rig.log().force();
-                    PowerCut.copy(home.resolve("live"), home.resolve("forced"));
+                if (entry == SYNCED_ENTRIES) {
+                    rig.log().fsync();
+                    PowerCut.copy(home.resolve("live"), home.resolve("synced"));
                 }
             }
             PowerCut.copy(home.resolve("live"), home.resolve("killed"));
@@ -52,17 +52,17 @@ class UnforcedEndTest {
     }
 
     @Test
-    void shouldContinueWhicheverUnforcedPagesAreLost() {
+    void shouldContinueWhicheverUnsyncedPagesAreLost() {
         write();
-        final SplittableRandom random = new SplittableRandom(Seeds.next(UnforcedEndTest.class));
+        final SplittableRandom random = new SplittableRandom(Seeds.next(UnsyncedEndTest.class));
         for (int round = 0; round < 8; round++) {
             final String name = "cut-" + round;
             PowerCut.copy(home.resolve("killed"), home.resolve(name));
-            PowerCut.cut(home.resolve("forced"), home.resolve(name), random, List.of());
+            PowerCut.cut(home.resolve("synced"), home.resolve(name), random, List.of());
             final long kept;
             try (JournalRig rig = new JournalRig(context(name).boot("the next"))) {
                 kept = rig.replayed().last();
-                assertTrue(kept >= FORCED_ENTRIES * COMMANDS);
+                assertTrue(kept >= SYNCED_ENTRIES * COMMANDS);
                 rig.write(COMMANDS);
             }
             try (JournalRig rig = new JournalRig(context(name))) {
@@ -75,28 +75,28 @@ class UnforcedEndTest {
     @ValueSource(booleans = {false, true})
     void shouldCutAtAGapOnlyAfterAPowerFailureOrBesideALog(final boolean followsLog) {
         write();
-        wipeEntry(FORCED_ENTRIES);
+        wipeEntry(SYNCED_ENTRIES);
         final JournalContext context = followsLog ? context("killed").followingLog() : context("killed");
         if (!followsLog) {
             assertThrows(DamagedJournalException.class, () -> new JournalRig(context).close());
         }
         try (JournalRig rig = new JournalRig(followsLog ? context : context.boot("the next"))) {
-            assertEquals(FORCED_ENTRIES * COMMANDS, rig.replayed().last());
+            assertEquals(SYNCED_ENTRIES * COMMANDS, rig.replayed().last());
             assertEquals(followsLog, rig.log().recovery().keptAside() == null, "only a log makes the removed entries needless");
         }
     }
 
     @Test
-    void shouldRefuseAGapInWhatWasForced() {
+    void shouldRefuseAGapInWhatWasSynced() {
         write();
-        wipeEntry(FORCED_ENTRIES - 1);
+        wipeEntry(SYNCED_ENTRIES - 1);
         assertThrows(DamagedJournalException.class, () -> new JournalRig(context("killed").boot("the next")).close());
     }
 
     @Test
     void shouldRestoreALostEndMark() {
         write();
-        final Path file = Bytes.places(home.resolve("killed")).get(FORCED_ENTRIES).file();
+        final Path file = Bytes.places(home.resolve("killed")).get(SYNCED_ENTRIES).file();
         final long end;
         try (JournalWalk walk = new JournalWalk(List.of(new JournalFile(file)))) {
             while (walk.next()) {

@@ -11,25 +11,25 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.HdrHistogram.Histogram;
 
 /**
- * Measures how many forced writes a disk completes per second. Writes 4 KiB to a raw file whose blocks are allocated,
- * then calls {@code fdatasync}. A journal that forces each command separately cannot be faster.
+ * Measures how many fsyncs a disk completes per second. Writes 4 KiB to a raw file whose blocks are allocated,
+ * then calls {@code fdatasync}. A journal that fsyncs each command separately cannot be faster.
  */
-public final class ForceRate {
-    /** Bytes written before each force. */
+public final class FsyncRate {
+    /** Bytes written before each fsync. */
     public static final int BLOCK_BYTES = 4_096;
 
     private static final int FILE_BYTES = 16 << 20;
     private static final int CHUNK_BYTES = 1 << 20;
     private static final long LARGEST_NS = TimeUnit.MINUTES.toNanos(10);
 
-    private ForceRate() {}
+    private FsyncRate() {}
 
     /**
      * Measures the disk.
      *
      * @param directory directory for a temporary file
      * @param seconds   duration
-     * @return time of each write and force, in nanoseconds
+     * @return time of each write and fsync, in nanoseconds
      * @throws IOException from the disk
      */
     public static Histogram measure(final Path directory, final double seconds) throws IOException {

@@ -12,33 +12,33 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A directory stands in for a file that cannot be forced, so each attempt shows as a fault. */
-class EarlyForcerTest {
+/** A directory stands in for a file that cannot be synced, so each attempt shows as a fault. */
+class EarlySyncerTest {
     private final BlockingQueue<IOException> faults = new LinkedBlockingQueue<>();
 
     @TempDir
     private Path directory;
 
     @Test
-    void shouldReportAFailedForceButNotAFinishedFile() throws InterruptedException {
-        try (EarlyForcer forcer = new EarlyForcer(faults::add)) {
-            forcer.start();
-            forcer.onWritten(directory.resolve("finished"), EarlyForcer.FORCE_BYTES);
-            forcer.onDiskFree();
+    void shouldReportAFailedFsyncButNotAFinishedFile() throws InterruptedException {
+        try (EarlySyncer syncer = new EarlySyncer(faults::add)) {
+            syncer.start();
+            syncer.onWritten(directory.resolve("finished"), EarlySyncer.FSYNC_BYTES);
+            syncer.onDiskFree();
             assertNull(faults.poll(50, TimeUnit.MILLISECONDS));
-            forcer.onWritten(directory, EarlyForcer.FORCE_BYTES);
-            forcer.onDiskFree();
+            syncer.onWritten(directory, EarlySyncer.FSYNC_BYTES);
+            syncer.onDiskFree();
             assertEquals(directory.toString(), ((FileSystemException) faults.poll(1, TimeUnit.MINUTES)).getFile());
         }
     }
 
     @Test
     void shouldWaitForEnoughBytesAndAFreeDisk() throws InterruptedException {
-        try (EarlyForcer forcer = new EarlyForcer(faults::add)) {
-            forcer.start();
-            forcer.onWritten(directory, EarlyForcer.FORCE_BYTES - 1);
-            forcer.onDiskFree();
-            forcer.onWritten(directory, 1);
+        try (EarlySyncer syncer = new EarlySyncer(faults::add)) {
+            syncer.start();
+            syncer.onWritten(directory, EarlySyncer.FSYNC_BYTES - 1);
+            syncer.onDiskFree();
+            syncer.onWritten(directory, 1);
             assertNull(faults.poll(50, TimeUnit.MILLISECONDS));
         }
     }

@@ -11,14 +11,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Thread that forces the history's unfinished file while the journal does not need the disk. Otherwise the journal's next force
- * would also wait for these bytes. Durability does not depend on it: the writer forces each file at its end.
+ * Thread that fsyncs the history's unfinished file while the journal does not need the disk. Otherwise the journal's next fsync
+ * would also wait for these bytes. Durability does not depend on it: the writer fsyncs each file at its end.
  */
-public final class EarlyForcer implements AutoCloseable {
-    /** So many bytes that a force is worth its cost, and so few that it ends before the journal's next one. */
-    static final int FORCE_BYTES = 512 << 10;
+public final class EarlySyncer implements AutoCloseable {
+    /** So many bytes that an fsync is worth its cost, and so few that it ends before the journal's next one. */
+    static final int FSYNC_BYTES = 512 << 10;
 
-    private final Thread thread = new Thread(this::run, "history-forcer");
+    private final Thread thread = new Thread(this::run, "history-fsync");
     private final Consumer<IOException> faultListener;
     private final AtomicLong written = new AtomicLong();
     private volatile Path file;
@@ -26,7 +26,7 @@ public final class EarlyForcer implements AutoCloseable {
     private volatile long requested;
     private volatile boolean isClosed;
 
-    public EarlyForcer(final Consumer<IOException> faultListener) {
+    public EarlySyncer(final Consumer<IOException> faultListener) {
         this.faultListener = faultListener;
         thread.setDaemon(true);
     }
@@ -41,9 +41,9 @@ public final class EarlyForcer implements AutoCloseable {
         written.addAndGet(bytes);
     }
 
-    /** Starts a force if there are enough new bytes. The ledger's thread. */
+    /** Starts an fsync if there are enough new bytes. The ledger's thread. */
     void onDiskFree() {
-        if (written.get() - requested >= FORCE_BYTES) {
+        if (written.get() - requested >= FSYNC_BYTES) {
             requested = written.get();
             LockSupport.unpark(thread);
         }
@@ -56,16 +56,16 @@ public final class EarlyForcer implements AutoCloseable {
                 LockSupport.park(this);
             } else {
                 served = requested;
-                force();
+                fsync();
             }
         }
     }
 
-    private void force() {
+    private void fsync() {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.force(false);
         } catch (final NoSuchFileException e) {
-            // the writer has finished and forced the file meanwhile
+            // the writer has finished and synced the file meanwhile
         } catch (final IOException e) {
             faultListener.accept(e); // the system may report a failed write only once
         }

@@ -16,11 +16,11 @@ import org.agrona.CloseHelper;
  * Files of an appender that can have bytes which the disk lacks. Any thread.
  *
  * <p>Linux reports a failed write once to each handle that was open then. A later handle learns nothing if anybody else has been told.
- * So each file stays open from before its first write until its last force. The first failure is final, because a second force would
+ * So each file stays open from before its first write until its last fsync. The first failure is final, because a second fsync would
  * succeed without the failed pages.
  */
-public final class UnforcedFiles implements AutoCloseable {
-    /** A journal that nobody forces keeps no more files open. */
+public final class UnsyncedFiles implements AutoCloseable {
+    /** A journal that nobody fsyncs keeps no more files open. */
     private static final int MOST_OPEN = 64;
 
     private final Path directory;
@@ -39,14 +39,14 @@ public final class UnforcedFiles implements AutoCloseable {
         }
     }
 
-    UnforcedFiles(final Path directory) {
+    UnsyncedFiles(final Path directory) {
         this.directory = directory;
     }
 
     /** Appender's thread: opens a file that is about to be written. */
     void add(final Path file) throws IOException {
         if (files.size() >= MOST_OPEN) {
-            force();
+            fsync();
         }
         files.add(new OpenFile(file));
         hasNewName = true;
@@ -58,23 +58,23 @@ public final class UnforcedFiles implements AutoCloseable {
     }
 
     /** Returns when the disk has all that was written before the call. An interrupt of the caller does not harm the journal. */
-    public void force() {
-        force(null);
+    public void fsync() {
+        fsync(null);
     }
 
-    /** Forces through a disk's channels, which an interrupt would close; null = without channels. */
+    /** Fsyncs through a disk's channels, which an interrupt would close; null = without channels. */
 
-    synchronized void force(final Disk disk) {
+    synchronized void fsync(final Disk disk) {
         requireHealthy();
-        Path forced = directory;
+        Path synced = directory;
         try {
             for (final OpenFile file : List.copyOf(files)) {
                 final boolean isLastTime = file.isComplete;
-                forced = file.path;
+                synced = file.path;
                 if (disk == null) {
                     file.handle.getFD().sync();
                 } else {
-                    disk.force(file.path, file.handle.getChannel());
+                    disk.fsync(file.path, file.handle.getChannel());
                 }
                 if (isLastTime) {
                     files.remove(file);
@@ -83,14 +83,14 @@ public final class UnforcedFiles implements AutoCloseable {
             }
             if (hasNewName) {
                 hasNewName = false;
-                forced = directory;
+                synced = directory;
                 DurableFiles.force(directory);
             }
         } catch (final ClosedByInterruptException e) {
             hasNewName = true;
-            throw new UncheckedIOException("the fsync of " + forced + " was interrupted", e);
+            throw new UncheckedIOException("the fsync of " + synced + " was interrupted", e);
         } catch (final IOException e) {
-            fail(forced, e);
+            fail(synced, e);
             requireHealthy();
         }
     }

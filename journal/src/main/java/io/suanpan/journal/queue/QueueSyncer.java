@@ -6,16 +6,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Background thread that forces Chronicle's files behind the commit ring.
+ * Background thread that fsyncs Chronicle's files behind the commit ring.
  *
  * <p>It calls {@code FileChannel.force} on the file: this writes all dirty pages of the file, including those written
- * through Chronicle's mapping, and waits for the disk. After a roll, it forces the old file and the directory before
- * anything in the new file counts as forced.
+ * through Chronicle's mapping, and waits for the disk. After a roll, it fsyncs the old file and the directory before
+ * anything in the new file counts as synced.
  *
- * <p>It forces when enough data has accumulated, when the ring is a quarter full, or after a pause without data. It
- * does not force on every commit, because two forces compete for one disk.
+ * <p>It fsyncs when enough data has accumulated, when the ring is a quarter full, or after a pause without data. It
+ * does not fsync on every commit, because two fsyncs compete for one disk.
  */
-public final class QueueForcer implements Runnable, AutoCloseable {
+public final class QueueSyncer implements Runnable, AutoCloseable {
     private static final long BYTES_AT_ONCE = 16L << 20;
     private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(2);
     /** Pause while nothing is appended. A stage that needs room in the ring ends it. */
@@ -24,7 +24,7 @@ public final class QueueForcer implements Runnable, AutoCloseable {
     private static final int ROUNDS_UNTIL_IDLE = 100;
     private static final int RING_PARTS = 4;
 
-    private final UnforcedFiles files;
+    private final UnsyncedFiles files;
     private final Disk disk;
     private final long ringBytes;
     private final Thread thread;
@@ -32,30 +32,30 @@ public final class QueueForcer implements Runnable, AutoCloseable {
     private volatile long appendedSequence;
     private volatile long appendedBytes;
     private volatile long appendedPosition;
-    private volatile long forcedSequence;
-    private volatile long forcedPosition;
+    private volatile long syncedSequence;
+    private volatile long syncedPosition;
     private volatile Throwable failure;
     private volatile boolean closed;
     private long allAppendedBytes;
-    private long forcedBytes;
+    private long syncedBytes;
 
     /** Prepares the thread, for a commit ring of some bytes. */
-    public QueueForcer(final UnforcedFiles files, final Disk disk, final long ringBytes) {
+    public QueueSyncer(final UnsyncedFiles files, final Disk disk, final long ringBytes) {
         this.files = files;
         this.disk = disk;
         this.ringBytes = ringBytes;
-        thread = new Thread(this, "suanpan-journal-forcer");
+        thread = new Thread(this, "suanpan-journal-fsync");
         thread.setDaemon(true);
     }
 
     /**
      * Starts the thread.
      *
-     * @param base last sequence, all of it forced
+     * @param base last sequence, all of it synced
      */
     public void start(final long base) {
         appendedSequence = base;
-        forcedSequence = base;
+        syncedSequence = base;
         thread.start();
     }
 
@@ -74,13 +74,13 @@ public final class QueueForcer implements Runnable, AutoCloseable {
     }
 
     /** Bytes of the ring whose entries are not on disk in Chronicle's files yet. Any thread. */
-    public long unforcedBytes() {
-        return Math.max(0, appendedPosition - forcedPosition);
+    public long unsyncedBytes() {
+        return Math.max(0, appendedPosition - syncedPosition);
     }
 
     /** Last sequence that is on disk in Chronicle's files. Never decreases. */
-    public long forcedSequence() {
-        return forcedSequence;
+    public long syncedSequence() {
+        return syncedSequence;
     }
 
     /**
@@ -88,9 +88,9 @@ public final class QueueForcer implements Runnable, AutoCloseable {
      *
      * @param position position in the ring
      */
-    public void awaitForced(final long position) {
+    public void awaitSynced(final long position) {
         requireHealthy();
-        while (forcedPosition < position) {
+        while (syncedPosition < position) {
             if (!thread.isAlive()) {
                 throw new IllegalStateException("the thread that syncs the journal has ended");
             }
@@ -116,7 +116,7 @@ public final class QueueForcer implements Runnable, AutoCloseable {
                 idleRounds = appendedPosition == seen ? Math.min(idleRounds + 1, ROUNDS_UNTIL_IDLE) : 0;
                 seen = appendedPosition;
                 if (due(idleRounds)) {
-                    force();
+                    fsync();
                 }
                 LockSupport.parkNanos(idleRounds < ROUNDS_UNTIL_IDLE ? PARK_NS : IDLE_PARK_NS);
             }
@@ -126,26 +126,26 @@ public final class QueueForcer implements Runnable, AutoCloseable {
     }
 
     private boolean due(final int idleRounds) {
-        final long owed = appendedPosition - forcedPosition;
-        return owed > 0 && (owed >= ringBytes / RING_PARTS || appendedBytes - forcedBytes >= BYTES_AT_ONCE
+        final long owed = appendedPosition - syncedPosition;
+        return owed > 0 && (owed >= ringBytes / RING_PARTS || appendedBytes - syncedBytes >= BYTES_AT_ONCE
             || idleRounds >= ROUNDS_UNTIL_IDLE);
     }
 
     /**
-     * Forces the files. It reads the position first: everything that it covers was written to Chronicle before it was
+     * Fsyncs the files. It reads the position first: everything that it covers was written to Chronicle before it was
      * published.
      */
-    private void force() {
+    private void fsync() {
         final long position = appendedPosition;
         final long bytes = appendedBytes;
         final long sequence = appendedSequence;
-        files.force(disk);
-        forcedBytes = bytes;
-        forcedSequence = sequence;
-        forcedPosition = position;
+        files.fsync(disk);
+        syncedBytes = bytes;
+        syncedSequence = sequence;
+        syncedPosition = position;
     }
 
-    /** Ends the thread without a last force. */
+    /** Ends the thread without a last fsync. */
     @Override
     public void close() {
         closed = true;
