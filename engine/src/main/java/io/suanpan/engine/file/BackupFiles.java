@@ -100,7 +100,7 @@ public final class BackupFiles {
         Files.write(root.resolve(LIST), lines);
         try (Stream<Path> all = Files.walk(root)) {
             for (final Path other : all.filter(path -> !stamps.containsKey(name(path))).toList()) {
-                DurableFiles.force(other);
+                DurableFiles.fsync(other);
             }
         }
     }

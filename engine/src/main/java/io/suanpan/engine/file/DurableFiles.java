@@ -10,10 +10,10 @@ import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
 
 /**
- * Changes of files that survive a power failure once the method has returned. A disk keeps unforced pages and names in any order. So
- * a file is forced before it gets its name, and its directory afterwards. Any thread; waits for the disk.
+ * Changes of files that survive a power failure once the method has returned. A disk keeps unsynced pages and names in any order. So
+ * a file is synced before it gets its name, and its directory afterwards. Any thread; waits for the disk.
  *
- * <p>Never force a file that this process has locked: closing any handle of it releases the lock.
+ * <p>Never fsync a file that this process has locked: closing any handle of it releases the lock.
  */
 public final class DurableFiles {
     private DurableFiles() {}
@@ -33,18 +33,18 @@ public final class DurableFiles {
         write(file, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Forces a finished file, or a directory with everything in it, and then {@linkplain #rename renames} it. */
+    /** Fsyncs a finished file, or a directory with everything in it, and then {@linkplain #rename renames} it. */
     public static void publish(final Path part, final Path target) throws IOException {
-        forceTree(part);
+        fsyncTree(part);
         rename(part, target);
     }
 
-    /** Renames in one step, and replaces a file with that name. It does not force the content. */
+    /** Renames in one step, and replaces a file with that name. It does not fsync the content. */
     public static void rename(final Path from, final Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        force(parent(to));
+        fsync(parent(to));
         if (!parent(from).equals(parent(to))) {
-            force(parent(from));
+            fsync(parent(from));
         }
     }
 
@@ -57,7 +57,7 @@ public final class DurableFiles {
             }
             OwnerOnly.createDirectories(directory);
             for (Path created = directory.toAbsolutePath(); !created.equals(existing); created = created.getParent()) {
-                force(created.getParent());
+                fsync(created.getParent());
             }
         }
         return directory;
@@ -66,21 +66,21 @@ public final class DurableFiles {
     /** Deletes a file, if it exists. */
     public static void delete(final Path file) throws IOException {
         if (Files.deleteIfExists(file)) {
-            force(parent(file));
+            fsync(parent(file));
         }
     }
 
-    /** Forces a file, or a directory with everything in it. Follows no links. */
-    public static void forceTree(final Path root) throws IOException {
+    /** Fsyncs a file, or a directory with everything in it. Follows no links. */
+    public static void fsyncTree(final Path root) throws IOException {
         try (Stream<Path> all = Files.walk(root)) {
             for (final Path each : all.filter(path -> !Files.isSymbolicLink(path)).toList()) {
-                force(each);
+                fsync(each);
             }
         }
     }
 
-    /** Forces the bytes of a file, also those written through a mapping, or the names in a directory. */
-    public static void force(final Path path) throws IOException {
+    /** Fsyncs the bytes of a file, also those written through a mapping, or the names in a directory. */
+    public static void fsync(final Path path) throws IOException {
         try (FileChannel channel = FileChannel.open(path)) {
             channel.force(true);
         } catch (final AccessDeniedException e) {

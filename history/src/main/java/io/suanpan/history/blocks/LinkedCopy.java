@@ -54,7 +54,7 @@ final class LinkedCopy {
         } finally {
             database.enableFileDeletions();
         }
-        DurableFiles.force(part);
+        DurableFiles.fsync(part);
         FileTree.deleteIfExists(place);
         DurableFiles.rename(part, place);
         isOwn = true;
@@ -110,7 +110,7 @@ final class LinkedCopy {
         try {
             Files.createLink(target, source);
         } catch (final FileSystemException e) { // the history can have a disk of its own
-            DurableFiles.force(Files.copy(source, target, StandardCopyOption.COPY_ATTRIBUTES));
+            DurableFiles.fsync(Files.copy(source, target, StandardCopyOption.COPY_ATTRIBUTES));
         }
     }
 }

@@ -134,11 +134,11 @@ public record ArchiveIdentity(Path queue, Path archive) {
             move(file.archive(), earlier);
             move(file.signature(), earlier);
         }
-        DurableFiles.force(earlier);
+        DurableFiles.fsync(earlier);
         for (final ArchivedFile file : files) {
             move(file.manifest(), earlier);
         }
-        DurableFiles.force(earlier);
+        DurableFiles.fsync(earlier);
         LOG.info("This node replaces the one that has written {}. The files of that node are now in {}", archive, earlier);
     }
 

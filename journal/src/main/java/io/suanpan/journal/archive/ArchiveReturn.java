@@ -88,7 +88,7 @@ public final class ArchiveReturn {
             try (InputStream raw = new ZstdInputStreamNoFinalizer(Files.newInputStream(file.archive()))) {
                 Files.copy(raw, part(queue, file), StandardCopyOption.REPLACE_EXISTING);
             }
-            DurableFiles.force(part(queue, file));
+            DurableFiles.fsync(part(queue, file));
         }
         final List<Path> own = CycleFiles.list(queue);
         for (int i = own.size() - 1; i >= kept.size(); i--) {

@@ -50,7 +50,7 @@ final class ArchiveWriter {
         try {
             compress(original, part);
             settings.onStep().accept(ArchiveStep.COMPRESSED);
-            DurableFiles.force(part);
+            DurableFiles.fsync(part);
             settings.onStep().accept(ArchiveStep.SYNCED);
             final ArchiveManifest manifest = readBack(original, part);
             settings.onStep().accept(ArchiveStep.READ_BACK);

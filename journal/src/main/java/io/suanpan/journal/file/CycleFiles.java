@@ -37,7 +37,7 @@ public final class CycleFiles {
     /** Fsyncs a file of the journal, or the names in its directory. A file that retention has deleted meanwhile needs nothing. */
     public static void fsync(final Path path) {
         try {
-            DurableFiles.force(path);
+            DurableFiles.fsync(path);
         } catch (final IOException e) {
             if (!(e instanceof NoSuchFileException && path.toString().endsWith(SUFFIX))) {
                 throw new UncheckedIOException("cannot sync " + path, e);

@@ -57,7 +57,7 @@ public final class DirectoryLock implements AutoCloseable {
             channel.truncate(0); // the file tells nothing yet, and its page may be one that must not be written again; see UnwrittenPages
         }
         write(lastBoot, lastState);
-        DurableFiles.force(taken);
+        DurableFiles.fsync(taken);
     }
 
     /**

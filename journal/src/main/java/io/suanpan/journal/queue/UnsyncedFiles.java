@@ -84,7 +84,7 @@ public final class UnsyncedFiles implements AutoCloseable {
             if (hasNewName) {
                 hasNewName = false;
                 synced = directory;
-                DurableFiles.force(directory);
+                DurableFiles.fsync(directory);
             }
         } catch (final ClosedByInterruptException e) {
             hasNewName = true;

@@ -48,8 +48,8 @@ final class MigrationTarget implements AutoCloseable {
             if (lock.tryLock() == null || !FileLookup.exists(mark)) {
                 throw new OpeningException("another migration writes to " + to, null);
             }
-            DurableFiles.force(directory);
-            DurableFiles.force(directory.getParent());
+            DurableFiles.fsync(directory);
+            DurableFiles.fsync(directory.getParent());
             for (final Path file : contents(directory, mark)) {
                 FileTree.delete(file);
             }
@@ -80,11 +80,11 @@ final class MigrationTarget implements AutoCloseable {
     /** Fsyncs all files, and then lets nodes open the directory. */
     void finish() throws IOException {
         for (final Path file : contents(directory, mark)) {
-            DurableFiles.forceTree(file);
+            DurableFiles.fsyncTree(file);
         }
-        DurableFiles.force(directory);
+        DurableFiles.fsync(directory);
         Files.delete(mark);
-        DurableFiles.force(directory);
+        DurableFiles.fsync(directory);
     }
 
     @Override

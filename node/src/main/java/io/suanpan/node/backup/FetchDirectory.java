@@ -141,7 +141,7 @@ public final class FetchDirectory {
                 SparseCopy.directory(history, part.resolve(MemberParts.HISTORY), name -> true, linker);
                 IndexFiles.copy(history, part.resolve(MemberParts.HISTORY), linker);
             }
-            DurableFiles.forceTree(part);
+            DurableFiles.fsyncTree(part);
             move(List.of(DirectoryLock.FILE, JournalContext.QUEUE_DIRECTORY, MemberParts.HISTORY), part, copy());
             FileTree.delete(part);
         }

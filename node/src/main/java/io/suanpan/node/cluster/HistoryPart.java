@@ -96,7 +96,7 @@ final class HistoryPart {
                 FileTree.delete(file);
             }
         }
-        DurableFiles.force(directory); // the new list must not meet the deleted files
+        DurableFiles.fsync(directory); // the new list must not meet the deleted files
     }
 
     /** Files that have the same content in two lists. */
@@ -125,7 +125,7 @@ final class HistoryPart {
      */
     String append(final HistoryFile file, final byte[] piece) throws IOException {
         DurableFiles.write(part.resolve(APPENDING), file.name() + '\n' + length(file));
-        DurableFiles.force(Files.write(part.resolve(file.name()), piece, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
+        DurableFiles.fsync(Files.write(part.resolve(file.name()), piece, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
         final String fault = isComplete(file) ? HistoryBackup.faultOfFile(part.resolve(file.name())) : null;
         if (fault != null) {
             DurableFiles.delete(part.resolve(file.name()));
@@ -145,9 +145,9 @@ final class HistoryPart {
             return fault;
         }
         if (FileLookup.exists(part.resolve(IndexFiles.DIRECTORY))) {
-            DurableFiles.force(part.resolve(IndexFiles.DIRECTORY));
+            DurableFiles.fsync(part.resolve(IndexFiles.DIRECTORY));
         }
-        DurableFiles.force(part);
+        DurableFiles.fsync(part);
         IoUtil.delete(old.toFile(), true);
         if (FileLookup.exists(whole)) {
             DurableFiles.rename(whole, old);

@@ -207,11 +207,11 @@ public record ArchiveReplay(NodeSettings settings, Path data, Path archive, Jour
         throws IOException {
         final Path part = data.resolve(OwnParts.REPLAY_PART);
         log.write(ledger, context.parameters(), files.end());
-        DurableFiles.forceTree(part);
-        DurableFiles.force(data);
+        DurableFiles.fsyncTree(part);
+        DurableFiles.fsync(data);
         files.replaceEnd(queue());
         log.replaceLogOf(data);
-        DurableFiles.force(data);
+        DurableFiles.fsync(data);
         LineageNote.writeAll(data, ledger.lineage());
     }
 

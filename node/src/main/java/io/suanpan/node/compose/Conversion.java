@@ -175,7 +175,7 @@ public final class Conversion {
 
     private void commit() throws IOException {
         new RosterFile(part).markSeeded();
-        DurableFiles.forceTree(part);
+        DurableFiles.fsyncTree(part);
         for (final String name : List.of(MemberParts.ARCHIVE, MemberParts.CLUSTER)) {
             DurableFiles.rename(part.resolve(name), data.resolve(name));
         }

@@ -115,7 +115,7 @@ public final class Restore {
                 }
                 final Path copy = Files.createDirectory(scratch).resolve("books");
                 final Result result = complete(source, copy, scratch);
-                DurableFiles.forceTree(copy);
+                DurableFiles.fsyncTree(copy);
                 clear(source, scratch);
                 DurableFiles.rename(copy, data);
                 return result;

@@ -165,11 +165,11 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     private void fsync() throws IOException {
-        DurableFiles.forceTree(directory.resolve(MemberParts.ARCHIVE).toRealPath());
+        DurableFiles.fsyncTree(directory.resolve(MemberParts.ARCHIVE).toRealPath());
         for (final String name : List.of(ClusterFiles.TERMS, NodeStateFile.FILENAME)) {
             final Path file = directory.resolve(MemberParts.CLUSTER).resolve(name);
             if (FileLookup.exists(file)) {
-                DurableFiles.force(file);
+                DurableFiles.fsync(file);
             }
         }
     }

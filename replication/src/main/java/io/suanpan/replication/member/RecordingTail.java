@@ -73,7 +73,7 @@ final class RecordingTail {
                     cut(i, end);
                     wasCut = true;
                 }
-                DurableFiles.force(file); // a kill can come between a write and its fsync
+                DurableFiles.fsync(file); // a kill can come between a write and its fsync
                 return end;
             }
         }

@@ -75,7 +75,7 @@ public final class SavedReplays {
             }
         }
         try {
-            DurableFiles.force(holds);
+            DurableFiles.fsync(holds);
             StillState.write(replay.ledger(), replay.parameters(), catalog);
         } catch (final UncheckedIOException e) {
             throw e.getCause();

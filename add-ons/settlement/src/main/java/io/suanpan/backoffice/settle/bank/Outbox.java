@@ -103,8 +103,8 @@ public final class Outbox {
 
     /** Makes a hidden directory and its files durable, before a mark refers to them. */
     public void force(final Path stage) throws IOException {
-        DurableFiles.forceTree(stage);
-        DurableFiles.force(directory);
+        DurableFiles.fsyncTree(stage);
+        DurableFiles.fsync(directory);
     }
 
     /** Gives the files of settled runs their names, and deletes those of other processes. Returns the files that it has moved. */
@@ -145,7 +145,7 @@ public final class Outbox {
                     for (final Path each : list(file)) {
                         Files.move(each, target.resolve(each.getFileName()), StandardCopyOption.ATOMIC_MOVE);
                     }
-                    DurableFiles.force(target);
+                    DurableFiles.fsync(target);
                 } else {
                     Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
                 }
@@ -154,7 +154,7 @@ public final class Outbox {
                 // another process has moved it
             }
         }
-        DurableFiles.force(directory);
+        DurableFiles.fsync(directory);
         discard(stage);
         return moved;
     }
