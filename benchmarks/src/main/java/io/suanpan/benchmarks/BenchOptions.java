@@ -147,9 +147,9 @@ final class BenchOptions {
     enum Engine {
         /** This program. */
         SUANPAN,
-        /** Redis, which forces each command to disk. */
+        /** Redis, which syncs each command to disk. */
         REDIS,
-        /** PostgreSQL, which forces each transaction to disk. */
+        /** PostgreSQL, which syncs each transaction to disk. */
         POSTGRESQL
     }
 
@@ -190,6 +190,11 @@ final class BenchOptions {
 
     private boolean isRival() {
         return engine == Engine.REDIS || engine == Engine.POSTGRESQL;
+    }
+
+    /** Whether the run starts PostgreSQL. */
+    boolean hasPostgres() {
+        return engine == Engine.POSTGRESQL || orders.lanes.contains("postgresql") || beside().contains("postgresql");
     }
 
     Path program() {

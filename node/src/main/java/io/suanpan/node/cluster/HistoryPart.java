@@ -25,7 +25,7 @@ import org.agrona.IoUtil;
  */
 final class HistoryPart {
     private static final String LIST = "copied-from.json";
-    /** Note that exists during a write: the name of the file, and its forced length. */
+    /** Note that exists during a write: the name of the file, and its synced length. */
     private static final String APPENDING = "appending";
 
     private final Path whole;
@@ -96,7 +96,7 @@ final class HistoryPart {
                 FileTree.delete(file);
             }
         }
-        DurableFiles.force(directory); // the new list must not meet the deleted files
+        DurableFiles.fsync(directory); // the new list must not meet the deleted files
     }
 
     /** Files that have the same content in two lists. */
@@ -119,13 +119,13 @@ final class HistoryPart {
     }
 
     /**
-     * Adds the next part to a file, and forces it. A file counts as complete only after its check, also if the process is killed.
+     * Adds the next part to a file, and fsyncs it. A file counts as complete only after its check, also if the process is killed.
      *
      * @return damage of the complete file, which is deleted then; null = none
      */
     String append(final HistoryFile file, final byte[] piece) throws IOException {
         DurableFiles.write(part.resolve(APPENDING), file.name() + '\n' + length(file));
-        DurableFiles.force(Files.write(part.resolve(file.name()), piece, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
+        DurableFiles.fsync(Files.write(part.resolve(file.name()), piece, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
         final String fault = isComplete(file) ? HistoryBackup.faultOfFile(part.resolve(file.name())) : null;
         if (fault != null) {
             DurableFiles.delete(part.resolve(file.name()));
@@ -135,7 +135,7 @@ final class HistoryPart {
     }
 
     /**
-     * Replaces the last complete copy. Each file was forced when it was written, so only the names are left to force.
+     * Replaces the last complete copy. Each file was synced when it was written, so only the names are left to fsync.
      *
      * @return damage that keeps this copy from being used; null = none
      */
@@ -145,9 +145,9 @@ final class HistoryPart {
             return fault;
         }
         if (FileLookup.exists(part.resolve(IndexFiles.DIRECTORY))) {
-            DurableFiles.force(part.resolve(IndexFiles.DIRECTORY));
+            DurableFiles.fsync(part.resolve(IndexFiles.DIRECTORY));
         }
-        DurableFiles.force(part);
+        DurableFiles.fsync(part);
         IoUtil.delete(old.toFile(), true);
         if (FileLookup.exists(whole)) {
             DurableFiles.rename(whole, old);

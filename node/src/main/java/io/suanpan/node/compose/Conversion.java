@@ -126,7 +126,7 @@ public final class Conversion {
     private Written write(final Ledger ledger, final NodeEngine engine) throws IOException {
         report.accept(String.format(Locale.ROOT, "books       sequence %,d, %,d accounts", ledger.sequence(), ledger.accounts()));
         if (engine.history() != null) {
-            engine.history().force();
+            engine.history().fsync();
             engine.history().copy();
             report.accept(String.format(Locale.ROOT, "history     %,d records", engine.history().durable()));
         }
@@ -175,7 +175,7 @@ public final class Conversion {
 
     private void commit() throws IOException {
         new RosterFile(part).markSeeded();
-        DurableFiles.forceTree(part);
+        DurableFiles.fsyncTree(part);
         for (final String name : List.of(MemberParts.ARCHIVE, MemberParts.CLUSTER)) {
             DurableFiles.rename(part.resolve(name), data.resolve(name));
         }
