@@ -1,4 +1,4 @@
-/** How background work of all modules shares the cores with payments. */
+/** Pacing that lets the background work of all modules share the cores with payments. */
 @Internal
 package io.suanpan.engine.background;
 

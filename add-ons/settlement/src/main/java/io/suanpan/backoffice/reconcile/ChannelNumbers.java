@@ -137,7 +137,7 @@ public final class ChannelNumbers {
         return named(row, row.key(), row.kind() == Kind.OTHER ? row.number() : row.reference(), sale.order(), 0);
     }
 
-    /** Sales and reversals all have the key of their order, so only the call tells them apart. A refund with such a number undoes a sale. */
+    /** Sales and reversals have the key of their order, so only the call tells them apart. A refund with such a number undoes a sale. */
     private static Row ofStep(final Row row, final ChannelStep step) {
         final String key = ReconcileSettings.Keys.USUAL.keyOf(step.number());
         final boolean isOfSale = step.type() == ChannelStep.Type.SALE || step.type() == ChannelStep.Type.REVERSAL;
