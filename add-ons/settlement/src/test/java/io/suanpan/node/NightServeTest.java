@@ -109,7 +109,7 @@ class NightServeTest {
             ch_1,,charge,9.00,cny
             re_1,ch_1,refund,-1.00,cny
             dp_1,ch_1,dispute,-2.00,cny
-            re_2,ch_1,refund,-3.00,cny
+            dp_2,ch_1,dispute,-3.00,cny
             """);
         final String step = "'scope':'a','order_number':'7','number':'S','channel':10010001,'channel_number':";
         try (ServingNode node = new ServingNode(home, home.resolve("data"))) {
@@ -122,8 +122,8 @@ class NightServeTest {
 
             final String out = night(node, 0).out();
 
-            assertTrue(out.contains("Rows in the bill: 4, equal: 3") && out.contains("the refund re_2 of order 7 of a is booked"), out);
-            send(node, "{'op':'find_order','channel':10010001,'channel_number':'re_2','posting':true}");
+            assertTrue(out.contains("Rows in the bill: 4, equal: 3") && out.contains("the chargeback of order 7 of a is booked"), out);
+            send(node, "{'op':'find_order','channel':10010001,'channel_number':'dp_2','posting':true}");
         }
     }
 

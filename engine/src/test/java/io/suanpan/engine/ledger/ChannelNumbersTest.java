@@ -131,6 +131,21 @@ final class ChannelNumbersTest {
     }
 
     @Test
+    void shouldLetARepeatNumberWhatWasUndone() {
+        open(1);
+        apply(pay("A"));
+        apply(OrderCall.refund("A", "R").amount(5));
+        apply(OrderCall.failRefund("A", "R"));
+        assertEquals(ResultCode.REFUND_FAILED, code(OrderCall.refund("A", "R").amount(6).channel(CARD, "re_2")));
+        assertEquals(ResultCode.REFUND_FAILED, code(OrderCall.refund("A", "R").amount(5).channel(CARD, "re_1")));
+        apply(OrderCall.cancel("A"));
+        assertEquals(ResultCode.ORDER_CANCELLED, code(pay("A").channel(CARD, "ch_1")));
+
+        assertEquals(List.of("ch_1", "re_1", "", ""), numbers("A"));
+        assertEquals(ResultCode.CHANNEL_NUMBER_TAKEN, code(pay("B").byChannel().channel(CARD, "ch_1")));
+    }
+
+    @Test
     void shouldGiveNoNumberToADeclineOrABrokenChain() {
         open(1);
         rig.apply(List.of(Command.of(Operation.FREEZE).id(SHOP).flags(AccountFlags.CREDIT_FROZEN).build()));

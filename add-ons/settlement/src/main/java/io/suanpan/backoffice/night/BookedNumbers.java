@@ -28,7 +28,6 @@ import java.util.stream.IntStream;
 /** Numbers that a channel has given to our payments and steps. Any thread. */
 final class BookedNumbers implements ChannelNumbers.Source {
     private static final int NUMBERS_A_READ = 500;
-    private static final Set<OrderEvent.Kind> ATTEMPTS = Set.of(OrderEvent.Kind.PAYMENT, OrderEvent.Kind.AUTHORIZATION);
 
     private final Books books;
     private final long channel;
@@ -80,12 +79,15 @@ final class BookedNumbers implements ChannelNumbers.Source {
     }
 
     /**
-     * Returns true if the run may book a new refund or chargeback for a row. The step must get the row's number, no refund without a number
-     * may be a part of the row, and the row must tell the sellers. Otherwise only the gateway knows what has happened.
+     * Returns true if the run may book a new refund or chargeback for a row. Only the gateway knows whether a refund's row undoes a sale,
+     * which seller of a cart is meant, and whether a dispute without a number is that of the row.
      */
     boolean isCertain(final OpenItem item, final BillOrders.Found found) {
-        return !item.isNamed() || (hasOwnNumber(item) && (found.order().payees().size() == 1 || capture(item) != null)
-            && (item.kind() != Kind.REFUND || found.done(OrderEvent.Kind.REFUND).allMatch(refund -> refund.channel() == channel)));
+        if (!areCompared) {
+            return true;
+        }
+        return item.kind().isDispute() && (found.order().payees().size() == 1 || capture(item) != null) && (!item.isNamed()
+            || (hasOwnNumber(item) && found.done(OrderEvent.Kind.DISPUTE).allMatch(dispute -> dispute.channel() == channel)));
     }
 
     /** Test for the steps that have a number of a row, or none yet. */
@@ -139,22 +141,27 @@ final class BookedNumbers implements ChannelNumbers.Source {
         }
     }
 
-    /** The number of an attempt stands for an order's sales only if none of them can have another. The order is null if it is forgotten. */
+    /** A row confirms only a payment that has its number. The order is null if the node has forgotten it. */
     private ChannelStep.Type typeOfAttempt(final OrderRecord order, final String number) {
         if (order == null) {
             return ChannelStep.Type.OTHER;
         }
-        if (order.eventsOmitted() > 0 && order.attempt() == 1 && books.record(order.id()).step() == OrderEvent.Kind.PAYMENT) {
-            return ChannelStep.Type.SALE;
-        }
-        final List<OrderEvent> done = order.timeline().stream().filter(event -> event.result() == Reason.OK).toList();
-        final List<OrderEvent> attempts = done.stream().filter(event -> ATTEMPTS.contains(event.kind())).toList();
-        if (!attempts.isEmpty() && !number.equals(attempts.getLast().channelNumber())) {
+        final OrderEvent last = order.timeline().stream().filter(event -> event.result() == Reason.OK
+            && (event.kind() == OrderEvent.Kind.PAYMENT || event.kind() == OrderEvent.Kind.AUTHORIZATION)).reduce((_, later) -> later)
+            .orElse(null);
+        if (last == null ? order.attempt() > 1 : !number.equals(last.channelNumber())) { // a long timeline lacks its first events
             return ChannelStep.Type.OTHER;
         }
-        final boolean isOfAll = order.eventsOmitted() == 0 && !attempts.isEmpty()
-            && done.stream().filter(event -> event.kind() == OrderEvent.Kind.CAPTURE).allMatch(mayHave(number));
-        return isOfAll ? ChannelStep.Type.SALE : ChannelStep.Type.ORDER;
+        final OrderEvent.Kind kind = last == null ? books.record(order.id()).step() : last.kind();
+        return kind == OrderEvent.Kind.PAYMENT ? ChannelStep.Type.SALE : ChannelStep.Type.ORDER;
+    }
+
+    /** All attempts of a refund match by our one number, so the rows of a replaced attempt must match nothing. */
+    private boolean isReplaced(final OrderName name, final Transfer refund) {
+        final OrderRecord order = books.order(name.scope().isEmpty() ? null : name.scope(), name.number());
+        return order == null || new BillOrders.Found(name.scope(), name.number(), order).refunds(
+            refund.step() == OrderEvent.Kind.REFUND ? refund.reference() : name.number()).stream()
+            .anyMatch(attempt -> attempt.timestampNs() > refund.timestampNs() && !attempt.id().equals(refund.id()));
     }
 
     /** The posting is null if the node has forgotten it. */
@@ -169,11 +176,11 @@ final class BookedNumbers implements ChannelNumbers.Source {
         }
         return new ChannelStep(order, switch (posting.step()) {
             case CAPTURE -> ChannelStep.Type.SALE;
-            case REFUND, CANCELLATION -> ChannelStep.Type.REFUND;
+            case REFUND, CANCELLATION -> isReplaced(order, posting) ? ChannelStep.Type.OTHER : ChannelStep.Type.REFUND;
             case REVERSAL -> ChannelStep.Type.REVERSAL;
             case DISPUTE -> ChannelStep.Type.DISPUTE;
             default -> ChannelStep.Type.OTHER;
-        }, number, id, posting.sequence());
+        }, number, id, ChannelRows.call(books, posting));
     }
 
     /** Order of each number, or null. Empty = the node is too old for such numbers. */

@@ -200,7 +200,7 @@ final class ChannelReview {
         if (entry.isBooked || !RowBookings.hasRule(item)) {
             return;
         }
-        final boolean isSole = ofOrder(entry).noneMatch(other -> other.isLeft && !other.isBooked);
+        final boolean isSole = ofOrder(entry).noneMatch(other -> (other.isLeft && !other.isBooked) || mayBeSame(item, other));
         if (!mayBook || (isYoung(item) && item.kind() == Kind.PAYMENT)) { // the next bill can have another attempt
             entry.awaitsRule = isSole && bookings.canBook(item, unconfirmed(entry));
         } else {
@@ -210,6 +210,11 @@ final class ChannelReview {
         if (entry.isLeft && !entry.isWaiting && !isYoung(item)) {
             bookings.advise(item);
         }
+    }
+
+    /** A refund that only the books have can be that of a row, in other parts. */
+    private static boolean mayBeSame(final OpenItem row, final Entry other) {
+        return row.kind() == Kind.REFUND && row.owed() < 0 && other.isOpen() && other.item.kind() == Kind.REFUND && other.item.isOnlyOurs();
     }
 
     private void divide(final Entry entry) {

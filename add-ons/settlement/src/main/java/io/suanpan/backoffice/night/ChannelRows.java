@@ -152,7 +152,8 @@ final class ChannelRows implements Movement.Source {
         final String kind = Movement.kind(Codes.role(row), Codes.step(row), row.kind(), row.debitAccountId() == account);
         final String step = step(row, order, mayBeByChannel);
         final Movement movement = new Movement(Id128.of(row.id()), kind, row.debitAccountId() == account, row.code(), row.amount(),
-            Id128.of(row.userData128()), row.userData64(), reference, step, row.timestampNs(), row.sequence(), order, call(row));
+            Id128.of(row.userData128()), row.userData64(), reference, step, row.timestampNs(), row.sequence(), order,
+            matchesByChannelNumbers ? call(books, row) : row.sequence());
         if (!isCompared.test(movement)) {
             total.onBeside(row);
             if (movement.isDebit() && PastBalances.isPosting(row) && row.amount() > 0
@@ -165,10 +166,12 @@ final class ChannelRows implements Movement.Source {
         listener.take(movement);
     }
 
-    /** The row of a failed capture has the number of that capture, so our failure counts as a part of its call. */
-    private long call(final StatementRow row) {
-        final Transfer undone = matchesByChannelNumbers && row.step() == OrderEvent.Kind.CAPTURE_FAILED ? books.record(row.otherId()) : row;
-        return undone.step() == OrderEvent.Kind.CAPTURE ? undone.sequence() : row.sequence();
+    /** A failure or a reversal counts as a part of the capture that it takes from, so that it explains no other. */
+    static long call(final Books books, final Transfer posting) {
+        final boolean undoes = (posting.step() == OrderEvent.Kind.CAPTURE_FAILED || posting.step() == OrderEvent.Kind.REVERSAL)
+            && posting.kind().equals("refund");
+        final Transfer undone = undoes ? books.record(posting.otherId()) : posting;
+        return undone.step() == OrderEvent.Kind.CAPTURE ? undone.sequence() : posting.sequence();
     }
 
     private String step(final StatementRow row, final OrderName order, final boolean mayBeByChannel) {

@@ -8,14 +8,14 @@ import java.util.UUID;
  * Payment or step that has a number of its channel.
  *
  * @param number   our number by which its postings match
- * @param posting  id of its first posting; null = it is a payment or an authorization, and so stands for the whole sale
- * @param sequence sequence of its call, if it has such a posting
+ * @param posting  id of its first posting; null = it is a payment or an authorization
+ * @param sequence sequence of its call, if it has such a posting; of a reversal, that of the capture that it takes from
  */
 public record ChannelStep(OrderName order, Type type, String number, UUID posting, long sequence) {
     /** Meaning of a step for a bill. A cancellation is a refund. */
     public enum Type {
         SALE,
-        /** Authorization whose captures have their own numbers, or may have. It tells the order of a row, but matches none. */
+        /** Authorization whose number no capture has. It tells the order of a row, but matches none. */
         ORDER,
         REFUND,
         REVERSAL,

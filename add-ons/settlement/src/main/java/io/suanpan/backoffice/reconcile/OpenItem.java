@@ -109,7 +109,7 @@ public final class OpenItem {
         return match.theirs() != null && !match.theirs().sale().isEmpty();
     }
 
-    /** Returns true if an earlier bill has had its chargeback or reversal, with the same number, amount and time. */
+    /** Returns true if an earlier row has had its chargeback or reversal, with the same number, amount and time. */
     public boolean isRepeatedDispute() {
         return kind().isDispute() && match.theirs() != null && RepeatedRows.isRepeat(match.theirs());
     }

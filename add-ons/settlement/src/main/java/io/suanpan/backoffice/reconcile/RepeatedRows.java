@@ -108,9 +108,7 @@ public final class RepeatedRows {
         if (row.moved() == 0 || row.reference().isEmpty() || row.time().isEmpty()) {
             return row;
         }
-        final long fingerprint = hash(row.reference() + '\t' + row.moved() + '@' + row.time());
-        add(fingerprint);
-        return wasSeen(fingerprint) ? unmatched(row) : row;
+        return add(hash(row.reference() + '\t' + row.moved() + '@' + row.time())) ? row : unmatched(row);
     }
 
     /** Returns true if this filter has found a row to be a repeat. */

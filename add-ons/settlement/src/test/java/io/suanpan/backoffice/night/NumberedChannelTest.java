@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Simulated channel that bills carts only by its own numbers. Captures have equal amounts, and orders and steps have equal numbers of ours.
- * Rows, notices and numbers come late, and some notices never. No seller is paid more than the bills have for it, and in the end each has
+ * Rows, notices and numbers come late, and some of chargebacks never. No seller is paid more than the bills have for it, and in the end each has
  * exactly its money, without a decision.
  */
 class NumberedChannelTest {
@@ -110,7 +110,7 @@ class NumberedChannelTest {
         final int billed = first + random.nextInt(3);
         final int booked = first + random.nextInt(3);
         rows.add(new Row(billed, seller, number + ',' + sale + ',' + kind, -amount));
-        if (random.nextInt(3) > 0) {
+        if (random.nextInt(3) > 0 || kind.equals("refund")) {
             notify(booked, call, number, booked <= billed);
         }
         if (random.nextBoolean()) {

@@ -2,6 +2,7 @@ package io.suanpan.backoffice.night;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.access.DirectPort;
 import io.suanpan.client.OrderCommand;
@@ -47,12 +48,82 @@ class NumberedRowsTest {
         shop.close();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"dispute", "refund"})
-    void shouldChargeTheSellerWhoseCaptureARowNames(final String kind) throws IOException {
+    @Test
+    void shouldWithholdARefundFromTheSellerWhoseCaptureItNames() throws IOException {
         cart(900, 100);
 
-        shop.end("ch_a,,charge,900", "ch_b,,charge,100", "x_1,ch_b," + kind + ",-100");
+        shop.end("ch_a,,charge,900", "ch_b,,charge,100", "re_1,ch_b,refund,-100");
+        assertEquals(List.of(List.of(900L, 100L), List.of(900L, 0L)), List.of(shop.balances(), shop.paid()));
+        shop.send(OrderCommand.refund("7", "R").payee(B).amount(100), "re_1");
+        shop.end();
+
+        assertSettled(900, 0);
+    }
+
+    @Test
+    void shouldConfirmNoCaptureByTheReversalOfAnother() throws IOException {
+        cart(500, 500);
+        shop.end("ch_b,,charge,500");
+        shop.send(OrderCommand.reverse("7", "V").payee(B).amount(500), "re_b");
+
+        shop.end();
+
+        assertEquals(0, shop.paid().get(0));
+    }
+
+    @Test
+    void shouldConfirmNoLaterCaptureByTheRowOfAnAuthorization() throws IOException {
+        shop.send(OrderCommand.pay("7", 1_000).payer(Shop.CHANNEL, 1_000).payee(A, 500).payee(B, 500).authorize(0), "ch_1");
+        shop.end("ch_1,,charge,500");
+        shop.send(capture("7", B, 500), "ch_2");
+        shop.end();
+        assertEquals(List.of(0L, 0L), shop.paid());
+    }
+
+    @Test
+    void shouldConfirmNoFailureByTheRowOfAReplacedAttempt() throws IOException {
+        shop.send(pay("7", A, 1_000), "ch_1");
+        shop.send(OrderCommand.refund("7", "R").amount(300), "re_1");
+        shop.end("ch_1,,charge,1000", "re_1,ch_1,refund,-300");
+        shop.send(OrderCommand.failRefund("7", "R"), "");
+        shop.end("re_1,ch_1,refund_failure,300");
+        shop.send(OrderCommand.refund("7", "R").amount(300).attempt(2), "re_2");
+        shop.end("re_2,ch_1,refund,-300");
+        shop.send(OrderCommand.failRefund("7", "R").attempt(2), "");
+
+        shop.end("re_1,ch_1,refund_failure,300");
+
+        assertEquals(2, shop.books.items().size());
+    }
+
+    @Test
+    void shouldBookNoChargebackBesideADisputeWithoutANumber() throws IOException {
+        shop.send(pay("7", A, 1_000), "ch_1");
+        shop.send(OrderCommand.dispute("7", "D").amount(400), "");
+
+        shop.end("ch_1,,charge,1000", "dp_1,ch_1,dispute,-410");
+
+        assertEquals(List.of(600L, 0L), shop.balances());
+    }
+
+    @Test
+    void shouldWinOnceByARowThatABillHasTwice() throws IOException {
+        shop.books.plan("channels.pay { format = stripe, key = user_data_128, bill-date = any }");
+        shop.time = Shop.day(0) + " 10:00:00";
+        shop.send(pay("7", A, 1_000), "ch_1");
+        shop.end("ch_1,,charge,1000", "dp_1,ch_1,dispute,-1000");
+
+        shop.end("dp_1,ch_1,dispute_reversal,400", "dp_1,ch_1,dispute_reversal,400");
+        shop.end();
+
+        assertTrue(shop.balances().get(0) <= 400, shop.balances()::toString);
+    }
+
+    @Test
+    void shouldChargeTheSellerWhoseCaptureARowNames() throws IOException {
+        cart(900, 100);
+
+        shop.end("ch_a,,charge,900", "ch_b,,charge,100", "x_1,ch_b,dispute,-100");
 
         assertEquals(List.of(900L, 0L), shop.balances());
         assertEquals(Reason.CHANNEL_NUMBER_TAKEN, shop.answer(OrderCommand.dispute("7", "D").amount(100), "x_1"));
@@ -163,7 +234,7 @@ class NumberedRowsTest {
 
         shop.end("ch_4,,charge,1000", "re_4,ch_4,refund,-100", "dp_4,ch_4,dispute,-200");
 
-        assertEquals(Reason.CHANNEL_NUMBER_TAKEN, shop.answer(OrderCommand.refund("ch_4", "R").amount(100).byChannel(), "re_4"));
+        assertEquals(Reason.OK, shop.answer(OrderCommand.refund("ch_4", "R").amount(100).byChannel(), "re_4"));
         assertEquals(Reason.CHANNEL_NUMBER_TAKEN, shop.answer(OrderCommand.dispute("ch_4", "D").amount(200), "dp_4"));
         shop.end();
         assertSettled(700, 0);
@@ -271,15 +342,14 @@ class NumberedRowsTest {
     }
 
     @Test
-    void shouldBookRowsThatShareOurOwnNumberOfTheirSale() throws IOException {
-        final String order = "ch_4";
-        shop.send(pay(order, A, 1_000), "");
+    void shouldBookAChargebackThatHasOurOwnNumberOfItsSale() throws IOException {
+        shop.send(pay("ch_4", A, 1_000), "");
 
-        shop.end("ch_4,,charge,1000", "ch_4,,refund,-100", "ch_4,,dispute,-200");
+        shop.end("ch_4,,charge,1000", "ch_4,,dispute,-200");
 
-        assertEquals(Reason.EXISTS, shop.answer(pay(order, A, 1_000), "ch_4"));
+        assertEquals(Reason.EXISTS, shop.answer(pay("ch_4", A, 1_000), "ch_4"));
         shop.end();
-        assertSettled(700, 0);
+        assertSettled(800, 0);
     }
 
     @Test
@@ -399,7 +469,7 @@ class NumberedRowsTest {
     }
 
     @Test
-    void shouldBookTheCaptureOfAnAuthorizationThatHasFailed() throws IOException {
+    void shouldLeaveTheCaptureOfAFailedAuthorizationToTheGateway() throws IOException {
         shop.send(pay("7", A, 100).authorize(0), "ch_1");
         shop.send(OrderCommand.fail("7"), "");
 
@@ -407,8 +477,10 @@ class NumberedRowsTest {
         shop.end();
         shop.end();
 
+        assertEquals(List.of(0L, 0L), shop.balances());
+        shop.send(OrderCommand.capture("7", "C").amount(100).byChannel(), "ch_1");
+        shop.end();
         assertSettled(100, 0);
-        assertEquals(Reason.CHANNEL_NUMBER_TAKEN, shop.answer(OrderCommand.capture("7", "C").amount(100).byChannel(), "ch_1"));
     }
 
     @Test
@@ -466,7 +538,7 @@ class NumberedRowsTest {
 
             old.end("ch_4,,charge,1000", "re_4,ch_4,refund,-100", "dp_4,ch_4,dispute,-200");
 
-            assertEquals(List.of(700L, 0L), old.balances());
+            assertEquals(List.of(800L, 0L), old.balances());
         }
     }
 

@@ -175,6 +175,9 @@ public final class Orders {
         repeated = null;
         addsChannelNumber = false;
         ResultCode code = judgeKnown();
+        if (code != null && code != ResultCode.EXISTS && call.step.channel != 0) {
+            numberUndoneEvent();
+        }
         mayBeCopy = code == null && isLikeOldStep();
         if (mayBeCopy) {
             code = ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED;
@@ -435,17 +438,30 @@ public final class Orders {
         if (last.isOutcome() && call.step.attempt < last.attempt) {
             return ResultCode.OUTCOME_CHANGED;
         }
-        final ResultCode code = last.isAttemptToPay() ? payments.compare() : steps.compare(last);
+        final ResultCode code = compare(last);
         repeated = code == ResultCode.EXISTS ? last : null;
         final ResultCode lapse = repeated != null && tellsWhatHolds() ? lapse(last) : null;
         if (lapse == null && repeated != null && asksForReturnedMoney(last)) {
             return ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED;
         }
         if (lapse != null) {
-            addsChannelNumber = channelNumbers.judgeRepeat(repeated) == ResultCode.OK; // the movement has happened all the same
             return lapse;
         }
         return repeated == null ? code : judgeChannelNumber();
+    }
+
+    /** An event that has failed, expired or was cancelled has happened all the same. So its repeat can still add the channel's number. */
+    private void numberUndoneEvent() {
+        final Step event = last();
+        if (event != null && event.isDone() && event.attempt == call.attempt() && !order.needsIds && compare(event) == ResultCode.EXISTS
+            && channelNumbers.judgeRepeat(event) == ResultCode.OK) {
+            repeated = event;
+            addsChannelNumber = true;
+        }
+    }
+
+    private ResultCode compare(final Step event) {
+        return event.isAttemptToPay() ? payments.compare() : steps.compare(event);
     }
 
     private ResultCode judgeChannelNumber() {
