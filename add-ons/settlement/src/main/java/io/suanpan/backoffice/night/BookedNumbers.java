@@ -83,11 +83,11 @@ final class BookedNumbers implements ChannelNumbers.Source {
      * which seller of a cart is meant, and whether a dispute without a number is that of the row.
      */
     boolean isCertain(final OpenItem item, final BillOrders.Found found) {
-        if (!areCompared) {
-            return true;
+        if (!item.isNamed()) {
+            return !areCompared || (item.kind().isDispute() && !found.isCart());
         }
-        return item.kind().isDispute() && (found.order().payees().size() == 1 || capture(item) != null) && (!item.isNamed()
-            || (hasOwnNumber(item) && found.done(OrderEvent.Kind.DISPUTE).allMatch(dispute -> dispute.channel() == channel)));
+        return item.kind().isDispute() && hasOwnNumber(item) && (found.order().payees().size() == 1 || capture(item) != null)
+            && found.done(OrderEvent.Kind.DISPUTE).allMatch(dispute -> dispute.channel() == channel);
     }
 
     /** Test for the steps that have a number of a row, or none yet. */
