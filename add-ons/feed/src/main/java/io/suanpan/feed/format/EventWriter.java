@@ -21,6 +21,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.Operations;
 import io.suanpan.engine.command.OrderRecord;
 import io.suanpan.engine.command.OrderTerms;
+import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.command.TrialBalanceRecord;
@@ -158,6 +159,9 @@ public final class EventWriter {
         final boolean addsNumber = terms.channel().channel() != 0;
         head(addsNumber ? "channel_number" : "attempt_used", repeat);
         json.name("op").text(repeat.call().operation().text());
+        if (repeat.result() != ResultCode.EXISTS) {
+            json.name("result").text(repeat.result().text());
+        }
         if (addsNumber) {
             unlessEmpty("scope", terms.scope());
             json.name("number").escaped(terms.number());

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Simulated channel that bills carts only by its own numbers. Captures have equal amounts, and orders and steps have equal numbers of ours.
- * Rows, notices and numbers come late, and some of chargebacks never. No seller is paid more than the bills have for it, and in the end each has
- * exactly its money, without a decision.
+ * Rows, notices and numbers come late, and some of chargebacks never. No seller is paid more than the bills have for it, and in the end
+ * each has exactly its money, without a decision.
  */
 class NumberedChannelTest {
     private static final int DAYS_OF_SALES = 3;

@@ -175,7 +175,7 @@ public final class Orders {
         repeated = null;
         addsChannelNumber = false;
         ResultCode code = judgeKnown();
-        if (code != null && code != ResultCode.EXISTS && call.step.channel != 0) {
+        if (code != null && code != ResultCode.EXISTS && code != ResultCode.ORDER_NEEDS_IDS && call.step.channel != 0) {
             numberUndoneEvent();
         }
         mayBeCopy = code == null && isLikeOldStep();

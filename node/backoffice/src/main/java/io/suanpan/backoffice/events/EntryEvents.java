@@ -116,7 +116,7 @@ final class EntryEvents {
         final int marks = ResultFrame.marks(results.frames().buffer(), results.frames().offset(at));
         final long sequence = sequence(at);
         if ((marks & ResultFrame.NOTED) != 0) {
-            events.add(new RepeatEvent(sequence, nextIndex(sequence), timestamp(at), bookDate, orders.call(at),
+            events.add(new RepeatEvent(sequence, nextIndex(sequence), timestamp(at), bookDate, orders.call(at), code,
                 new EventRequest(copy, at, 1)));
         }
         if ((marks & ResultFrame.REPLAYED) != 0 || code == ResultCode.RECALL_NEEDED) {

@@ -244,7 +244,9 @@ final class SavedFiles implements Closeable {
         final List<JsonValue> answers = IntStream.of(changes).mapToObj(results::get).toList();
         require(answers.stream().allMatch(answer -> RESULTS.contains(answer.at(Saved.RESULT).text())),
             "result: is missing in the answer, or is no result code. Save answers as the node has sent them");
-        final boolean isRepeat = answers.stream().allMatch(answer -> answer.is(Saved.RESULT, ResultCode.EXISTS.text()));
+        final boolean isRepeat = answers.stream().allMatch(answer -> answer.is(Saved.RESULT, ResultCode.EXISTS.text()))
+            || (answers.size() == 1 && answers.get(0).is("replayed", "true") && commands.get(0).has("channel_number")
+                && !Saved.burnsId(answers.get(0))); // the repeat of an event that was undone can add that number
         final boolean isChange = isRepeat || answers.stream().allMatch(answer -> answer.is(Saved.RESULT, ResultCode.OK.text()))
             || answers.stream().anyMatch(Saved::burnsId);
         if (!isChange || Stream.concat(chain.stream(), results.stream()).anyMatch(each -> each.is("dry_run", "true"))) {
