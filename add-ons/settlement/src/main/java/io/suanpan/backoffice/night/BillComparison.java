@@ -103,7 +103,7 @@ final class BillComparison implements CarryOver.Earlier {
                 .map(file -> new BillFile(format(), file, channel.isDated() ? date : null)).toList();
             final int misses = reconciliation.orders().keyed().misses();
             final DuplicatePayments repeats = new DuplicatePayments(channel, books, date);
-            final ChannelRows rows = new ChannelRows(books, channel, siblings, date, days, repeats, total, progress);
+            final ChannelRows rows = new ChannelRows(books, channel, siblings, date, days, repeats, total, skipsBills, progress);
             final BillShare share = channel.shops() == null ? BillShare.ALL : BillShare.read(channel.shops(), channel.cluster());
             final Summary summary = new Reconciliation(matching, progress).carryOver(carryOver, total.orders, repeatedRows, share)
                 .translating(numbers).run(rows, format(), files);

@@ -11,6 +11,8 @@ import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
 import io.suanpan.engine.command.OrderName;
+import java.time.LocalDate;
+import java.util.List;
 
 /**
  * Captures that only a channel's bill has: after the end of an authorization, or above what we have captured. They give a merchant
@@ -44,6 +46,17 @@ final class ChannelCaptures {
         return order != null && new BillOrders.Found(name.scope(), name.number(), order).done(OrderEvent.Kind.CAPTURE).skip(1)
             .filter(own -> !matchesByChannelNumbers || own.channel() != posting.debitAccountId())
             .anyMatch(own -> own.isByChannel() && !NUMBER.equals(own.number()) && OrderSteps.hasMade(own, posting));
+    }
+
+    /** Returns true if a posting is of a capture that has the amount of one before a date. Its row can be a copy of that one's. */
+    static boolean mayRepeatOneBefore(final Books books, final Transfer posting, final OrderName name, final LocalDate date) {
+        final OrderRecord order = books.order(name.scope().isEmpty() ? null : name.scope(), name.number());
+        if (order == null) {
+            return false;
+        }
+        final List<OrderEvent> captures = new BillOrders.Found(name.scope(), name.number(), order).done(OrderEvent.Kind.CAPTURE).toList();
+        return captures.stream().filter(own -> OrderSteps.hasMade(own, posting)).anyMatch(own -> captures.stream()
+            .anyMatch(other -> other.amount() == own.amount() && (other.bookDate() == null || other.bookDate().isBefore(date))));
     }
 
     /** An order that still reserves money can get our own capture. */

@@ -50,6 +50,8 @@ final class ChannelRows implements Movement.Source {
     private final ReconcileProgress progress;
     private final ChannelTotal total;
     private final boolean matchesByChannelNumbers;
+    /** True if bills before the first date have confirmed money, and their fingerprints would still count. */
+    private final boolean lacksEarlierRows;
     private final Predicate<Movement> isCompared;
     /** The same for all channels with the account. */
     private final List<Predicate<Movement>> isComparedBy;
@@ -73,8 +75,8 @@ final class ChannelRows implements Movement.Source {
 
     /** Without {@code days}, it reads the account's statement. */
     ChannelRows(final Books books, final Channel channel, final List<Channel> siblings, final LocalDate date, final DayPostings days,
-        final DuplicatePayments repeats,
-        final ChannelTotal total, final ReconcileProgress progress) {
+        final DuplicatePayments repeats, final ChannelTotal total, final boolean skipsBills, final ReconcileProgress progress) {
+        this.lacksEarlierRows = skipsBills && date.isBefore(channel.firstDate().plusDays(RowFingerprints.DAYS));
         this.isCompared = comparedBy(channel, date);
         this.isComparedBy = siblings.stream().map(each -> comparedBy(each, date)).toList();
         this.matchesByChannelNumbers = new BookedNumbers(books, channel).areCompared();
@@ -175,8 +177,9 @@ final class ChannelRows implements Movement.Source {
     }
 
     private String step(final StatementRow row, final OrderName order, final boolean mayBeByChannel) {
-        if (mayBeByChannel && row.step() == OrderEvent.Kind.CAPTURE && order != null && PastBalances.isPosting(row)
-            && ChannelCaptures.mayBeRepeat(books, row, order, matchesByChannelNumbers)) {
+        if (row.step() == OrderEvent.Kind.CAPTURE && order != null && PastBalances.isPosting(row)
+            && ((mayBeByChannel && ChannelCaptures.mayBeRepeat(books, row, order, matchesByChannelNumbers))
+                || (lacksEarlierRows && ChannelCaptures.mayRepeatOneBefore(books, row, order, channel.firstDate())))) {
             return Movement.DOUBTFUL_CAPTURE;
         }
         return row.debitAccountId() == account && row.isOneOfSeveral() ? Movement.PART : OrderSteps.disputeNumber(books, row, order);

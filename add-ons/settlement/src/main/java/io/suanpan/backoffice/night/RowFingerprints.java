@@ -22,7 +22,7 @@ import java.util.zip.ZipException;
  * gzip, whose checksum finds damage.
  */
 final class RowFingerprints {
-    private static final int DAYS = 92;
+    static final int DAYS = 92;
 
     private RowFingerprints() {}
 
