@@ -52,6 +52,12 @@ final class BookedNumbers implements ChannelNumbers.Source {
         return steps;
     }
 
+    @Override
+    public Set<Long> sellers(final ChannelStep step) {
+        return books.legs(step.posting()).stream().filter(leg -> leg.debitAccountId() == channel || leg.creditAccountId() == channel)
+            .map(leg -> leg.debitAccountId() == channel ? leg.creditAccountId() : leg.debitAccountId()).collect(Collectors.toSet());
+    }
+
     /** Step that has a number of a row; null = there is none, or the rows do not match by such numbers. */
     ChannelStep find(final String number) {
         return find(Set.of(number)).get(number);
@@ -156,14 +162,6 @@ final class BookedNumbers implements ChannelNumbers.Source {
         return kind == OrderEvent.Kind.PAYMENT ? ChannelStep.Type.SALE : ChannelStep.Type.ORDER;
     }
 
-    /** All attempts of a refund match by our one number, so the rows of a replaced attempt must match nothing. */
-    private boolean isReplaced(final OrderName name, final Transfer refund) {
-        final OrderRecord order = books.order(name.scope().isEmpty() ? null : name.scope(), name.number());
-        return order == null || new BillOrders.Found(name.scope(), name.number(), order).refunds(
-            refund.step() == OrderEvent.Kind.REFUND ? refund.reference() : name.number()).stream()
-            .anyMatch(attempt -> attempt.timestampNs() > refund.timestampNs() && !attempt.id().equals(refund.id()));
-    }
-
     /** The posting is null if the node has forgotten it. */
     private ChannelStep ofPosting(final OrderName order, final UUID id, final Transfer posting) {
         final String number = posting == null || posting.step() == null ? "" : switch (posting.step()) {
@@ -176,7 +174,7 @@ final class BookedNumbers implements ChannelNumbers.Source {
         }
         return new ChannelStep(order, switch (posting.step()) {
             case CAPTURE -> ChannelStep.Type.SALE;
-            case REFUND, CANCELLATION -> isReplaced(order, posting) ? ChannelStep.Type.OTHER : ChannelStep.Type.REFUND;
+            case REFUND, CANCELLATION -> ChannelStep.Type.REFUND;
             case REVERSAL -> ChannelStep.Type.REVERSAL;
             case DISPUTE -> ChannelStep.Type.DISPUTE;
             default -> ChannelStep.Type.OTHER;

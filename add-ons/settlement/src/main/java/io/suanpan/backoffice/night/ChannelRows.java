@@ -37,6 +37,8 @@ import java.util.stream.Collectors;
 
 /** Movements of a channel's account on one book date, each with its order number. For one use. */
 final class ChannelRows implements Movement.Source {
+    private static final Set<OrderEvent.Kind> UNDOINGS = Set.of(OrderEvent.Kind.CAPTURE_FAILED, OrderEvent.Kind.REVERSAL,
+        OrderEvent.Kind.REFUND_FAILED);
     private static final int MOST_HOLDS = 100_000;
     /** Each posting costs some reads. */
     private static final int MOST_FOLLOWED = 100_000;
@@ -168,12 +170,11 @@ final class ChannelRows implements Movement.Source {
         listener.take(movement);
     }
 
-    /** A failure or a reversal counts as a part of the capture that it takes from, so that it explains no other. */
+    /** A failure or a reversal counts as a part of the capture or refund that it undoes, so that it explains no other. */
     static long call(final Books books, final Transfer posting) {
-        final boolean undoes = (posting.step() == OrderEvent.Kind.CAPTURE_FAILED || posting.step() == OrderEvent.Kind.REVERSAL)
-            && posting.kind().equals("refund");
+        final boolean undoes = posting.step() != null && UNDOINGS.contains(posting.step()) && posting.kind().equals("refund");
         final Transfer undone = undoes ? books.record(posting.otherId()) : posting;
-        return undone.step() == OrderEvent.Kind.CAPTURE ? undone.sequence() : posting.sequence();
+        return undone.step() == null || undone.step() == OrderEvent.Kind.PAYMENT ? posting.sequence() : undone.sequence();
     }
 
     private String step(final StatementRow row, final OrderName order, final boolean mayBeByChannel) {

@@ -36,10 +36,12 @@ public final class ChannelNumbers {
     private volatile boolean hasFoundSale;
 
     /** Numbers of one channel in the books. */
-    @FunctionalInterface
     public interface Source {
         /** Steps of those numbers that the books know. Any thread. */
         Map<String, ChannelStep> find(Set<String> numbers);
+
+        /** Accounts between which and the channel a step with a posting has moved money. Any thread. */
+        Set<Long> sellers(ChannelStep step);
     }
 
     public ChannelNumbers(final Source books) {
@@ -50,7 +52,7 @@ public final class ChannelNumbers {
     public static List<OpenItem> translate(final Source books, final List<OpenItem> items) {
         final Map<String, ChannelStep> steps = find(books,
             items.stream().filter(ChannelNumbers::isLoneRow).map(item -> item.match().theirs()));
-        return items.stream().map(item -> isLoneRow(item) ? item.withRow(translate(item.match().theirs(), steps)) : item).toList();
+        return items.stream().map(item -> isLoneRow(item) ? item.withRow(translate(books, item.match().theirs(), steps)) : item).toList();
     }
 
     /** Reads the items that were open before the date, and passes them on translated. */
@@ -106,7 +108,7 @@ public final class ChannelNumbers {
         if (rows.stream().anyMatch(row -> row.kind() == Kind.PAYMENT && steps.containsKey(row.reference()))) {
             hasFoundSale = true;
         }
-        return rows.stream().map(row -> translate(row, steps)).toList();
+        return rows.stream().map(row -> translate(books, row, steps)).toList();
     }
 
     /** A repeated row has a key that must never match. */
@@ -118,13 +120,13 @@ public final class ChannelNumbers {
         return books.find(rows.flatMap(row -> Stream.of(row.reference(), row.billedSale())).collect(Collectors.toSet()));
     }
 
-    private static Row translate(final Row row, final Map<String, ChannelStep> steps) {
+    private static Row translate(final Source books, final Row row, final Map<String, ChannelStep> steps) {
         final ChannelStep own = steps.get(row.reference());
         final ChannelStep sale = steps.get(row.billedSale());
         if (own != null && sale != null && !own.order().equals(sale.order())) {
             return row;
         }
-        if (own != null && own.fits(row.kind())) {
+        if (own != null && own.fits(row.kind()) && !isOfOtherSellers(books, own, sale)) {
             return ofStep(row, own);
         }
         if (own != null && own.type() == ChannelStep.Type.SALE && row.kind() == Kind.REFUND && row.takesMoney()
@@ -137,11 +139,17 @@ public final class ChannelNumbers {
         return named(row, row.key(), row.kind() == Kind.OTHER ? row.number() : row.reference(), sale.order(), 0);
     }
 
+    /** Returns true if a step has charged a seller whom the capture that its row names has not paid. */
+    private static boolean isOfOtherSellers(final Source books, final ChannelStep step, final ChannelStep sale) {
+        return sale != null && sale.type() == ChannelStep.Type.SALE && sale.posting() != null && !step.equals(sale)
+            && step.posting() != null && !books.sellers(sale).containsAll(books.sellers(step));
+    }
+
     /** Sales and reversals have the key of their order, so only the call tells them apart. A refund with such a number undoes a sale. */
     private static Row ofStep(final Row row, final ChannelStep step) {
         final String key = ReconcileSettings.Keys.USUAL.keyOf(step.number());
         final boolean isOfSale = step.type() == ChannelStep.Type.SALE || step.type() == ChannelStep.Type.REVERSAL;
-        final long call = isOfSale && step.posting() != null ? step.sequence() : Row.ANY_CALL;
+        final long call = step.posting() == null || step.type() == ChannelStep.Type.DISPUTE ? Row.ANY_CALL : step.sequence();
         if (isOfSale && row.kind() == Kind.REFUND) {
             return row.status() != Status.SUCCESS ? row
                 : named(row.withStatus(Status.UNDONE), Kind.PAYMENT.letter() + key, step.number(), step.order(), call);

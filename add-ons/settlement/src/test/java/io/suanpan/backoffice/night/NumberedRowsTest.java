@@ -97,6 +97,45 @@ class NumberedRowsTest {
     }
 
     @Test
+    void shouldMatchTheFailureOfARefundAndItsNextAttemptOnOneDay() throws IOException {
+        shop.send(pay("7", A, 1_000), "ch_1");
+        shop.send(OrderCommand.refund("7", "R").amount(300), "re_1");
+        shop.end("ch_1,,charge,1000", "re_1,ch_1,refund,-300");
+        shop.send(OrderCommand.failRefund("7", "R"), "");
+        shop.send(OrderCommand.refund("7", "R").amount(300).attempt(2), "re_2");
+
+        shop.end("re_1,ch_1,refund_failure,300", "re_2,ch_1,refund,-300");
+
+        assertSettled(700, 0);
+    }
+
+    @Test
+    void shouldMatchNoDisputeOfAllSellersWithTheRowOfOneCapture() throws IOException {
+        cart(500, 500);
+        shop.send(OrderCommand.dispute("7", "D").amount(500), "dp_1");
+
+        shop.end("ch_a,,charge,500", "ch_b,,charge,500", "dp_1,ch_b,dispute,-500");
+
+        assertEquals(List.of(2, 0L), List.of(shop.books.items().size(), shop.paid().get(1)));
+    }
+
+    @Test
+    void shouldConfirmNoCaptureByTheRepeatOfARowBeforeTheFirstDate() throws IOException {
+        final String plan = Shop.SETTLES + "channels.pay { format = stripe, key = user_data_128, bill-date = any }\n";
+        shop.books.plan(plan);
+        shop.time = Shop.day(0) + " 10:00:00";
+        shop.send(pay("ch_1", A, 200).authorize(0), "");
+        shop.send(OrderCommand.capture("ch_1", "1").amount(100).notFinal(), "");
+        shop.end("ch_1,,charge,100");
+        shop.send(OrderCommand.capture("ch_1", "2"), "");
+        shop.books.plan(plan + "directory = other, first-date = " + Shop.day(1));
+
+        shop.end("ch_1,,charge,100");
+
+        assertEquals(List.of(100L, 0L), shop.paid());
+    }
+
+    @Test
     void shouldBookNoChargebackBesideADisputeWithoutANumber() throws IOException {
         shop.send(pay("7", A, 1_000), "ch_1");
         shop.send(OrderCommand.dispute("7", "D").amount(400), "");
