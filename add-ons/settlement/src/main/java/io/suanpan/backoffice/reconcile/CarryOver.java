@@ -222,7 +222,9 @@ public final class CarryOver implements Match.Listener {
 
     private void compareStep() {
         final BilledMovements confirmed = new BilledMovements(books, items);
-        matches.removeIf(match -> Match.has(match.ours(), Status.UNDONE) && endsItsRefund(match.ours()));
+        // A row that names its step has moved the money back, so the first row is still missing.
+        matches.removeIf(match -> Match.has(match.ours(), Status.UNDONE) && (match.theirs() == null || !match.theirs().isOfCall())
+            && endsItsRefund(match.ours()));
         matches.replaceAll(match -> confirmed.isRepeatedFailure(match) ? match.onlyOurs(match.place()) : match);
         matches.replaceAll(this::withoutAwaitedRefund);
         matches.stream().filter(match -> Match.has(match.theirs(), Status.UNDONE)).forEach(match -> onUndoing(match.theirs(), confirmed));

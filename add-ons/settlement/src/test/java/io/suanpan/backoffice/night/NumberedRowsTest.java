@@ -136,6 +136,20 @@ class NumberedRowsTest {
     }
 
     @Test
+    void shouldAwaitTheRowOfACaptureWhoseReversalIsBilled() throws IOException {
+        cart(500, 500);
+        shop.end("ch_a,,charge,500");
+        shop.send(OrderCommand.reverse("7", "V").payee(B).amount(500), "re_b");
+        shop.send(pay("8", B, 500), "ch_8");
+
+        shop.end("re_b,ch_b,partial_capture_reversal,-500", "ch_8,,charge,500");
+        assertEquals(0, shop.paid().get(1));
+        shop.end("ch_b,,charge,500");
+
+        assertSettled(500, 500);
+    }
+
+    @Test
     void shouldBookNoChargebackBesideADisputeWithoutANumber() throws IOException {
         shop.send(pay("7", A, 1_000), "ch_1");
         shop.send(OrderCommand.dispute("7", "D").amount(400), "");
