@@ -17,7 +17,7 @@ public final class SeenBooks {
 
     /** Compares with the node's own state alone. A member or standby that lags gives {@link BooksVerdict#BEHIND}. */
     public static BooksVerdict compareLocally(final Node node, final BooksMark seen) {
-        return node.host().booksCheck().judge(seen, node.isStandalone() ? 0 : Long.MAX_VALUE);
+        return node.host().booksCheck().check(seen, node.isStandalone() ? 0 : Long.MAX_VALUE);
     }
 
     /**
@@ -32,7 +32,7 @@ public final class SeenBooks {
         }
         final CompletableFuture<Result> newest = OwnCommand.send(node.host().source(), ANY_READ);
         return newest == null ? CompletableFuture.completedFuture(own) : newest
-            .handle((read, failure) -> read == null ? own : unlessBehind(node.host().booksCheck().judge(seen, read.sequence() - 1)));
+            .handle((read, failure) -> read == null ? own : unlessBehind(node.host().booksCheck().check(seen, read.sequence() - 1)));
     }
 
     private static BooksVerdict unlessBehind(final BooksVerdict verdict) {

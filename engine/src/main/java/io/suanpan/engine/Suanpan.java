@@ -389,7 +389,7 @@ public final class Suanpan implements AutoCloseable {
         if (mark == null) {
             throw new IllegalArgumentException("seen: must be a text of seen(), is " + seen);
         }
-        final BooksVerdict verdict = host.booksCheck().judge(mark, 0);
+        final BooksVerdict verdict = host.booksCheck().check(mark, 0);
         if (verdict.stops()) {
             throw new IllegalStateException(verdict.explain(mark, host.lineage().identity()));
         }

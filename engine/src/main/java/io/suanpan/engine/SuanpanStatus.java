@@ -54,7 +54,7 @@ public interface SuanpanStatus {
         return ledger().accounts();
     }
 
-    /** Transfers and burnt ids that the ledger remembers now. */
+    /** Transfers and declined ids that the ledger remembers now. */
     default long transfers() {
         return ledger().transfers();
     }

@@ -116,7 +116,7 @@
     <sbe:message name="RecordCommand" id="5" blockLength="120" description="Half of a record from the history; the node's own">
         <field name="operation" id="1" type="uint8" offset="0"/>
         <field name="control" id="2" type="uint8" offset="1"/>
-        <field name="half" id="3" type="uint16" offset="2" description="0: words 0 to 11 of the record; 2: its id and words 12 to 14, of a burnt id to 18"/>
+        <field name="half" id="3" type="uint16" offset="2" description="0: words 0 to 11 of the record; 2: its id and words 12 to 14, of a declined id to 18"/>
         <field name="idLo" id="4" type="uint64" offset="8"/>
         <field name="idHi" id="5" type="uint64" offset="16"/>
         <field name="timestamp" id="6" type="int64" offset="104"/>
@@ -412,7 +412,7 @@
         <field name="timestamp" id="6" type="int64" offset="16"/>
         <field name="idLo" id="7" type="uint64" offset="24"/>
         <field name="idHi" id="8" type="uint64" offset="32"/>
-        <field name="amount" id="9" type="int64" offset="40" description="Amount that was judged; -1: all there is"/>
+        <field name="amount" id="9" type="int64" offset="40" description="Amount that was checked; -1: all there is"/>
         <field name="available" id="10" type="int64" offset="48" description="Most that would have been accepted; of exists_with_different_amount the first amount"/>
         <field name="ruleLimit" id="11" type="int64" offset="56" description="Limit behind it; 0: none"/>
     </sbe:message>
@@ -461,7 +461,7 @@
         <field name="events" id="27" type="uint16" offset="146" description="Of lookup_order: all events, also those without a row"/>
         <field name="legPosition" id="28" type="int32" offset="148" description="Number of the first row. Of a call without rows, and of any call on the TCP port: bits 0 to 31 of otherFees"/>
         <field name="ruleVersion" id="29" type="uint32" offset="152"/>
-        <field name="nextAttempt" id="31" type="uint16" offset="156" description="Attempt that is judged anew; 0: none"/>
+        <field name="nextAttempt" id="31" type="uint16" offset="156" description="Attempt that is evaluated anew; 0: none"/>
         <field name="bound" id="32" type="uint8" offset="158" description="As in PostingResult"/>
         <field name="otherFeesHi" id="33" type="uint8" offset="159" description="Bits 32 to 39 of otherFees: returned fees on top, and standing fees of disputes"/>
         <field name="feeRefunded" id="30" type="int64" offset="160"/>

@@ -184,8 +184,8 @@ class AllocationTest {
         settle(Operation.RELEASE, id + 9, id + 3, 0).amount(-1); // released already
         transfer(Operation.TRANSFER, id, 0).amount(5); // exists
         transfer(Operation.TRANSFER, id, 0).amount(6); // exists with another amount
-        transfer(Operation.TRANSFER, id + 10, 0).amount(5).debitAccountId(9_999); // burns its id
-        transfer(Operation.TRANSFER, id + 10, 0).amount(5); // burnt
+        transfer(Operation.TRANSFER, id + 10, 0).amount(5).debitAccountId(9_999); // uses up its id
+        transfer(Operation.TRANSFER, id + 10, 0).amount(5); // used up
     }
 
     private void chain(final long id) {

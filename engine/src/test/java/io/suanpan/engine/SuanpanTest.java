@@ -358,7 +358,7 @@ class SuanpanTest {
             assertEquals(6, status.accepted(), "an account, an account, ok, exists, ok, a read");
             assertEquals(2, status.declined());
             assertEquals(2, status.accounts());
-            assertEquals(3, status.transfers(), "a transfer, a hold and an id that is burnt");
+            assertEquals(3, status.transfers(), "a transfer, a hold and a declined id");
             assertEquals(1, status.holds());
             assertEquals(8, status.digestSequence());
             assertEquals(8, status.sequence());

@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum LedgerTable {
     /** Accounts. */
     ACCOUNTS(LedgerTable.MOST_ROWS),
-    /** Newest transfers, captures, refunds and burnt ids in memory. A new one overwrites the oldest. */
+    /** Newest transfers, captures, refunds and declined ids in memory. A new one overwrites the oldest. */
     TRANSFERS(LedgerTable.MOST_ROWS),
     /** Open holds. */
     HOLDS(LedgerTable.MOST_ROWS),

@@ -96,17 +96,17 @@ public final class OrderCall {
         return call;
     }
 
-    /** Frees an authorized order that the channel has refused. Its next attempt is judged anew. */
+    /** Frees an authorized order that the channel has refused. Its next attempt is evaluated anew. */
     public static OrderCall fail(final String number) {
         return new OrderCall(Operation.FAIL_ORDER, number, "");
     }
 
-    /** Undoes a refund that the channel has failed, with its fees. Its next attempt is judged anew. */
+    /** Undoes a refund that the channel has failed, with its fees. Its next attempt is evaluated anew. */
     public static OrderCall failRefund(final String orderNumber, final String number) {
         return new OrderCall(Operation.FAIL_REFUND, orderNumber, number);
     }
 
-    /** Undoes a capture that the channel has failed. It then counts as never made, and its next attempt is judged anew. */
+    /** Undoes a capture that the channel has failed. It then counts as never made, and its next attempt is evaluated anew. */
     public static OrderCall failCapture(final String orderNumber, final String number) {
         return new OrderCall(Operation.FAIL_CAPTURE, orderNumber, number);
     }

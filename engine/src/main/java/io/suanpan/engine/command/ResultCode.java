@@ -7,12 +7,12 @@ import java.util.Locale;
  * Result code of a command: ok, or the rule that the command broke. Numbers never change after a release.
  *
  * <p>A <em>transient</em> code has a cause that may pass: an account is opened later, or money arrives. Such a decline
- * burns the id, so that a declined command can never succeed later under the same id.
+ * uses up the id, so that a declined command can never succeed later under the same id.
  */
 public enum ResultCode {
     /** The command was applied. */
     OK(0, false),
-    /** Another command of the chain failed. This command was undone or not judged. */
+    /** Another command of the chain failed. This command was undone or not evaluated. */
     LINKED_EVENT_FAILED(1, false),
     /** The batch ended inside a chain. */
     LINKED_EVENT_CHAIN_OPEN(2, false),
@@ -176,7 +176,7 @@ public enum ResultCode {
     BOOK_DATE_TOO_FAR(114, false),
     /** The books have no date yet. Set {@code day-cut.at} and {@code day-cut.zone}, or send a day-cut. */
     DAY_CUT_NEEDED(115, false),
-    /** The bounds of the key do not allow the command. Nothing was changed, and no id is burnt. */
+    /** The bounds of the key do not allow the command. Nothing was changed, and no id is used up. */
     OUT_OF_BOUNDS(120, false),
     /** No order has that scope and number. */
     ORDER_NOT_FOUND(130, false),
@@ -245,7 +245,7 @@ public enum ResultCode {
     /** The memory for rows of pages is full. Nothing was read; try again, or request fewer rows. */
     PAGES_EXHAUSTED(205, false),
     /**
-     * The ledger needs an old record to judge a command of the batch. Nothing of the batch was applied. The node reads its
+     * The ledger needs an old record to evaluate a command of the batch. Nothing of the batch was applied. The node reads its
      * history and applies the batch again; clients see this code only if the history has lost the record.
      */
     RECALL_NEEDED(206, false),
@@ -289,7 +289,7 @@ public enum ResultCode {
     }
 
     /**
-     * Whether a decline with this code burns the id of a transfer-like command.
+     * Whether a decline with this code uses up the id of a transfer-like command.
      *
      * @return true for the codes marked (T) in the money rules
      */

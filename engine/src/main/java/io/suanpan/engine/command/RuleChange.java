@@ -13,7 +13,7 @@ public enum RuleChange {
     HISTORY(2, Operation.RECALL, Operation.RECORD),
     /** Tables grow, payments have references, and the journal notes the acts of operators. */
     GROWTH_REFERENCES_AND_ACTS(2, Operation.GROW, Operation.REFERENCE, Operation.ACT),
-    /** The record of a burnt id or a tombstone has the members of its command, and the reason of the decline. */
+    /** The record of a declined id or a tombstone has the fields of its command, and the reason of the decline. */
     BARE_RECORDS_HAVE_MEMBERS(2),
     /** A chain that partly exists fails at a command that exists with another amount, not always at the first known one. */
     CHAIN_FAILS_AT_OTHER_AMOUNT(2),
@@ -34,7 +34,7 @@ public enum RuleChange {
     /** In a chain, the second use of an id answers {@code exists_with_different_flags} instead of {@code exists}. */
     UNDONE_DOES_NOT_EXIST(3),
     /**
-     * A payment with legs is burnt, reversed and looked up as a whole. Fee rules, dry runs, and the flags {@code whole} and
+     * A payment with legs is declined, reversed and looked up as a whole. Fee rules, dry runs, and the flags {@code whole} and
      * {@code proportional} exist. A command that can make legs leaves room for their timestamps.
      */
     LEGS_AND_FEES(3,

@@ -17,11 +17,11 @@ public final class BooksCheck {
     }
 
     /**
-     * Compares.
+     * Compares these books with those that a client has seen, and counts a mismatch.
      *
      * @param newest sequence that no answer of these books has passed; {@link Long#MAX_VALUE} = unknown; 0 = this node's own
      */
-    public BooksVerdict judge(final BooksMark seen, final long newest) {
+    public BooksVerdict check(final BooksMark seen, final long newest) {
         final BooksVerdict verdict = compare(seen, newest);
         if (verdict.stops()) {
             counts.incrementAndGet(verdict.ordinal());

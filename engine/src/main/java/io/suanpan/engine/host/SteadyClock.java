@@ -80,14 +80,14 @@ public final class SteadyClock implements EpochNanoClock {
             return now + offset;
         }
         final long error = machine.nanoTime() - (now + offset);
-        final long most = judge(error, now) ? now - looked : (now - looked) / DRAWN_PART;
+        final long most = noteIfAhead(error, now) ? now - looked : (now - looked) / DRAWN_PART;
         final long drawn = offset + Math.max(-most, Math.min(most, error));
         offsetNs = drawn;
         return now + drawn;
     }
 
-    /** Notes since when the machine's clock has been ahead. Returns whether it has been for long enough to be right. */
-    private boolean judge(final long error, final long now) {
+    /** Notes since when the machine's clock has been ahead. Returns true if that is long enough to trust it. */
+    private boolean noteIfAhead(final long error, final long now) {
         if (error < AHEAD_NS) {
             aheadSinceNs = NOT_AHEAD;
             return false;

@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class AttemptIds {
     /** The same attempt in the other form: as {@code transfer} for an {@code entry} or {@code pay}, and the other way round. */
     public static final int OTHER_FORM = 0;
-    /** The next attempt as an {@code entry}. It is the only trace of a decline under rules that burnt just a later leg. */
+    /** The next attempt as an {@code entry}. It is the only trace of a decline under rules that recorded just a later leg. */
     public static final int NEXT = 1;
     /** The attempt before. A payment names that of its own form itself, so this is the one of the other form. */
     public static final int PREVIOUS = 2;

@@ -136,7 +136,7 @@ public final class AttemptSearch {
             if (isTooOld(loaded, at)) {
                 break;
             }
-            if (mayOpen(loaded, at) && (kind != Kind.DECLINED || loaded.isBurnt(at))) {
+            if (mayOpen(loaded, at) && (kind != Kind.DECLINED || loaded.isDeclined(at))) {
                 history.refresh(row);
                 System.arraycopy(row, 0, loaded.words, at, RecordTable.ROW);
                 loadedCount++;
@@ -146,7 +146,7 @@ public final class AttemptSearch {
         return loadedCount > 0;
     }
 
-    /** Judges those rows. The memory can have a newer state of each. */
+    /** Checks those rows. The memory can have a newer state of each. */
     public void runLoaded(final Ledger ledger) {
         final AccountWalk accounts = new AccountWalk(ledger);
         for (int i = 0; i < loadedCount; i++) {
@@ -238,14 +238,14 @@ public final class AttemptSearch {
     private boolean isOfKind(final RecordTable records, final int at) {
         return switch (kind) {
             case ANY -> true;
-            case DECLINED -> records.isBurnt(at);
-            case EVENTFUL -> !records.isBurnt(at) && (records.kind(at) == HOLD || records.words[at + RecordTable.REFUNDED] != 0);
+            case DECLINED -> records.isDeclined(at);
+            case EVENTFUL -> !records.isDeclined(at) && (records.kind(at) == HOLD || records.words[at + RecordTable.REFUNDED] != 0);
         };
     }
 
     /** As in a lookup, a key sees a decline only if it has both accounts. */
     private boolean hasParty(final Ledger ledger, final AccountWalk accounts, final RecordTable records, final int at) {
-        final boolean isDeclined = records.isBurnt(at);
+        final boolean isDeclined = records.isDeclined(at);
         final long payer = isDeclined ? records.words[at + RecordTable.ASKED_DEBIT] : ledger.books.accounts.rows[records.debitRow(at)];
         final long payee = isDeclined ? records.words[at + RecordTable.ASKED_CREDIT] : ledger.books.accounts.rows[records.creditRow(at)];
         if (accountId != 0 && accountId != payer && accountId != payee) {
@@ -262,7 +262,7 @@ public final class AttemptSearch {
         }
         if (bounds.allows(Bound.SCOPES, RuleNames.key(scope, 0)) && bounds.allows(Bound.CODES, records.code(at))
             && bounds.allows(Bound.LEDGERS, Integer.toUnsignedLong(records.ledger(at)))) {
-            final boolean isDone = !records.isBurnt(at);
+            final boolean isDone = !records.isDeclined(at);
             found.add(new Attempt(records.words[at + RecordTable.TIMESTAMP], Scopes.text(scope, 0), !isDone,
                 isDone && records.kind(at) == HOLD ? HoldStatus.ofNumber(records.status(at)) : null,
                 isDone && records.isPosting(at) ? records.words[at + RecordTable.REFUNDED] : 0));

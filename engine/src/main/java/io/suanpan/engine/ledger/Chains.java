@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Applies linked chains, whose commands succeed or fail together, and dry runs, whose commands are all undone.
  *
  * <p>The ledger looks through a chain before it applies it. If all commands were done before, it replays all results.
- * If only some were done before, it judges no new command, and a known command breaks the chain. Otherwise it
+ * If only some were done before, it evaluates no new command, and a known command breaks the chain. Otherwise it
  * applies the commands one after the other, and undoes them if one fails.
  */
 final class Chains {
@@ -38,13 +38,13 @@ final class Chains {
 
     private final Books books;
     private final Lookahead lookahead;
-    private final Judge judge;
+    private final Dispatcher dispatcher;
     private final RowMemory rows;
 
-    Chains(final Books books, final Lookahead lookahead, final Judge judge, final RowMemory rows) {
+    Chains(final Books books, final Lookahead lookahead, final Dispatcher dispatcher, final RowMemory rows) {
         this.books = books;
         this.lookahead = lookahead;
-        this.judge = judge;
+        this.dispatcher = dispatcher;
         this.rows = rows;
     }
 
@@ -61,7 +61,7 @@ final class Chains {
     /** Applies dry chains and commands as long as they follow each other, and then undoes them all. */
     private int tryOut(final FrameWindow commands, final FrameWindow results, final int start) {
         final UnsafeBuffer buffer = commands.buffer();
-        judge.expire(CommandFrame.timestamp(buffer, commands.offset(start)));
+        dispatcher.expire(CommandFrame.timestamp(buffer, commands.offset(start)));
         books.begin();
         int first = start;
         do {
@@ -73,7 +73,7 @@ final class Chains {
                 applyChain(commands, results, first, last, open);
             } else {
                 lookahead.at(first);
-                judge.applyAlone(buffer, commands.offset(first), results.buffer(), results.offset(first));
+                dispatcher.applyAlone(buffer, commands.offset(first), results.buffer(), results.offset(first));
             }
             first = last + 1;
         } while (!endsCommands(commands, first - 1) && isDry(commands, first, last(commands, first)));
@@ -81,13 +81,13 @@ final class Chains {
         for (int i = start; i < first; i++) {
             ResultFrame.mark(results.buffer(), results.offset(i), ResultFrame.DRY_RUN);
         }
-        judge.expire(CommandFrame.timestamp(buffer, commands.offset(first - 1)));
+        dispatcher.expire(CommandFrame.timestamp(buffer, commands.offset(first - 1)));
         return first;
     }
 
     private void applyChain(final FrameWindow commands, final FrameWindow results, final int first, final int last, final boolean open) {
         final UnsafeBuffer buffer = commands.buffer();
-        judge.expire(CommandFrame.timestamp(buffer, commands.offset(first)));
+        dispatcher.expire(CommandFrame.timestamp(buffer, commands.offset(first)));
         switch (open ? Past.NONE : past(commands, first, last)) {
             case NONE -> applyNew(commands, results, first, last, open);
             case WHOLE -> replay(commands, results, first, last);
@@ -104,7 +104,7 @@ final class Chains {
             if (i == last && isRead(buffer, offset)) {
                 break;
             }
-            final boolean exists = judge.known(buffer, offset) == ResultCode.EXISTS;
+            final boolean exists = dispatcher.known(buffer, offset) == ResultCode.EXISTS;
             any |= exists;
             all &= exists;
         }
@@ -115,7 +115,7 @@ final class Chains {
     private int known(final FrameWindow commands, final int first, final int last) {
         int known = last + 1;
         for (int i = first; i <= last; i++) {
-            final ResultCode code = judge.known(commands.buffer(), commands.offset(i));
+            final ResultCode code = dispatcher.known(commands.buffer(), commands.offset(i));
             if (code == ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT && books.rules().has(RuleChange.CHAIN_FAILS_AT_OTHER_AMOUNT)) {
                 return i;
             }
@@ -128,11 +128,11 @@ final class Chains {
         final UnsafeBuffer buffer = commands.buffer();
         for (int i = first; i <= last; i++) {
             if (isRead(buffer, commands.offset(i))) {
-                judge.expire(CommandFrame.timestamp(buffer, commands.offset(i)));
+                dispatcher.expire(CommandFrame.timestamp(buffer, commands.offset(i)));
             }
             execute(commands, results, i);
         }
-        judge.expire(CommandFrame.timestamp(buffer, commands.offset(last)));
+        dispatcher.expire(CommandFrame.timestamp(buffer, commands.offset(last)));
     }
 
     private void applyNew(
@@ -143,7 +143,7 @@ final class Chains {
         books.unconfirmed.chain(true);
         for (int i = first; i <= last; i++) {
             final int offset = commands.offset(i);
-            judge.expire(CommandFrame.timestamp(buffer, offset));
+            dispatcher.expire(CommandFrame.timestamp(buffer, offset));
             final ResultCode code = open && i == last
                 ? ResultCode.LINKED_EVENT_CHAIN_OPEN : execute(commands, results, i);
             if (code != ResultCode.OK) {
@@ -156,10 +156,10 @@ final class Chains {
         }
         books.unconfirmed.chain(false);
         books.commit();
-        judge.onDone(buffer, commands.offset(last));
+        dispatcher.onDone(buffer, commands.offset(last));
     }
 
-    /** Burns ids after a chain was undone, and completes the result of the command that has broken it. Returns the index of that. */
+    /** Uses up ids after a chain was undone, and completes the result of the command that has broken it. Returns the index of that. */
     private int onBroken(
         final FrameWindow commands, final FrameWindow results, final int first, final int last, final int breaker, final ResultCode code) {
         final UnsafeBuffer buffer = commands.buffer();
@@ -169,7 +169,7 @@ final class Chains {
             firstLeg += legs;
             legs = legs(commands, firstLeg, last);
         }
-        judge.onDeclined(buffer, commands.offset(firstLeg), commands.offset(breaker), legs == 1 ? 0 : breaker - firstLeg + 1, code);
+        dispatcher.onDeclined(buffer, commands.offset(firstLeg), commands.offset(breaker), legs == 1 ? 0 : breaker - firstLeg + 1, code);
         if (Operations.isOnOrder(CommandFrame.operation(buffer, commands.offset(breaker)))) { // it has no id, and no rows
             return breaker;
         }
@@ -179,11 +179,11 @@ final class Chains {
         } else if (code == ResultCode.EXISTS) { // its rows were given back
             ResultFrame.legs(results.buffer(), results.offset(breaker), 0);
         }
-        if (code != ResultCode.ID_ALREADY_FAILED || breaker > firstLeg || judge.declinedLeg() < 2 || judge.declinedLeg() > legs) {
+        if (code != ResultCode.ID_ALREADY_FAILED || breaker > firstLeg || dispatcher.declinedLeg() < 2 || dispatcher.declinedLeg() > legs) {
             return breaker;
         }
-        final int declined = firstLeg + judge.declinedLeg() - 1; // a retry fails where the first request did
-        judge.declineAgain(buffer, commands.offset(declined), results.buffer(), results.offset(declined));
+        final int declined = firstLeg + dispatcher.declinedLeg() - 1; // a retry fails where the first request did
+        dispatcher.declineAgain(buffer, commands.offset(declined), results.buffer(), results.offset(declined));
         return declined;
     }
 
@@ -223,17 +223,17 @@ final class Chains {
                 decline(commands, results, i, ResultCode.LINKED_EVENT_FAILED);
             }
         }
-        judge.expire(CommandFrame.timestamp(buffer, commands.offset(last)));
+        dispatcher.expire(CommandFrame.timestamp(buffer, commands.offset(last)));
     }
 
     private ResultCode execute(final FrameWindow commands, final FrameWindow results, final int index) {
         lookahead.at(index);
-        return judge.execute(commands.buffer(), commands.offset(index), results.buffer(), results.offset(index));
+        return dispatcher.execute(commands.buffer(), commands.offset(index), results.buffer(), results.offset(index));
     }
 
     private void decline(
         final FrameWindow commands, final FrameWindow results, final int index, final ResultCode code) {
-        judge.decline(commands.buffer(), commands.offset(index), results.buffer(), results.offset(index), code);
+        dispatcher.decline(commands.buffer(), commands.offset(index), results.buffer(), results.offset(index), code);
     }
 
     /** Whether a repeated command was first applied in its own chain. Its result has the sequence of that first use. */

@@ -38,7 +38,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class Ledger {
     final Books books;
     final LedgerState state;
-    final Judge judge;
+    final Dispatcher dispatcher;
     HistoryFeed history;
     /** See {@link OrderWatch}; null = nobody watches. */
     IntConsumer watcher;
@@ -68,11 +68,11 @@ public final class Ledger {
         stopsWhenFull = context.stopsWhenFull();
         books = new Books(context.sizes(), context.sizesWithoutHistory(), postings);
         rows = new RowMemory(context.pageRows());
-        judge = new Judge(books, rows, context.toleratedDivergence());
-        lookahead = judge.lookahead;
-        chains = new Chains(books, lookahead, judge, rows);
-        checkpoints = judge.checkpoints();
-        state = new LedgerState(books, checkpoints, judge.timeline);
+        dispatcher = new Dispatcher(books, rows, context.toleratedDivergence());
+        lookahead = dispatcher.lookahead;
+        chains = new Chains(books, lookahead, dispatcher, rows);
+        checkpoints = dispatcher.checkpoints();
+        state = new LedgerState(books, checkpoints, dispatcher.timeline);
         if (context.beginsInFormatOne()) {
             books.rules(RulesVersion.V1);
         }
@@ -90,8 +90,8 @@ public final class Ledger {
         final UnsafeBuffer buffer = commands.buffer();
         final int count = commands.count();
         books.feed.startEntry(commands);
-        judge.startEntry(commands, results);
-        judge.timeline.startEntry(commands, timestamp);
+        dispatcher.startEntry(commands, results);
+        dispatcher.timeline.startEntry(commands, timestamp);
         int done = 0;
         int batchEnd = books.retention.remembersAll() ? 0 : count;
         while (done < count) {
@@ -100,7 +100,7 @@ public final class Ledger {
             while (done < end) {
                 if (done == batchEnd) {
                     batchEnd = examine(commands, done);
-                    if (judge.recalls().isNeeded()) {
+                    if (dispatcher.recalls().isNeeded()) {
                         refuse(commands, results, done, batchEnd);
                         done = batchEnd;
                         continue;
@@ -114,7 +114,7 @@ public final class Ledger {
                     done = chains.apply(commands, results, done);
                 } else {
                     lookahead.at(done);
-                    judge.applyAlone(buffer, offset, results.buffer(), results.offset(done));
+                    dispatcher.applyAlone(buffer, offset, results.buffer(), results.offset(done));
                     done++;
                 }
             }
@@ -124,7 +124,7 @@ public final class Ledger {
         if (history != null) {
             history.endEntry();
         }
-        judge.endEntry(commands, results);
+        dispatcher.endEntry(commands, results);
         if (stopsWhenFull && books.retention.lastPast(0) > 0) { // before any answer of this entry leaves
             throw new IllegalStateException("the ledger in memory is full, and would pay a forgotten id again after "
                 + books.retention.near() + " records. Raise ledger.transfers, or use a node with a data directory");
@@ -151,7 +151,7 @@ public final class Ledger {
      * @param target  receives the rows of page reads, instead of {@link #rows()}
      */
     public void read(final FrameWindow frames, final FrameWindow results, final RowMemory target) {
-        judge.reads().read(frames, results, target, sequence, timestamp, history == null ? null : history.history);
+        dispatcher.reads().read(frames, results, target, sequence, timestamp, history == null ? null : history.history);
     }
 
     /**
@@ -165,18 +165,18 @@ public final class Ledger {
     public void read(final FrameWindow frames, final FrameWindow results, final FoundRecords found) {
         final boolean hasHistory = books.retention.remembersAll();
         if (hasHistory) {
-            judge.recalls().examine(frames, 0);
+            dispatcher.recalls().examine(frames, 0);
         }
         if (CommandFrame.operation(frames.buffer(), frames.offset(0)) == Operation.RECALL.number()) {
             frames.skip(1);
             results.skip(1);
         }
-        if (hasHistory && judge.recalls().isNeeded()) {
+        if (hasHistory && dispatcher.recalls().isNeeded()) {
             refuse(frames, results, 0, results.count());
             return;
         }
         books.oldRows.recalled(found);
-        judge.reads().read(frames, results, rows, sequence, timestamp, null);
+        dispatcher.reads().read(frames, results, rows, sequence, timestamp, null);
         books.oldRows.recalled(FoundRecords.NONE);
     }
 
@@ -192,20 +192,20 @@ public final class Ledger {
      * @param target history of this ledger
      */
     public void history(final RecordHistory target) {
-        history = new HistoryFeed(books, judge.timeline, target, timestamp);
-        judge.recalls().history(target);
-        judge.references().history(target);
+        history = new HistoryFeed(books, dispatcher.timeline, target, timestamp);
+        dispatcher.recalls().history(target);
+        dispatcher.references().history(target);
         feedHistory();
     }
 
     /** Takes the ids that a ring's references lead to from the places beside them, instead of hashing. Between two entries. */
     public void frameIdsOf(final UnsafeBuffer ring, final FrameIds places) {
-        judge.recalls().frameIdsOf(ring, places);
+        dispatcher.recalls().frameIdsOf(ring, places);
     }
 
     /** Writes no results for references and details from now on, because the caller reads none. Between two entries. */
     public void omitResultsOfExtensions() {
-        judge.references().omitResults();
+        dispatcher.references().omitResults();
     }
 
     /** Highest number of a key among the postings in memory; 0 = none has a key. Reads them all. */
@@ -236,7 +236,7 @@ public final class Ledger {
         if (hasHistory && history == null) {
             throw new IllegalStateException("history: is missing; the ledger cannot know old records without it");
         }
-        return hasHistory ? judge.recalls() : null;
+        return hasHistory ? dispatcher.recalls() : null;
     }
 
     /**
@@ -250,7 +250,7 @@ public final class Ledger {
      */
     public boolean past(final List<long[]> records, final long upTo, final int account, final UnsafeBuffer rows) {
         for (int i = 0; i < records.size(); i++) {
-            judge.reads().books().past(records.get(i), account, rows, i * RowMemory.ROW_BYTES);
+            dispatcher.reads().books().past(records.get(i), account, rows, i * RowMemory.ROW_BYTES);
         }
         return books.records.inserted() - books.records.size() <= upTo;
     }
@@ -370,12 +370,12 @@ public final class Ledger {
 
     /** Identity of the ledger, and its last restore. */
     public Lineage lineage() {
-        return judge.timeline.lineage();
+        return dispatcher.timeline.lineage();
     }
 
     /** Samples of which sequence had which timestamp. Any thread can ask them. */
     public TimeSamples timeSamples() {
-        return judge.timeline.samples;
+        return dispatcher.timeline.samples;
     }
 
     /** Sizes of the tables. They can grow, see {@link io.suanpan.engine.command.Operation#GROW}. */
@@ -388,7 +388,7 @@ public final class Ledger {
         return books.accounts.size();
     }
 
-    /** Transfers and burnt ids remembered in order of age. */
+    /** Transfers and declined ids remembered in order of age. */
     public int transfers() {
         return books.records.size();
     }
@@ -415,17 +415,17 @@ public final class Ledger {
 
     /** Commands applied by this object that answered neither ok nor exists; reads count as ok. */
     public long declined() {
-        return judge.declined();
+        return dispatcher.declined();
     }
 
     /** Orders that this object has paid by the quick path. */
     public long paidQuickly() {
-        return judge.orders.paidQuickly();
+        return dispatcher.orders.paidQuickly();
     }
 
     /** References and details applied by this object. Each has a sequence, but is only a part of its command. */
     public long attached() {
-        return judge.references().frames();
+        return dispatcher.references().frames();
     }
 
     /** Memory of the tables, in bytes. */
@@ -443,19 +443,19 @@ public final class Ledger {
      * Returns the index after its last command.
      */
     private int examine(final FrameWindow commands, final int first) {
-        while (judge.isExpiryDue(commands.buffer(), commands.offset(first))) {
+        while (dispatcher.isExpiryDue(commands.buffer(), commands.offset(first))) {
             refresh(1);
-            judge.expireOne();
+            dispatcher.expireOne();
             feedHistory();
         }
-        final int end = judge.recalls().examine(commands, first);
-        return refresh(judge.recalls().weight()) ? judge.recalls().examine(commands, first) : end;
+        final int end = dispatcher.recalls().examine(commands, first);
+        return refresh(dispatcher.recalls().weight()) ? dispatcher.recalls().examine(commands, first) : end;
     }
 
     private void watch(final UnsafeBuffer buffer, final int next, final int done) {
         watcher.accept(done);
-        if (judge.isExpiryDue(buffer, next)) {
-            judge.expire(CommandFrame.timestamp(buffer, next));
+        if (dispatcher.isExpiryDue(buffer, next)) {
+            dispatcher.expire(CommandFrame.timestamp(buffer, next));
             watcher.accept(done);
         }
     }
@@ -472,7 +472,7 @@ public final class Ledger {
     /** Answers a batch that needs the history. Nothing of it is applied. */
     private void refuse(final FrameWindow commands, final FrameWindow results, final int first, final int end) {
         for (int i = first; i < Math.min(end, results.count()); i++) {
-            judge.decline(commands.buffer(), commands.offset(i), results.buffer(), results.offset(i), ResultCode.RECALL_NEEDED);
+            dispatcher.decline(commands.buffer(), commands.offset(i), results.buffer(), results.offset(i), ResultCode.RECALL_NEEDED);
         }
     }
 

@@ -61,7 +61,7 @@ public final class LedgerContext extends Context<LedgerContext> {
     /**
      * Sets how many records the ledger remembers.
      *
-     * @param value number of the newest transfers, captures, releases, holds and burnt ids
+     * @param value number of the newest transfers, captures, releases, holds and declined ids
      */
     public LedgerContext transfers(final int value) {
         transfers = checked("transfers", value);

@@ -7,7 +7,7 @@ import io.suanpan.engine.ledger.books.Books;
  * Memory of the ledger's tables in bytes.
  *
  * @param accountBytes  memory for all accounts that may be opened, including their index and their closing balances
- * @param transferBytes for all transfers and burnt ids that are remembered, including the balances after them, and the
+ * @param transferBytes for all transfers and declined ids that are remembered, including the balances after them, and the
  *                      indexes of ids and of statements
  * @param holdBytes     memory for all holds that may be live at the same time
  * @param otherBytes    memory for velocity limits, fee rules, sums by ledger and code, and pages

@@ -60,7 +60,7 @@ public final class LedgerReplay implements EntryHandler {
      * journal has only the recalls of its own rules.
      */
     public void lead(final Ledger trial) {
-        trial.judge.recalls().follow(results);
+        trial.dispatcher.recalls().follow(results);
     }
 
     @Override

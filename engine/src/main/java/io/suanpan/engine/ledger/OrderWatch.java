@@ -51,7 +51,7 @@ public final class OrderWatch {
 
     /** Reads that order without a search, if its command was the only one since then. */
     public OrderView readNew(final long sequence) {
-        return ledger.judge.orders.showNew(sequence);
+        return ledger.dispatcher.orders.showNew(sequence);
     }
 
     /** Reads an order after the command with a sequence and a timestamp. An empty scope is none. */
@@ -60,7 +60,7 @@ public final class OrderWatch {
         read.encode(lookup.clear());
         CommandFrame.stamp(lookup.references(List.of(read)).buffer(), 0, timestamp, sequence);
         final Map<Id128, Integer> fees = new HashMap<>();
-        if (!ledger.judge.orders.show(frames, results.frames().buffer(), rows, fees)) {
+        if (!ledger.dispatcher.orders.show(frames, results.frames().buffer(), rows, fees)) {
             return OrderView.unknown(scope, number);
         }
         final Result result = results.result(0);

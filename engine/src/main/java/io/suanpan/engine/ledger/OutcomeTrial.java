@@ -36,7 +36,7 @@ public final class OutcomeTrial {
 
     private final Ledger ledger;
     private final Books books;
-    private final Judge judge;
+    private final Dispatcher dispatcher;
     private final FrameWindow results = new FrameWindow(ResultFrame.BYTES);
 
     private UnsafeBuffer resultMemory = new UnsafeBuffer(new byte[0]);
@@ -48,7 +48,7 @@ public final class OutcomeTrial {
     public OutcomeTrial(final Ledger ledger) {
         this.ledger = ledger;
         books = ledger.books;
-        judge = ledger.judge;
+        dispatcher = ledger.dispatcher;
     }
 
     /** Books of a ledger, for reading. */
@@ -64,7 +64,7 @@ public final class OutcomeTrial {
         final StateScalars idTimes = new StateScalars();
         books.retention.note(idTimes);
         witness = source;
-        judge.trial = this;
+        dispatcher.trial = this;
         books.begin();
 
         entries.forEach(this::apply);
@@ -72,7 +72,7 @@ public final class OutcomeTrial {
         records = books.records.inserted();
 
         books.rollback();
-        judge.trial = null;
+        dispatcher.trial = null;
         books.retention.restore(idTimes);
         books.rules(rules);
         ledger.sequence = sequence;
@@ -90,20 +90,20 @@ public final class OutcomeTrial {
         return operation == Operation.CHECKPOINT.number() || operation == Operation.GROW.number();
     }
 
-    /** Marks a command right before the ledger judges its attempts. */
+    /** Marks a command right before the ledger checks its attempts. */
     void onOrder(final UnsafeBuffer buffer, final int command) {
-        final int reference = judge.attempts.checkedReference(buffer, command);
+        final int reference = dispatcher.attempts.checkedReference(buffer, command);
         if (reference == OpenBatch.NONE) {
             return;
         }
-        final boolean byRules = judge.attempts.passes(buffer, command);
+        final boolean byRules = dispatcher.attempts.passes(buffer, command);
         final int outcome;
         if (!witness.passes(entry, command, reference, byRules)) {
             outcome = byRules && leavesRecord(buffer, command) ? KeptOutcomes.REFUSED : KeptOutcomes.NONE;
         } else if (!byRules) {
             outcome = KeptOutcomes.ACCEPTED;
         } else {
-            outcome = AttemptIds.isGuessed(buffer, command) || !judge.attempts.followsOtherForm(buffer, command)
+            outcome = AttemptIds.isGuessed(buffer, command) || !dispatcher.attempts.followsOtherForm(buffer, command)
                 || witness.follows(CommandFrame.sequence(buffer, command)) ? KeptOutcomes.NONE : KeptOutcomes.UNCHECKED;
         }
         KeptOutcomes.put(buffer, command, KeptOutcomes.OUTCOME, outcome);
@@ -121,7 +121,7 @@ public final class OutcomeTrial {
     /** No digest shows a wrong refusal of a command that another rule refuses too. */
     private boolean leavesRecord(final UnsafeBuffer buffer, final int command) {
         books.begin();
-        final ResultCode code = judge.applyAttempt(buffer, command, CommandFrame.operation(buffer, command));
+        final ResultCode code = dispatcher.applyAttempt(buffer, command, CommandFrame.operation(buffer, command));
         books.rollback();
         return code == ResultCode.OK || code.isTransient();
     }

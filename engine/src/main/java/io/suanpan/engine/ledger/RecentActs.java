@@ -29,7 +29,7 @@ public final class RecentActs {
 
     /** Passes a copy of each command's frame that a ledger has noted since the last call, oldest first. */
     public static void take(final Ledger ledger, final Consumer<UnsafeBuffer> receiver) {
-        final RecentActs acts = ledger.judge.acts;
+        final RecentActs acts = ledger.dispatcher.acts;
         for (acts.taken = Math.max(acts.taken, acts.noted - FRAMES); acts.taken < acts.noted; acts.taken++) {
             final byte[] frame = new byte[CommandFrame.BYTES];
             acts.frames.getBytes(offset(acts.taken), frame);

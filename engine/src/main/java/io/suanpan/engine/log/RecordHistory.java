@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Store of every record that a ledger has made: transfers, holds, refunds and burnt ids. The ledger keeps the newest
+ * Store of every record that a ledger has made: transfers, holds, refunds and declined ids. The ledger keeps the newest
  * records in memory; the history has them all, on disk.
  *
  * <p>Records are rows of {@value #ROW} words: a row of {@link io.suanpan.engine.ledger.books.RecordTable}, and behind it the

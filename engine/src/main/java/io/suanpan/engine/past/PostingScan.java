@@ -148,7 +148,7 @@ public final class PostingScan {
                 return -1;
             }
             for (int at = 0; at < count * ROW; at += ROW) {
-                // format 1 gave a burnt id no date
+                // format 1 gave a declined id no date
                 if (!RecordTable.isAgain(nearby.words, at) && !(nearby.isBare(at) && nearby.bookDate(at) == 0)) {
                     return nearby.bookDate(at);
                 }

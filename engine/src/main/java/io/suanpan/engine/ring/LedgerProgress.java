@@ -118,7 +118,7 @@ public final class LedgerProgress {
             return used.of(LedgerTable.ACCOUNTS);
         }
 
-        /** Transfers and burnt ids remembered. */
+        /** Transfers and declined ids remembered. */
         public int transfers() {
             return used.of(LedgerTable.TRANSFERS);
         }

@@ -12,9 +12,9 @@ public final class KeptOutcomes {
     public static final int NONE = 0;
     /** The command was refused because of its number, and has changed nothing. */
     public static final int REFUSED = 0b0100;
-    /** The command was judged without its number, because of which the rules refuse it. */
+    /** The command was evaluated without its number, because of which the rules refuse it. */
     public static final int ACCEPTED = 0b1000;
-    /** The command was judged without its number. The rules accept it too, but mark one more decline as followed. */
+    /** The command was evaluated without its number. The rules accept it too, but mark one more decline as followed. */
     public static final int UNCHECKED = 0b1100;
     /** Bits of these values. */
     public static final int OUTCOME = 0b1100;

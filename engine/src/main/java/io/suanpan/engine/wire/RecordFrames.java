@@ -6,7 +6,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Layout of a record from the history. It is larger than a command, and so takes two frames: the first has words 0 to
  * 11, the second has the id again and words 12 to 14. The last word has a meaning only in the ledger's memory. Behind the
- * record of a burnt id, a history has the figures by which it was declined; the second frame then goes on up to these.
+ * record of a declined id, a history has the figures by which it was declined; the second frame then goes on up to these.
  */
 public final class RecordFrames {
     /** Flag of the second frame. Bit 0 would link it to the command that follows. */
@@ -15,7 +15,7 @@ public final class RecordFrames {
     public static final int FRAMES = 2;
 
     private static final int ID = 2;
-    /** Word with the accounts; 0 for a burnt id. */
+    /** Word with the accounts; 0 for a declined id. */
     private static final int ACCOUNTS = 2;
     private static final int HALF = 12;
     private static final int SENT = 15;

@@ -16,7 +16,7 @@ class ReferenceTextTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 4, 31, 32, 126, 127, 128, 159, 255})
-    void shouldJudgeAByteAtEveryPlaceOfEveryLength(final int value) {
+    void shouldCheckAByteAtEveryPlaceOfEveryLength(final int value) {
         final CommandBatch batch = new CommandBatch(2);
         batch.transfer(Operation.TRANSFER);
         batch.reference(0, "x");

@@ -62,7 +62,7 @@ class NewOrdersTest {
         Pair(final Supplier<LedgerContext> context, final long seed) {
             quick = new OrderRig(context.get(), quickPostings::add, seed, 512);
             general = new OrderRig(context.get(), generalPostings::add, seed, 512);
-            general.ledger().judge.lookahead.numbers().turnOff();
+            general.ledger().dispatcher.lookahead.numbers().turnOff();
         }
 
         List<Result> apply(final String bounds, final List<Command> batch) {

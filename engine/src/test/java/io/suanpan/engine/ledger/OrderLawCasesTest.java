@@ -71,7 +71,7 @@ class OrderLawCasesTest {
 
     @ParameterizedTest
     @CsvSource({"0, 1100, 0, EXCEEDS_VELOCITY_AMOUNT", "276, 0, 0, EXCEEDS_CREDITS", "0, 0, 1, DEBIT_ACCOUNT_FROZEN", "275, 1125, 0, OK"})
-    void shouldJudgeWhatACaptureOfVersion7TakesAgain(final long spent, final long limit, final int freezes, final ResultCode code) {
+    void shouldCheckWhatACaptureOfVersion7TakesAgain(final long spent, final long limit, final int freezes, final ResultCode code) {
         upgrade(RulesVersion.V7);
         rule(100, 0, true, false);
         done(OrderCall.pay("IN", 1, 2, 1_100));

@@ -86,7 +86,7 @@ class OrderLimitsTest {
     }
 
     @Test
-    void shouldJudgeNoAttemptOfABatchWhoseEarlierAttemptsWereNotAllRecalled() {
+    void shouldEvaluateNoAttemptOfABatchWhoseEarlierAttemptsWereNotAllRecalled() {
         MapHistory.configure(context, 64);
         final OrderRig rig = open();
         rig.apply(pays(1, 10));

@@ -20,7 +20,7 @@ import io.suanpan.engine.wire.OrderFrames;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Ledger whose answers the model and the {@link OrderAudit} judge. */
+/** Ledger whose answers the model and the {@link OrderAudit} check. */
 final class OrderOracle {
     private static final int MOST_FRAMES = 1_000;
 

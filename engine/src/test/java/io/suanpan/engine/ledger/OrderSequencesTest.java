@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every short sequence of calls on one order, judged by the model and the audit. A call that leaves no trace ends its sequence: what could
+ * Every short sequence of calls on one order, checked by the model and the audit. A call that leaves no trace ends its sequence: what could
  * follow it is a shorter sequence. The digests prove that it has left none.
  */
 @Tag(Campaign.SCALED)

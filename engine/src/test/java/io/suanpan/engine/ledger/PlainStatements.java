@@ -22,7 +22,7 @@ public final class PlainStatements {
     private static final int MAX_PAGE = 8_190;
 
     private final int transfers;
-    /** Also those whose ids are burnt: they take room. */
+    /** Also those whose ids are used up: they take room. */
     private final List<Result> postings = new ArrayList<>();
 
     /**

@@ -74,10 +74,10 @@ class TimelineTest {
         return copy;
     }
 
-    private static BooksVerdict judge(final Ledger ledger, final BooksMark seen, final long newest) {
+    private static BooksVerdict check(final Ledger ledger, final BooksMark seen, final long newest) {
         final LedgerProgress progress = new LedgerProgress();
         progress.publish(ledger, 0);
-        return new BooksCheck(progress).judge(seen, newest);
+        return new BooksCheck(progress).check(seen, newest);
     }
 
     @Test
@@ -120,15 +120,15 @@ class TimelineTest {
         final Ledger foreign = empty();
         apply(foreign, START_NS + 1, READ, READ, READ, READ);
 
-        assertEquals(BooksVerdict.SAME, judge(earlier, first, 0));
-        assertEquals(BooksVerdict.BEHIND, judge(earlier, seen, Long.MAX_VALUE));
-        assertEquals(BooksVerdict.BEHIND, judge(empty(), seen, Long.MAX_VALUE));
-        assertEquals(BooksVerdict.BEHIND, judge(earlier, seen, seen.sequence()));
-        assertEquals(BooksVerdict.GONE_BACK, judge(earlier, seen, seen.sequence() - 1));
-        assertEquals(BooksVerdict.GONE_BACK, judge(earlier, seen, 0));
-        assertEquals(BooksVerdict.FOREIGN, judge(empty(), seen, 0));
-        assertEquals(BooksVerdict.FOREIGN, judge(foreign, seen, Long.MAX_VALUE));
-        assertEquals(BooksVerdict.GONE_BACK, judge(foreign, new BooksMark(0, seen.sequence(), seen.timestamp()), 0));
+        assertEquals(BooksVerdict.SAME, check(earlier, first, 0));
+        assertEquals(BooksVerdict.BEHIND, check(earlier, seen, Long.MAX_VALUE));
+        assertEquals(BooksVerdict.BEHIND, check(empty(), seen, Long.MAX_VALUE));
+        assertEquals(BooksVerdict.BEHIND, check(earlier, seen, seen.sequence()));
+        assertEquals(BooksVerdict.GONE_BACK, check(earlier, seen, seen.sequence() - 1));
+        assertEquals(BooksVerdict.GONE_BACK, check(earlier, seen, 0));
+        assertEquals(BooksVerdict.FOREIGN, check(empty(), seen, 0));
+        assertEquals(BooksVerdict.FOREIGN, check(foreign, seen, Long.MAX_VALUE));
+        assertEquals(BooksVerdict.GONE_BACK, check(foreign, new BooksMark(0, seen.sequence(), seen.timestamp()), 0));
     }
 
     @Test
@@ -148,8 +148,8 @@ class TimelineTest {
             }
         }
 
-        assertEquals(BooksVerdict.GONE_BACK, judge(copy(restarted), lost, 0));
-        assertEquals(BooksVerdict.SAME, judge(restarted, kept, 0));
+        assertEquals(BooksVerdict.GONE_BACK, check(copy(restarted), lost, 0));
+        assertEquals(BooksVerdict.SAME, check(restarted, kept, 0));
     }
 
     /** The machine's snapshot has its memory too, so the node's clock continues from there, or has been set meanwhile. */
@@ -167,7 +167,7 @@ class TimelineTest {
             kept.add(apply(resumed, now, READ, READ));
         }
         final Ledger restarted = copy(resumed);
-        assertEquals(BooksVerdict.GONE_BACK, judge(restarted, lost, 0));
+        assertEquals(BooksVerdict.GONE_BACK, check(restarted, lost, 0));
         kept.forEach(seen -> assertFalse(restarted.timeSamples().contradicts(seen.sequence(), seen.timestamp()), seen::text));
     }
 

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Laws of the wall between orders and commands with ids, for all short stories of one number. The model judges each answer too. */
+/** Laws of the wall between orders and commands with ids, for all short stories of one number. The model checks each answer too. */
 final class WallTest {
     private static final long PAYER = 1;
     private static final long PAYEE = 3;

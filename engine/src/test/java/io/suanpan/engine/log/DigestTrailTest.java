@@ -30,7 +30,7 @@ class DigestTrailTest {
         13 | A12 | digest: the entry has a digest after sequence 13, but no entry ends there
         21 | A20 | digest: the entry has a digest after sequence 21, but no entry ends there
         """)
-    void shouldJudgeTheDigestThatAnEntryNames(final long sequence, final String digest, final String fault) {
+    void shouldCheckTheDigestThatAnEntryNames(final long sequence, final String digest, final String fault) {
         assertEquals(fault, trail().fault(25, sequence, Long.parseLong(digest, 16)));
     }
 

@@ -46,11 +46,11 @@ final class ModelAttempts {
             || command.operation() == Operation.CONFIRM || command.operation() == Operation.UNCONFIRM;
     }
 
-    /** A burnt id, and the later leg that has its next attempt together with it. */
-    static List<ModelRecord> burntTogether(final ModelState state, final ModelRecord burnt, final long now) {
-        final int number = burnt.declined().details().leg();
-        final ModelRecord leg = number < 2 || state.rules() < 4 ? null : state.records().known(LegIds.leg(burnt.id(), number), now);
-        return ModelNumber.isBurnt(leg) && leg.sequence() == burnt.sequence() + number - 1 ? List.of(burnt, leg) : List.of(burnt);
+    /** A declined id, and the later leg that has its next attempt together with it. */
+    static List<ModelRecord> declinedTogether(final ModelState state, final ModelRecord decline, final long now) {
+        final int number = decline.declined().details().leg();
+        final ModelRecord leg = number < 2 || state.rules() < 4 ? null : state.records().known(LegIds.leg(decline.id(), number), now);
+        return ModelNumber.isDeclined(leg) && leg.sequence() == decline.sequence() + number - 1 ? List.of(decline, leg) : List.of(decline);
     }
 
     boolean isPaymentOfNumber(final Command command) {
@@ -59,12 +59,12 @@ final class ModelAttempts {
     }
 
     /**
-     * Judges a command with a new id.
+     * Evaluates a command with a new id.
      *
      * @param before command that is linked to it; null = none
      * @return null = it may go on
      */
-    Result judge(final Stamped stamped, final Command before) {
+    Result evaluate(final Stamped stamped, final Command before) {
         final Command command = stamped.command();
         final Origin origin = origin(command);
         final Result ofOtherForm = origin != null && origin.isOfPayment() ? otherForm(stamped, origin) : null;
@@ -92,10 +92,10 @@ final class ModelAttempts {
                 if (!record.id().equals(id)) {
                     final Command leg = record.content();
                     state.insertBareId(now, leg.toBuilder().id(id).flags(leg.flags() & ~TransferFlags.HAS_REFERENCE).build(),
-                        ModelRecord.BURNT, record.declined().with(ModelLegs.atLeg(legOf(id, record))));
+                        ModelRecord.DECLINED, record.declined().with(ModelLegs.atLeg(legOf(id, record))));
                 }
-                burntTogether(state, state.records().known(id, now.timestamp()), now.timestamp())
-                    .forEach(burnt -> state.records().replace(burnt.refunded(1)));
+                declinedTogether(state, state.records().known(id, now.timestamp()), now.timestamp())
+                    .forEach(decline -> state.records().replace(decline.refunded(1)));
             }
         }
     }
@@ -106,7 +106,7 @@ final class ModelAttempts {
             return stamped.decline(ResultCode.BELONGS_TO_ORDER);
         }
         if (other != null) {
-            return other.has(ModelRecord.BURNT) ? stamped.alreadyFailed(other.declined())
+            return other.has(ModelRecord.DECLINED) ? stamped.alreadyFailed(other.declined())
                 : stamped.decline(other.has(ModelRecord.TOMBSTONE) ? ResultCode.ALREADY_REVERSED : ResultCode.EXISTS_WITH_DIFFERENT_FLAGS);
         }
         final ModelRecord next = state.records().known(origin.id(ENTRY, 1), stamped.timestamp());
@@ -114,14 +114,15 @@ final class ModelAttempts {
             return null;
         }
         final ModelRecord leg = firstKnownLeg(stamped.command().id(), stamped.timestamp());
-        return leg == null || !leg.has(ModelRecord.BURNT) ? stamped.decline(ResultCode.ID_ALREADY_FAILED)
+        return leg == null || !leg.has(ModelRecord.DECLINED) ? stamped.decline(ResultCode.ID_ALREADY_FAILED)
             : stamped.alreadyFailed(leg.declined()).with(ModelLegs.atLeg(legOf(stamped.command().id(), leg)));
     }
 
     private boolean areEarlierDeclined(final Stamped stamped, final Origin origin) {
         final List<String> names = origin.isOfPayment() ? List.of(ENTRY, TRANSFER) : List.of(origin.name());
         return IntStream.range(2, origin.attempt()).boxed().flatMap(back -> names.stream().map(name -> origin.id(name, -back)))
-            .map(id -> state.records().known(id, stamped.timestamp())).allMatch(record -> record == null || record.has(ModelRecord.BURNT));
+            .map(id -> state.records().known(id, stamped.timestamp()))
+            .allMatch(record -> record == null || record.has(ModelRecord.DECLINED));
     }
 
     /** Ids under which the attempt before a command may be known. */
@@ -147,7 +148,7 @@ final class ModelAttempts {
     private ModelRecord firstKnownLeg(final Id128 id, final long now) {
         return IntStream.rangeClosed(1, state.hasOlderRecords() ? Payment.MAX_LEGS : 1)
             .mapToObj(leg -> state.records().known(LegIds.leg(id, leg), now))
-            .filter(record -> record != null && (state.rules() < 4 || record.id().equals(id) || record.has(ModelRecord.BURNT)))
+            .filter(record -> record != null && (state.rules() < 4 || record.id().equals(id) || record.has(ModelRecord.DECLINED)))
             .findFirst().orElse(null);
     }
 
@@ -157,6 +158,7 @@ final class ModelAttempts {
     }
 
     private boolean isOpen(final ModelRecord record, final long now) {
-        return record.has(ModelRecord.BURNT) && burntTogether(state, record, now).stream().allMatch(burnt -> burnt.settled() == 0);
+        return record.has(ModelRecord.DECLINED)
+            && declinedTogether(state, record, now).stream().allMatch(decline -> decline.settled() == 0);
     }
 }

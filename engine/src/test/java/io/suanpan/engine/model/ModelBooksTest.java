@@ -225,8 +225,8 @@ class ModelBooksTest {
             final ModelLedger reader = new ModelLedger(stream.world().context());
             for (final List<Stamped> batch : stream.batches(COMMANDS)) {
                 final List<Result> results = model.apply(batch);
-                final boolean burns = results.stream().anyMatch(result -> result.code().isTransient());
-                if (batch.size() == 1 || burns || results.stream().anyMatch(ModelBooksTest::isDone)) {
+                final boolean usesUpId = results.stream().anyMatch(result -> result.code().isTransient());
+                if (batch.size() == 1 || usesUpId || results.stream().anyMatch(ModelBooksTest::isDone)) {
                     reader.apply(batch);
                 } else {
                     batch.forEach(stamped -> reader.apply(List.of(asRead(stamped))));

@@ -117,21 +117,21 @@ final class ModelDigest {
             | (long) status << 37
             | (long) record.marks() << 40
             | (long) content.overcaptureBps() << 48;
-        final boolean isBurnt = record.has(ModelRecord.BURNT);
-        final boolean namesAccounts = isBurnt
+        final boolean isDeclined = record.has(ModelRecord.DECLINED);
+        final boolean namesAccounts = isDeclined
             && ModelAttempts.isPayment(content);
         final LongBuffer scope = ByteBuffer.wrap(Arrays.copyOf(ModelNumber.bytes(record.scope()), 32))
             .order(ByteOrder.LITTLE_ENDIAN).asLongBuffer();
         return hash(RECORD,
             content.id().lo(), content.id().hi(),
-            isBurnt ? 0 : ordinal(content.debitAccountId()) | ordinal(content.creditAccountId()) << 32, content.amount(),
+            isDeclined ? 0 : ordinal(content.debitAccountId()) | ordinal(content.creditAccountId()) << 32, content.amount(),
             namesAccounts ? content.debitAccountId() : content.reference().lo() + record.heldRule(),
             namesAccounts ? content.creditAccountId() : content.reference().hi() + scope.get(0),
             content.userData128().lo() + scope.get(1), content.userData128().hi() + scope.get(2), content.userData64() + scope.get(3),
-            Integer.toUnsignedLong(content.userData32()) | (long) content.timeoutS() << 32 | (isBurnt ? scope.get(0) : 0),
+            Integer.toUnsignedLong(content.userData32()) | (long) content.timeoutS() << 32 | (isDeclined ? scope.get(0) : 0),
             pack(content.ledger(), content.code(), content.flags()),
             how, record.timestamp(), record.sequence(),
-            isBurnt ? record.reason().number() + ((long) record.declined().details().leg() << 32) + (record.settled() << 40)
+            isDeclined ? record.reason().number() + ((long) record.declined().details().leg() << 32) + (record.settled() << 40)
                 + ((long) record.keptTerms() << 41)
                 : state.expiryDate(record) == 0 ? record.settled()
                 : Long.MIN_VALUE + ((long) state.expiryDate(record) << 41) + record.settled() - content.amount());

@@ -33,12 +33,12 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>What the rules leave open and both sides follow:
  * <ul>
  *   <li>A chain is looked through before it is applied, with the expiries due at its first command done. It replays whole
- *       where each of its commands, a read at its end aside, exists with the same content; it is broken unjudged where only
+ *       where each of its commands, a read at its end aside, exists with the same content; it is broken without an evaluation where only
  *       some do, by the first command that exists with another amount, or else by the first whose id is known.</li>
  *   <li>A chain that is open at the end of its batch is not looked through: it is applied in order until a command fails or
  *       the last one is reached, and then undone.</li>
  *   <li>A broken chain leaves the state with the expiries due at its last command's time, done before the next command.</li>
- *   <li>A breaker that failed transiently is burnt after the chain is undone, so its record is the newest of its id.</li>
+ *   <li>A breaker that failed transiently uses up its id after the chain is undone, so its record is the newest of that id.</li>
  * </ul>
  */
 public final class ModelLedger implements LedgerUnderTest {
@@ -220,29 +220,29 @@ public final class ModelLedger implements LedgerUnderTest {
             rules.attempts().follow(stamped.command(), stamped);
         }
         if (result.code().isTransient()) {
-            state.burn(stamped, result, result.details().leg());
+            state.recordDecline(stamped, result, result.details().leg());
         }
         return List.of(result);
     }
 
     private Result applyInOrder(final List<Stamped> chain, final int index) {
         state.expire(chain.get(index).timestamp());
-        return rules.judge(chain, index);
+        return rules.evaluate(chain, index);
     }
 
     // Chains
 
     private List<Result> applyChain(final List<Stamped> chain) {
-        final int judged = last(chain).isRead() ? chain.size() - 1 : chain.size();
+        final int evaluated = last(chain).isRead() ? chain.size() - 1 : chain.size();
         final Map<Integer, Result> seen = new LinkedHashMap<>();
-        for (int i = 0; i < judged; i++) {
+        for (int i = 0; i < evaluated; i++) {
             final Result result = rules.seen(chain.get(i));
             if (result != null) {
                 seen.put(i, result);
             }
         }
         final long same = seen.values().stream().filter(result -> result.code() == ResultCode.EXISTS).count();
-        if (same == judged) {
+        if (same == evaluated) {
             return replayWhole(chain, seen.values());
         }
         if (same > 0) {
@@ -260,7 +260,7 @@ public final class ModelLedger implements LedgerUnderTest {
             state.expire(stamped.timestamp());
         }
         if (last(chain).isRead()) {
-            results.add(rules.judge(chain, chain.size() - 1));
+            results.add(rules.evaluate(chain, chain.size() - 1));
         }
         return results;
     }
@@ -299,15 +299,15 @@ public final class ModelLedger implements LedgerUnderTest {
         return !stamped.isRead() && result.code() != ResultCode.OK;
     }
 
-    /** Ends a chain that has failed. Payments are looked for among a number of its commands, those that could be judged. */
-    private List<Result> broken(final List<Stamped> chain, final int breaker, final Result reason, final int judged) {
+    /** Ends a chain that has failed. Payments are looked for among a number of its commands, those that could be evaluated. */
+    private List<Result> broken(final List<Stamped> chain, final int breaker, final Result reason, final int evaluated) {
         state.rollback(mark);
         int first = 0;
-        while (first + legs(chain, first, judged) <= breaker) {
-            first += legs(chain, first, judged);
+        while (first + legs(chain, first, evaluated) <= breaker) {
+            first += legs(chain, first, evaluated);
         }
-        final int legs = legs(chain, first, judged);
-        burn(chain.get(first), chain.get(breaker), legs == 1 ? reason.details().leg() : breaker - first + 1, reason);
+        final int legs = legs(chain, first, evaluated);
+        recordDecline(chain.get(first), chain.get(breaker), legs == 1 ? reason.details().leg() : breaker - first + 1, reason);
         state.expire(last(chain).timestamp());
         final List<Result> results = new ArrayList<>(chain.size());
         for (final Stamped stamped : chain) {
@@ -327,16 +327,16 @@ public final class ModelLedger implements LedgerUnderTest {
     }
 
     /** Number of commands from an index on that are one payment. */
-    private int legs(final List<Stamped> chain, final int first, final int judged) {
+    private int legs(final List<Stamped> chain, final int first, final int evaluated) {
         int legs = 0;
-        while (state.rules() >= 3 && first + legs < judged && Payment.isLeg(chain.get(first + legs).command().operation())
+        while (state.rules() >= 3 && first + legs < evaluated && Payment.isLeg(chain.get(first + legs).command().operation())
             && chain.get(first + legs).command().id().equals(LegIds.leg(chain.get(first).command().id(), legs + 1))) {
             legs++;
         }
         return Math.max(1, legs);
     }
 
-    private void burn(final Stamped firstLeg, final Stamped breaker, final int leg, final Result result) {
+    private void recordDecline(final Stamped firstLeg, final Stamped breaker, final int leg, final Result result) {
         final boolean isLater = breaker.sequence() != firstLeg.sequence();
         if (breaker.command().order() != null || (!result.code().isTransient() && !(isLater && result.reason() != null))) {
             return;
@@ -345,9 +345,9 @@ public final class ModelLedger implements LedgerUnderTest {
         if (result.code().isTransient()) {
             rules.attempts().follow(breaker.command(), firstLeg);
         }
-        state.burn(firstLeg, result.code().isTransient() ? result : firstTime(breaker, result), leg);
+        state.recordDecline(firstLeg, result.code().isTransient() ? result : firstTime(breaker, result), leg);
         if (isLater && result.code().isTransient()) {
-            state.burn(breaker, result, 0);
+            state.recordDecline(breaker, result, 0);
         }
     }
 

@@ -35,7 +35,7 @@ final class ModelLegs {
 
     private final ModelState state;
     private final ModelReturns returns;
-    /** Judges a plain command, and is told whether it is a fee that is passed on. */
+    /** Evaluates a plain command, and is told whether it is a fee that is passed on. */
     private final BiFunction<Stamped, Boolean, Result> plain;
 
     private int legsOfBatch;
@@ -99,11 +99,11 @@ final class ModelLegs {
     }
 
     /**
-     * Judges a command with a new id, after its attempts.
+     * Evaluates a command with a new id, after its attempts.
      *
      * @param after command that it is linked to; null = none
      */
-    Result judge(final Stamped stamped, final Command after) {
+    Result evaluate(final Stamped stamped, final Command after) {
         final Command command = stamped.command();
         if (!command.rule().isEmpty()) {
             return withFees(stamped);

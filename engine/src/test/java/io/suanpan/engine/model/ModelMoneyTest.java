@@ -154,7 +154,7 @@ class ModelMoneyTest {
         scene.expect(OK, Scene.of(REVERSE, 10, 8));
         assertEquals(Reversed.TOMBSTONE, scene.expect(EXISTS, Scene.of(REVERSE, 7, 8)).reversed());
         assertEquals(Reversed.TOMBSTONE, scene.record(7).reversed());
-        // 7, its tombstone, the burnt 9, 10, its tombstone.
+        // 7, its tombstone, the declined 9, 10, its tombstone.
         assertEquals(5, scene.model().transfers());
         scene.expect(CREDIT_ACCOUNT_NOT_FOUND, Scene.transfer(11, 1, 99, 5));
         scene.expect(OK, Scene.of(REVERSE, 12, 11));

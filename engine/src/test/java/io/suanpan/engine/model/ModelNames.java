@@ -32,7 +32,7 @@ final class ModelNames {
         mostOfAccounts = Math.max(mostOfAccounts, wanted.of(LedgerTable.ACCOUNTS));
     }
 
-    Result judge(final Stamped stamped, final ModelState state) {
+    Result evaluate(final Stamped stamped, final ModelState state) {
         final Names asked = stamped.command().names();
         final long type = asked.subject().ordinal() + 1L;
         final ModelAccount account = type == OF_ACCOUNT ? state.account(asked.number()) : null;

@@ -12,7 +12,7 @@ import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** Judges the accounts of a call on an order, each by its net change. */
+/** Checks the accounts of a call on an order, each by its net change. */
 final class ModelNetChecks {
     private final ModelState state;
     private final List<ModelMove> all;
@@ -33,7 +33,7 @@ final class ModelNetChecks {
     }
 
     /** First decline, with its figures; null = there is none. */
-    Result judge(final Stamped call, final boolean isForced, final boolean passesClosed) {
+    Result check(final Stamped call, final boolean isForced, final boolean passesClosed) {
         for (final ModelMove move : passesClosed ? List.<ModelMove>of() : all) {
             final ResultCode closed = ModelChecks.closed(state.account(move.debit()), state.account(move.credit()));
             if (closed != null) {
@@ -49,7 +49,7 @@ final class ModelNetChecks {
     }
 
     /** Decline of what a capture takes beyond its holds; null = there is none. */
-    Result judgeUnreserved(final Stamped call) {
+    Result checkUnreserved(final Stamped call) {
         final List<ModelMove> beyond = all.stream()
             .filter(move -> move.kind() == Operation.CAPTURE && move.amount() > state.reserved(move.target())).toList();
         if (beyond.isEmpty()) {

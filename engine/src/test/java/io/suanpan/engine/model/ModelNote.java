@@ -42,12 +42,12 @@ record ModelNote(OrderEvent event, Command call, Figures figures, int ledger, lo
 
     /** Event that has a record of its own, and no note. */
     static ModelNote of(final OrderEvent.Kind kind, final ModelRecord record, final int attempt, final long amount) {
-        final boolean isBurnt = record.has(ModelRecord.BURNT);
-        return new ModelNote(new OrderEvent(kind, isBurnt ? record.reason() : ResultCode.OK, "", attempt, amount, 0, record.id(),
+        final boolean isDeclined = record.has(ModelRecord.DECLINED);
+        return new ModelNote(new OrderEvent(kind, isDeclined ? record.reason() : ResultCode.OK, "", attempt, amount, 0, record.id(),
             record.timestamp(), record.bookDate(), record.keptTerms() == 0 ? 0 : record.content().debitAccountId(),
             record.keptTerms() == 0 ? 0 : record.content().creditAccountId(), 0, false, 0, Map.of(),
             record.role() != 0 && record.hasFlag(OrderFrames.BY_CHANNEL), 0, ""),
-            null, isBurnt ? record.declined().figures() : null);
+            null, isDeclined ? record.declined().figures() : null);
     }
 
     /** Returns true for the events that take a payer's money. */

@@ -50,7 +50,7 @@ record ModelNumber(ModelState state, String scope, String text, long now) {
 
     /** First attempt that is not declined. */
     int afterDeclines(final String form) {
-        return IntStream.range(1, MOST_ATTEMPTS).filter(attempt -> !isBurnt(known(form, attempt))).findFirst().orElse(MOST_ATTEMPTS);
+        return IntStream.range(1, MOST_ATTEMPTS).filter(attempt -> !isDeclined(known(form, attempt))).findFirst().orElse(MOST_ATTEMPTS);
     }
 
     /** Record of that attempt, if it was made; otherwise null. */
@@ -78,8 +78,8 @@ record ModelNumber(ModelState state, String scope, String text, long now) {
         return LegIds.leg(new Id128(payment.hi(), payment.lo() ^ refund.lo()), 0);
     }
 
-    static boolean isBurnt(final ModelRecord record) {
-        return record != null && record.has(ModelRecord.BURNT);
+    static boolean isDeclined(final ModelRecord record) {
+        return record != null && record.has(ModelRecord.DECLINED);
     }
 
     /** A UUID is its digits, with 128 added to the first. */

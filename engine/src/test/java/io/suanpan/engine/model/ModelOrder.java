@@ -383,7 +383,8 @@ final class ModelOrder {
     }
 
     long raised(final ModelMove hold) {
-        if (hold.kind() != Operation.HOLD || hold.target() == null || hold.target().role() == 0 || hold.target().has(ModelRecord.BURNT)) {
+        if (hold.kind() != Operation.HOLD || hold.target() == null || hold.target().role() == 0
+            || hold.target().has(ModelRecord.DECLINED)) {
             return 0;
         }
         return (hold.target().status() == HoldStatus.HELD ? state.records().live(hold.target().id()).inAll() : hold.target().settled())
@@ -591,7 +592,7 @@ final class ModelOrder {
         if (isRetried && !isMade()) {
             return List.of(opening.asked());
         }
-        if (first == null || first.has(ModelRecord.BURNT)) {
+        if (first == null || first.has(ModelRecord.DECLINED)) {
             return first != null && Payment.isLeg(first.kind()) ? List.of(ModelMove.of(first, ModelMove.SALE)) : List.of();
         }
         return (first.kind() == Operation.HOLD ? holds : postings).stream().filter(ModelMove::isSale)
@@ -634,7 +635,7 @@ final class ModelOrder {
         for (int attempt = 1; attempt <= (mayFollow ? ModelNumber.MOST_ATTEMPTS : least); attempt++) {
             final List<ModelRecord> forms = Stream.of(number.known(ModelNumber.ENTRY, attempt),
                 mayFollow ? number.known(ModelNumber.TRANSFER, attempt) : null).filter(Objects::nonNull).toList();
-            mayFollow = forms.stream().anyMatch(ModelNumber::isBurnt);
+            mayFollow = forms.stream().anyMatch(ModelNumber::isDeclined);
             isLastDeclineFollowed &= !mayFollow;
             isKnown |= !forms.isEmpty();
             for (final ModelRecord record : forms) {
@@ -651,10 +652,10 @@ final class ModelOrder {
         if (record.has(ModelRecord.TOMBSTONE)) {
             isReversed |= attempt <= (opening == null ? 1 : opening.event().attempt() + 1);
             nextPayment = isReversed ? 0 : nextPayment;
-        } else if (record.has(ModelRecord.BURNT)) {
-            final List<ModelRecord> burnt = ModelAttempts.burntTogether(state, record, number.now());
-            declinedPayments.addAll(burnt);
-            isLastDeclineFollowed |= burnt.stream().anyMatch(each -> each.settled() != 0);
+        } else if (record.has(ModelRecord.DECLINED)) {
+            final List<ModelRecord> ofDecline = ModelAttempts.declinedTogether(state, record, number.now());
+            declinedPayments.addAll(ofDecline);
+            isLastDeclineFollowed |= ofDecline.stream().anyMatch(each -> each.settled() != 0);
             nextPayment = nextPayment == 0 || attempt == ModelNumber.MOST_ATTEMPTS ? 0 : attempt + 1;
             if (!isMade()) {
                 open(record, attempt);
@@ -673,7 +674,7 @@ final class ModelOrder {
         first = record;
         hasAttemptOfCall |= record.isOfCall();
         opening = ModelNote.of(record.kind() == Operation.HOLD ? Kind.AUTHORIZATION : Kind.PAYMENT, record, attempt,
-            record.has(ModelRecord.BURNT) ? Math.max(0, record.content().amount()) : sales(ordered(), ModelMove::amount));
+            record.has(ModelRecord.DECLINED) ? Math.max(0, record.content().amount()) : sales(ordered(), ModelMove::amount));
         events.add(opening);
     }
 

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** One call on an order, judged as docs/reference/orders.md says. */
+/** One call on an order, evaluated as docs/reference/orders.md says. */
 final class ModelOrderCall {
     private static final int MOST_STEPS = 1_000;
     private static final int MOST_DISPUTES = 16;
@@ -145,11 +145,11 @@ final class ModelOrderCall {
         }
         final ResultCode wrong = ofState == null || ofState == ResultCode.EXCEEDS_ORIGINAL_AMOUNT ? plan() : ofState;
         assertTrue(ofState == null || wrong == ofState || wrong == ResultCode.PARTY_NOT_FOUND, "the table of states");
-        final ResultCode code = wrong != null ? wrong : judgeAccounts();
+        final ResultCode code = wrong != null ? wrong : checkAccounts();
         if (state.rules() >= 5 && declined != null) {
             searchAvailable();
         }
-        return endsChain && code != null ? refuse(code) : write(code != null ? code : judgeRoom(legs));
+        return endsChain && code != null ? refuse(code) : write(code != null ? code : checkRoom(legs));
     }
 
     /** Returns true for the channel's capture of an order of which several attempts were made. */
@@ -565,10 +565,10 @@ final class ModelOrderCall {
     }
 
     /** Null = no account refuses the moves. */
-    private ResultCode judgeAccounts() {
-        declined = new ModelNetChecks(state, moves).judge(stamped, isForced, state.rules() >= 7 && isFact());
+    private ResultCode checkAccounts() {
+        declined = new ModelNetChecks(state, moves).check(stamped, isForced, state.rules() >= 7 && isFact());
         if (declined == null && !isFact()) {
-            declined = new ModelNetChecks(state, moves).judgeUnreserved(stamped);
+            declined = new ModelNetChecks(state, moves).checkUnreserved(stamped);
         }
         if (declined != null) {
             figures = declined.figures();
@@ -589,7 +589,7 @@ final class ModelOrderCall {
         while (high - low > 1) {
             final long next = guess > low && guess < high ? guess : guess == low ? low + 1 : low + (high - low) / 2;
             final ModelOrderCall other = new ModelOrderCall(state, stamped.with(command.toBuilder().amount(next).build()));
-            if (other.plan() == null && other.judgeAccounts() == null) {
+            if (other.plan() == null && other.checkAccounts() == null) {
                 low = next;
             } else {
                 high = next;
@@ -603,7 +603,7 @@ final class ModelOrderCall {
         return moves.stream().filter(move -> move.kind() == Operation.HOLD).count();
     }
 
-    private ResultCode judgeRoom(final ModelLegs legs) {
+    private ResultCode checkRoom(final ModelLegs legs) {
         final Id128 id = id();
         if (IntStream.rangeClosed(1, moves.size()).mapToObj(leg -> order.number().known(LegIds.leg(id, leg)))
             .anyMatch(record -> record != null && !record.has(ModelRecord.TOMBSTONE))) {

@@ -53,7 +53,7 @@ final class ModelOrderRecords {
     void decline(final CommandBuilder content, final Result result) {
         follow(order.declinedPayments());
         final Command declined = content.flags(TransferFlags.HAS_REFERENCE).order(call.command().order()).build();
-        state.insertBareId(call, declined, ModelRecord.BURNT | (declined.operation() == Operation.HOLD ? ModelRecord.TOOK_ALL : 0)
+        state.insertBareId(call, declined, ModelRecord.DECLINED | (declined.operation() == Operation.HOLD ? ModelRecord.TOOK_ALL : 0)
             | opening(declined.operation()).number() << ModelRecord.STEP_SHIFT, result);
     }
 

@@ -24,8 +24,8 @@ final class ModelPostings {
         this.state = state;
     }
 
-    /** Judges a command. The freeze, guard and limits of its payer do not apply to a fee that is passed on. */
-    Result judge(final Stamped stamped, final boolean isPassedOn) {
+    /** Evaluates a command. The freeze, guard and limits of its payer do not apply to a fee that is passed on. */
+    Result evaluate(final Stamped stamped, final boolean isPassedOn) {
         final Command command = stamped.command();
         final ModelAccount debit = state.account(command.debitAccountId());
         final ModelAccount credit = state.account(command.creditAccountId());
@@ -56,7 +56,7 @@ final class ModelPostings {
         return tooMuch != null ? stamped.decline(tooMuch) : post(stamped, amount);
     }
 
-    /** Judges a {@code confirm} or an {@code unconfirm}. */
+    /** Evaluates a {@code confirm} or an {@code unconfirm}. */
     Result confirmation(final Stamped stamped) {
         final Command command = stamped.command();
         final ModelAccount source = state.account(command.debitAccountId());

@@ -15,17 +15,17 @@ import io.suanpan.engine.command.TransferRecord;
  * Remembered content of an id.
  *
  * @param serial    counts the insertions, from 1
- * @param content   the command with everything resolved: inherited fields, balancing and left-out amounts; of a burnt id the
+ * @param content   the command with everything resolved: inherited fields, balancing and left-out amounts; of a declined id the
  *                  command as it came; of a tombstone its reversal, with the two ids exchanged
  * @param status    of a hold, otherwise null
  * @param reversed  of a reverse, otherwise null
- * @param marks     {@link #BURNT}, {@link #TOMBSTONE} and how a record came to its content
- * @param settled   of a finished hold all that was ever held; of a transfer or capture what was refunded; minor units. Of a burnt
+ * @param marks     {@link #DECLINED}, {@link #TOMBSTONE} and how a record came to its content
+ * @param settled   of a finished hold all that was ever held; of a transfer or capture what was refunded; minor units. Of a declined
  *                  id 1 if it has its next attempt
  * @param bookDate  epoch day that was current; 0 before the first cut
  * @param timestamp of the command
  * @param sequence  of the command
- * @param declined  first result of a burnt id, otherwise null
+ * @param declined  first result of a declined id, otherwise null
  * @param debited   the debited account after the posting; null if no account was touched
  * @param credited  the credited account after the posting
  */
@@ -44,7 +44,7 @@ record ModelRecord(
     Balances credited) {
 
     /** The id was declined for a reason that could have passed. */
-    static final int BURNT = 1;
+    static final int DECLINED = 1;
     /** The amount was all that remained of the hold, or all that could still be refunded. */
     static final int TOOK_ALL = 2;
     /** user_data_128 equals the hold's. */
@@ -107,7 +107,7 @@ record ModelRecord(
 
     /** Of a declined order that has kept its terms, 1 + the row of its rule; otherwise 0. */
     int keptTerms() {
-        return has(BURNT) && marks >> STEP_SHIFT != 0 ? content.ruleVersion() : 0;
+        return has(DECLINED) && marks >> STEP_SHIFT != 0 ? content.ruleVersion() : 0;
     }
 
     /** Role in an order; 0 = no call on an order has made it. */
@@ -145,12 +145,12 @@ record ModelRecord(
         return content.operation();
     }
 
-    /** Code of the first result of a burnt id, otherwise null. */
+    /** Code of the first result of a declined id, otherwise null. */
     ResultCode reason() {
         return declined == null ? null : declined.code();
     }
 
-    /** Of a burnt id the amount that was judged, if it was the reason. */
+    /** Of a declined id the amount that was checked, if it was the reason. */
     private long amount() {
         return declined == null || declined.figures() == null ? content.amount() : declined.amount();
     }
@@ -161,7 +161,7 @@ record ModelRecord(
 
     /** Whether the record only reserves an id: there is nothing that could be reversed. */
     boolean isContentless() {
-        return has(BURNT) || has(TOMBSTONE);
+        return has(DECLINED) || has(TOMBSTONE);
     }
 
     boolean isPosting() {
@@ -185,7 +185,7 @@ record ModelRecord(
     }
 
     TransferRecord toRecord(final long remaining) {
-        final boolean namesAccounts = !has(BURNT) || ModelAttempts.isPayment(content);
+        final boolean namesAccounts = !has(DECLINED) || ModelAttempts.isPayment(content);
         return new TransferRecord(content.id(), content.operation(), status, reversed,
             namesAccounts ? content.debitAccountId() : 0, namesAccounts ? content.creditAccountId() : 0, amount(), remaining,
             content.reference(), content.userData128(),

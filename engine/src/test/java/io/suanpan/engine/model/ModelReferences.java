@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 final class ModelReferences {
     private ModelReferences() {}
 
-    /** Refuses a command with a new id, or lets the other rules judge it. */
-    static Result judge(final ModelState state, final Stamped stamped, final boolean isPaymentOfNumber, final Supplier<Result> others) {
+    /** Refuses a command with a new id, or lets the other rules check it. */
+    static Result evaluate(final ModelState state, final Stamped stamped, final boolean isPaymentOfNumber, final Supplier<Result> others) {
         final Command command = stamped.command();
         if (state.rules() >= 8 && meetsOrder(state, stamped)) {
             return stamped.decline(ResultCode.BELONGS_TO_ORDER);

@@ -19,7 +19,7 @@ final class ModelReturns {
         this.state = state;
     }
 
-    Result judge(final Stamped stamped) {
+    Result evaluate(final Stamped stamped) {
         final Command command = stamped.command();
         final ResultCode wrongShape = shape(command);
         if (wrongShape != null) {
@@ -87,7 +87,7 @@ final class ModelReturns {
         if (original == null || original.isContentless()) {
             return state.records().isOutOfTime(stamped.command().reference(), stamped.timestamp())
                 ? stamped.decline(ResultCode.ORIGINAL_NOT_FOUND)
-                : entomb(stamped, original == null || !original.has(ModelRecord.BURNT));
+                : entomb(stamped, original == null || !original.has(ModelRecord.DECLINED));
         }
         if (original.isPosting()) {
             return reversePosting(stamped, original);

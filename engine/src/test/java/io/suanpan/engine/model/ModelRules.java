@@ -17,7 +17,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 
-/** Judges one command in the current state, and applies it if it passes. Other classes handle expiries and chains. */
+/** Evaluates one command in the current state, and applies it if it passes. Other classes handle expiries and chains. */
 final class ModelRules {
     private static final int GUARDS = AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS | AccountFlags.CREDITS_MUST_NOT_EXCEED_DEBITS;
 
@@ -49,14 +49,14 @@ final class ModelRules {
         legs.beginBatch();
     }
 
-    /** Judges the command at an index of its chain. */
-    Result judge(final List<Stamped> chain, final int index) {
+    /** Evaluates the command at an index of its chain. */
+    Result evaluate(final List<Stamped> chain, final int index) {
         final Stamped stamped = chain.get(index);
         state.books().gains().begin(index);
         return switch (stamped.command().operation()) {
             case OPEN_ACCOUNT -> openAccount(stamped);
             case SET_LIMIT, FREEZE, UNFREEZE, SET_VELOCITY -> control(stamped);
-            case SET_NAME, LOOKUP_NAME -> state.names().judge(stamped, state);
+            case SET_NAME, LOOKUP_NAME -> state.names().evaluate(stamped, state);
             case DAY_CUT -> dayCut(stamped);
             case CHECKPOINT -> checkpoint(stamped);
             case RECALL -> stamped.done();
@@ -104,7 +104,7 @@ final class ModelRules {
         if (state.belongsToOrder(record)) {
             return stamped.decline(ResultCode.BELONGS_TO_ORDER);
         }
-        if (record.has(ModelRecord.BURNT)) {
+        if (record.has(ModelRecord.DECLINED)) {
             return stamped.alreadyFailed(record.declined());
         }
         final ResultCode code = ModelRepeat.compare(command, record, state);
@@ -254,19 +254,20 @@ final class ModelRules {
         if (command.operation() == Operation.CONFIRM || command.operation() == Operation.UNCONFIRM) {
             return postings.confirmation(stamped);
         }
-        final Result ofAttempts = attempts.judge(stamped, before);
+        final Result ofAttempts = attempts.evaluate(stamped, before);
         if (ofAttempts != null) {
             return ofAttempts;
         }
-        final Result result = ModelReferences.judge(state, stamped, attempts.isPaymentOfNumber(command), () -> legs.judge(stamped, after));
+        final Result result = ModelReferences.evaluate(state, stamped, attempts.isPaymentOfNumber(command),
+            () -> legs.evaluate(stamped, after));
         return result.code() == ResultCode.OK && !Payment.isLeg(command.operation()) ? reads.withLegs(result, stamped) : result;
     }
 
     private Result plain(final Stamped stamped, final boolean isPassedOn) {
         return figures.added(stamped, switch (stamped.command().operation()) {
-            case TRANSFER, HOLD -> postings.judge(stamped, isPassedOn);
-            case REFUND, REVERSE -> returns.judge(stamped);
-            default -> settlements.judge(stamped);
+            case TRANSFER, HOLD -> postings.evaluate(stamped, isPassedOn);
+            case REFUND, REVERSE -> returns.evaluate(stamped);
+            default -> settlements.evaluate(stamped);
         });
     }
 }

@@ -12,7 +12,7 @@ import java.math.BigInteger;
 
 /**
  * Rules of {@code capture}, {@code release} and {@code increment}, after those of the id. Amounts within the hold were
- * checked when it was placed; amounts beyond it are judged like a new hold.
+ * checked when it was placed; amounts beyond it are checked like a new hold.
  */
 final class ModelSettlements {
     private final ModelState state;
@@ -21,7 +21,7 @@ final class ModelSettlements {
         this.state = state;
     }
 
-    Result judge(final Stamped stamped) {
+    Result evaluate(final Stamped stamped) {
         final Command command = stamped.command();
         final ResultCode wrongShape = shape(command);
         if (wrongShape != null) {

@@ -146,10 +146,10 @@ final class ModelState {
     }
 
     /** Remembers that a command's id was declined for a reason that could have passed, but not which attempt was before it. */
-    void burn(final Stamped stamped, final Result declined, final int leg) {
+    void recordDecline(final Stamped stamped, final Result declined, final int leg) {
         final Command command = stamped.command();
         final CommandBuilder content = command.as(command.operation() == Operation.PAY ? Operation.TRANSFER : command.operation());
-        insertBareId(stamped, (ModelAttempts.isPayment(command) ? content.reference(Id128.ZERO) : content).build(), ModelRecord.BURNT,
+        insertBareId(stamped, (ModelAttempts.isPayment(command) ? content.reference(Id128.ZERO) : content).build(), ModelRecord.DECLINED,
             declined.with(ModelLegs.atLeg(leg)));
     }
 

@@ -23,7 +23,7 @@ final class ModelStateTable {
             && (order.opening() == null || order.hasEnded(order.opening()));
     }
 
-    /** Result of a call with a new number; null = it is judged by its amount and its accounts. */
+    /** Result of a call with a new number; null = it is checked by its amount and its accounts. */
     static ResultCode refusal(final Command command, final ModelOrder order) {
         final Operation call = command.operation();
         final boolean isOfDispute = order.state() == OrderState.DISPUTED || order.state() == OrderState.CHARGED_BACK;

@@ -108,7 +108,7 @@ public record Stamped(Command command, long timestamp, long sequence) {
     }
 
     Result found(final ModelRecord record, final long remaining) {
-        final ResultCode code = record.has(ModelRecord.BURNT) ? ResultCode.DECLINED
+        final ResultCode code = record.has(ModelRecord.DECLINED) ? ResultCode.DECLINED
             : record.has(ModelRecord.TOMBSTONE) ? ResultCode.ALREADY_REVERSED : ResultCode.OK;
         return new Result(command.operation(), code, sequence, timestamp, false, command.id(), 0, null, null,
             null, record.toRecord(remaining), null, null, null, record.reason(), null, null,

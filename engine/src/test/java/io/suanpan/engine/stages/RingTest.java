@@ -103,7 +103,7 @@ class RingTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldJudgeAChainAsAWholeWhereverTheRingWraps(final ThreadingMode mode) {
+    void shouldEvaluateAChainAsAWholeWhereverTheRingWraps(final ThreadingMode mode) {
         final RingRig rig = new RingRig(mode, new StubLog().onEntry(new EntryAudit(mode, 256))).commands(64).open();
         final int length = 5;
         for (int i = 0; i < 64; i++) {

@@ -32,7 +32,7 @@ public final class RulesPage {
     private static final Pattern LIST = Pattern.compile("(?ms)^- ([a-z_, ]+):(.*?)(?=^\\S|^$|\\z)");
     private static final Pattern RESULT = Pattern.compile("`([a-z0-9_]+)`((?:\\s+\\([^)]+\\))*)");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (\\d+) \\| `([a-z0-9_]+)` \\|(.*)\\|$");
-    private static final String BURNS_ID = "(T)";
+    private static final String USES_UP_ID = "(T)";
 
     private final Map<Integer, String> sections;
     private final String orders;
@@ -47,10 +47,10 @@ public final class RulesPage {
      *
      * @param number  as the page has it
      * @param name    as in the text form
-     * @param burnsId whether it is marked (T)
+     * @param usesUpId whether it is marked (T)
      * @param cells   of the row, from the meaning on
      */
-    public record Code(int number, String name, boolean burnsId, List<String> cells) {}
+    public record Code(int number, String name, boolean usesUpId, List<String> cells) {}
 
     /**
      * Reads the page from the docs of this source tree.
@@ -79,7 +79,7 @@ public final class RulesPage {
         final Matcher row = ROW.matcher(sections.get(13));
         while (row.find()) {
             final List<String> cells = Arrays.stream(row.group(3).split("\\|", -1)).map(String::strip).toList();
-            codes.add(new Code(Integer.parseInt(row.group(1)), row.group(2), cells.get(0).equals(BURNS_ID),
+            codes.add(new Code(Integer.parseInt(row.group(1)), row.group(2), cells.get(0).equals(USES_UP_ID),
                 cells.subList(1, cells.size())));
         }
         return codes;
@@ -120,10 +120,10 @@ public final class RulesPage {
         final Map<Operation, Set<ResultCode>> results, final List<Operation> operations, final MatchResult result) {
         final ResultCode code = ResultCode.valueOf(result.group(1).toUpperCase(Locale.ROOT));
         final String brackets = result.group(2);
-        if (brackets.contains(BURNS_ID) != code.isTransient()) {
+        if (brackets.contains(USES_UP_ID) != code.isTransient()) {
             throw new AssertionError(code.text() + ": (T) or not, the page says otherwise than the code");
         }
-        final String names = brackets.replace(BURNS_ID, "").replaceAll("[()]", "").strip();
+        final String names = brackets.replace(USES_UP_ID, "").replaceAll("[()]", "").strip();
         for (final Operation operation : names.isEmpty() ? operations : operations(names)) {
             results.computeIfAbsent(operation, any -> EnumSet.noneOf(ResultCode.class)).add(code);
         }

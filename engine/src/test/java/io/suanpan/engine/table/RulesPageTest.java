@@ -19,7 +19,7 @@ class RulesPageTest {
     void shouldHaveEveryResultCodeWithItsNumber() {
         assertEquals(
             Arrays.stream(ResultCode.values()).map(code -> row(code.number(), code.text(), code.isTransient())).toList(),
-            page.codes().stream().map(code -> row(code.number(), code.name(), code.burnsId())).toList());
+            page.codes().stream().map(code -> row(code.number(), code.name(), code.usesUpId())).toList());
     }
 
     @Test
@@ -42,7 +42,7 @@ class RulesPageTest {
         page.states().forEach((state, cells) -> assertEquals(5, cells.size(), state));
     }
 
-    private static String row(final int number, final String name, final boolean burnsId) {
-        return number + " " + name + (burnsId ? " (T)" : "");
+    private static String row(final int number, final String name, final boolean usesUpId) {
+        return number + " " + name + (usesUpId ? " (T)" : "");
     }
 }

@@ -50,11 +50,11 @@ public final class TableRun {
     private final Map<Id128, Result> firstTransfers = new HashMap<>();
     private final Map<Id128, Result> firstAccounts = new HashMap<>();
     private final Map<Long, Result> postings = new HashMap<>();
-    /** Results that have burnt an id. */
-    private final Map<Id128, Result> burnt = new HashMap<>();
+    /** Results that have used up an id. */
+    private final Map<Id128, Result> declines = new HashMap<>();
     private final CommandBatch frame = new CommandBatch(1);
     private RulesVersion version = RulesVersion.NEWEST;
-    private Result lastBurnt;
+    private Result lastDecline;
     private long clock;
 
     private TableRun(final LedgerUnderTest ledger) {
@@ -153,15 +153,15 @@ public final class TableRun {
             expectDecline(row, stamped, result);
         }
         if (result.code().isTransient()) {
-            burnt.put(result.id(), result);
-            lastBurnt = result;
+            declines.put(result.id(), result);
+            lastDecline = result;
         }
     }
 
     /** A decline has nothing but its code, unless it is about an amount. A retry gets the figures of the first time. */
     private void expectDecline(final LedgerTable.Row row, final Stamped stamped, final Result result) {
         final boolean isRetry = result.code() == ResultCode.ID_ALREADY_FAILED;
-        final Result first = isRetry ? burnt.getOrDefault(result.id(), lastBurnt) : result; // a payment, or its other form
+        final Result first = isRetry ? declines.getOrDefault(result.id(), lastDecline) : result; // a payment, or its other form
         expect(row.place(), row.text(), "decline", plain(stamped, result.code(), null, isRetry ? first.code() : null, first), result);
         expect(row.place(), row.text(), "figures present", BY_AMOUNT.contains(first.code()), result.figures() != null);
 

@@ -146,7 +146,7 @@ public final class CommandApplier {
         if (seen != null) {
             progress.publish(ledger, logPosition);
             caller.onAnswer(BooksQuestion.of(new BooksMark(ledger.lineage().identity(), seen.sequence(), seen.timestamp()),
-                new BooksCheck(progress).judge(seen, 0)), 0, BooksQuestion.BYTES);
+                new BooksCheck(progress).check(seen, 0)), 0, BooksQuestion.BYTES);
             return;
         }
         message.wrap(buffer, offset, length);

@@ -279,7 +279,7 @@ public final class LedgerService implements ClusteredService {
         final RulesVersion before = ledger.rules();
         final BooksMark seen = BooksQuestion.mark(buffer, offset, length);
         if (seen != null && role == Cluster.Role.LEADER) {
-            host.booksCheck().judge(seen, 0);
+            host.booksCheck().check(seen, 0);
         }
         applier.onMessage(buffer, offset, length, timestampNs, position, sender);
         if (before != ledger.rules() && !before.has(RuleChange.VERSION_IN_STATE)) {

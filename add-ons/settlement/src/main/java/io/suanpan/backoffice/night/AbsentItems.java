@@ -23,12 +23,12 @@ final class AbsentItems {
     private final Books books;
     /** Those of all channels with the account. */
     private final List<ChannelReview> reviews;
-    private final Set<UUID> judged = new HashSet<>();
+    private final Set<UUID> reviewed = new HashSet<>();
 
     AbsentItems(final Books books, final List<ChannelReview> reviews) {
         this.books = books;
         this.reviews = reviews;
-        reviews.forEach(review -> judged.addAll(review.judged));
+        reviews.forEach(review -> reviewed.addAll(review.reviewed));
     }
 
     /** Adds findings to the reviews. Returns the items whose earlier claims end, unless a finding has them again. */
@@ -36,12 +36,12 @@ final class AbsentItems {
         for (final ChannelReview review : reviews.stream().filter(ChannelReview::isWhole).toList()) {
             for (final Map.Entry<UUID, LocalDate> decided : review.decisions().items().entrySet()) {
                 final boolean isWatched = !decided.getValue().plusDays(Corrections.WATCHED_DAYS).isBefore(today);
-                if (isWatched && !judged.contains(decided.getKey()) && isCompared(decided.getKey(), decided.getValue())) {
+                if (isWatched && !reviewed.contains(decided.getKey()) && isCompared(decided.getKey(), decided.getValue())) {
                     reopen(review, decided.getKey(), decided.getValue());
                 }
             }
         }
-        final Map<UUID, List<Claim>> rest = earlier.stream().filter(claim -> !judged.contains(claim.item()))
+        final Map<UUID, List<Claim>> rest = earlier.stream().filter(claim -> !reviewed.contains(claim.item()))
             .collect(Collectors.groupingBy(Claim::item, LinkedHashMap::new, Collectors.toList()));
         final Iterator<Corrections.History> histories = corrections(reviews.getFirst()).of(List.copyOf(rest.keySet())).iterator();
         for (final List<Claim> claims : rest.values()) {
@@ -52,19 +52,19 @@ final class AbsentItems {
             // Release 0.7 has withheld transfers by hand under their own ids, of which no bill knows.
             final boolean hasEnded = isCompared && history.records().isEmpty() && history.next().equals(claim.item());
             if (hasEnded || history.decides(owed) || reviews.getFirst().decisions().has(Decisions.accepted(claim.item()))) {
-                judged.add(claim.item());
+                reviewed.add(claim.item());
             } else if (isCompared && !history.records().isEmpty()) {
                 reopen(reviews.getFirst(), claim.item(), claim.changed());
             } else {
                 keep(claim, claims, history, owed);
             }
         }
-        return judged;
+        return reviewed;
     }
 
     /** A late row or a replaced bill has ended a decided item, so all that its decisions have booked must go back. */
     private void reopen(final ChannelReview review, final UUID item, final LocalDate since) {
-        judged.add(item);
+        reviewed.add(item);
         final Corrections.History history = corrections(review).of(item);
         if (history.decides(0)) {
             return;

@@ -194,7 +194,7 @@ final class BankReconciliation {
         agreed = rest.equals(later) && suspect == null ? date : agreed;
         final Figures figures = new Figures(closing, payouts, later, mirror, receivable, customers, overdrawn,
             date.isBefore(firstOpen) ? receivables.open(date, receivable, later) : List.of());
-        return judge(date, figures, transit, suspect, String.join(", ", balances.keySet()));
+        return compareBalances(date, figures, transit, suspect, String.join(", ", balances.keySet()));
     }
 
     /** Whoever a plan pays is a customer, whatever the setting says. */
@@ -206,7 +206,7 @@ final class BankReconciliation {
         return Stream.concat(bank.customerCodes().stream(), new Merchants(books, plans).codes(others).stream()).collect(Collectors.toSet());
     }
 
-    private Finding judge(final LocalDate date, final Figures figures, final ItemsInTransit transit, final String suspect,
+    private Finding compareBalances(final LocalDate date, final Figures figures, final ItemsInTransit transit, final String suspect,
         final String bankAccounts) throws IOException {
         final String lines = lines(figures);
         final BigInteger unexplained = figures.unexplained();

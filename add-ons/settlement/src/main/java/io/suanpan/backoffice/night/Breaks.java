@@ -98,7 +98,7 @@ public final class Breaks {
             }
         }
         channels.abandoned().forEach(each -> require(!each.id().equals(id), each, each.subject()));
-        final boolean hasEnded = !id.equals(Claim.NONE) && (channels.reviews.stream().anyMatch(each -> each.judged.contains(id))
+        final boolean hasEnded = !id.equals(Claim.NONE) && (channels.reviews.stream().anyMatch(each -> each.reviewed.contains(id))
             || Corrections.choice(books.record(id)) != null);
         return hasEnded ? "this was decided or booked before; nothing is booked again" : null;
     }

@@ -52,11 +52,11 @@ record ChannelExceptions(Channel channel, Books books, NightDirectory directory)
     }
 
     /** Finds those that remain of the dates before {@code next}, and adds the ids of all to a set. */
-    List<Break> review(final Decisions decisions, final LocalDate next, final Set<UUID> judged) throws IOException {
+    List<Break> review(final Decisions decisions, final LocalDate next, final Set<UUID> reviewed) throws IOException {
         final List<Break> findings = new ArrayList<>();
         for (LocalDate date = channel.firstDate(); date.isBefore(next); date = date.plusDays(1)) {
             for (final Map.Entry<UUID, String> line : read(date).entrySet()) {
-                judged.add(line.getKey());
+                reviewed.add(line.getKey());
                 final String[] words = line.getValue().split(" ", 2);
                 if (!channel.ignored().contains(words[0]) && !decisions.has(Decisions.accepted(line.getKey()))) {
                     finding(line.getKey(), date, words[0], words.length > 1 ? words[1] : "").ifPresent(findings::add);

@@ -35,8 +35,8 @@ final class ChannelReview {
 
     final ChannelReconciliation reconciliation;
     final List<Break> findings = new ArrayList<>();
-    /** Ids of all items and exceptions that it has judged, also of those that have no finding. */
-    final Set<UUID> judged = new HashSet<>();
+    /** Ids of all items and exceptions that it has reviewed, also of those that have no finding. */
+    final Set<UUID> reviewed = new HashSet<>();
 
     private final Books books;
     private final Channel channel;
@@ -110,7 +110,7 @@ final class ChannelReview {
         open.forEach(this::coverShortfall);
         final LocalDate stop = stop(open);
         open.forEach(entry -> findings.add(finding(entry, lacksOwner(entry) && stop.isBefore(LocalDate.MAX), stop)));
-        findings.addAll(reconciliation.exceptions().review(decisions, reconciliation.next(), judged));
+        findings.addAll(reconciliation.exceptions().review(decisions, reconciliation.next(), reviewed));
         return this;
     }
 
@@ -175,7 +175,7 @@ final class ChannelReview {
             entry.isWaiting = !entry.isDecided && decisions.has(Decisions.waiting(entry.history.next(), shownAmount(entry)));
             entry.isLeft = entry.isWaiting || !entry.history.records().isEmpty() || !decisions.taken(entry.id).isEmpty()
                 || (!item.isOnlyOurs() && !RowBookings.hasRule(item));
-            judged.add(entry.id);
+            reviewed.add(entry.id);
             if (!item.saleNo().isEmpty()) {
                 byOrder.computeIfAbsent(item.saleNo(), _ -> new ArrayList<>(1)).add(entry);
             }

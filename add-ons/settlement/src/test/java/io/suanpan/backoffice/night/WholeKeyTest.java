@@ -47,7 +47,7 @@ class WholeKeyTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        # takings of the second | line: ? = the first payout's id, ! = its short id | payouts that stay open | proved
+        # proceeds of the second | line: ? = the first payout's id, ! = its short id | payouts that stay open | proved
         800 | -900 ?              | 1 | true
         900 | -900 ?              | 2 | false
         900 | -900 NONREF !       | 1 | true

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Random weeks of random merchants, compared with a model that keeps each day's takings in a list and never looks at a balance. */
+/** Random weeks of random merchants, compared with a model that keeps each day's proceeds in a list and never looks at a balance. */
 @Tag(Campaign.SCALED)
 class SettlementModelTest {
     private static final List<String> CYCLES = List.of("T+0", "T+1", "T+2", "T+7", "weekly wednesday", "weekly sunday", "monthly 1",
@@ -141,7 +141,7 @@ class SettlementModelTest {
             }
         }
 
-        /** Book date whose settlement pays the takings of a date: that before the payday. */
+        /** Book date whose settlement pays the proceeds of a date: that before the payday. */
         LocalDate settledWith(final LocalDate date) {
             LocalDate payday = date.plusDays(1);
             if (cycle.equals("T+0")) {

@@ -15,7 +15,7 @@ import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.Roles;
 import io.suanpan.engine.ledger.rules.Confinement;
-import io.suanpan.engine.ledger.rules.Ruling;
+import io.suanpan.engine.ledger.rules.Evaluation;
 import io.suanpan.engine.sbe.AccountResultEncoder;
 import io.suanpan.engine.sbe.DeclineResultEncoder;
 import io.suanpan.engine.sbe.MessageHeaderEncoder;
@@ -34,7 +34,7 @@ public final class ResultWriter {
     private static final short TOMBSTONE = (short) Reversed.TOMBSTONE.number();
 
     private final Books books;
-    private final Ruling ruling;
+    private final Evaluation evaluation;
     private final Confinement confinement;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final PostingResultEncoder posting = new PostingResultEncoder();
@@ -45,15 +45,15 @@ public final class ResultWriter {
     private final ResultDraft withoutBalances = new ResultDraft(PostingResultEncoder.TEMPLATE_ID);
     private final ResultDraft transferRow = new ResultDraft(TransferResultEncoder.TEMPLATE_ID);
 
-    public ResultWriter(final Books books, final Ruling ruling, final Confinement confinement) {
+    public ResultWriter(final Books books, final Evaluation evaluation, final Confinement confinement) {
         this.confinement = confinement;
         this.books = books;
-        this.ruling = ruling;
+        this.evaluation = evaluation;
     }
 
     /** A transfer-like command that was done. */
     public void done(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
-        if (ruling.reversed == TOMBSTONE) {
+        if (evaluation.reversed == TOMBSTONE) {
             plain(commands, command, results, result, ResultCode.OK);
             posting(results, result).reversed(TOMBSTONE);
         } else {
@@ -64,12 +64,12 @@ public final class ResultWriter {
     /** Amount, and both accounts' balances after it. */
     private void posted(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
         final long[] rows = books.accounts.rows;
-        final int debit = ruling.debitRow;
-        final int credit = ruling.creditRow;
+        final int debit = evaluation.debitRow;
+        final int credit = evaluation.creditRow;
         start(withBalances, commands, command, ResultCode.OK, ResultFrame.BALANCES)
             .putLong(PostingResultEncoder.sequenceEncodingOffset(), CommandFrame.sequence(commands, command))
-            .putLong(PostingResultEncoder.timestampEncodingOffset(), CommandFrame.timestamp(commands, command) - ruling.earlierNs)
-            .putLong(PostingResultEncoder.amountEncodingOffset(), ruling.amount)
+            .putLong(PostingResultEncoder.timestampEncodingOffset(), CommandFrame.timestamp(commands, command) - evaluation.earlierNs)
+            .putLong(PostingResultEncoder.amountEncodingOffset(), evaluation.amount)
             .putLong(PostingResultEncoder.debitAccountIdEncodingOffset(), rows[debit + AccountTable.ID])
             .putLong(PostingResultEncoder.debitVersionEncodingOffset(), rows[debit + AccountTable.VERSION])
             .putLong(PostingResultEncoder.debitDebitsPendingEncodingOffset(), rows[debit + AccountTable.DEBITS_PENDING])
@@ -82,7 +82,7 @@ public final class ResultWriter {
             .putLong(PostingResultEncoder.creditDebitsPostedEncodingOffset(), rows[credit + AccountTable.DEBITS_POSTED])
             .putLong(PostingResultEncoder.creditCreditsPendingEncodingOffset(), rows[credit + AccountTable.CREDITS_PENDING])
             .putLong(PostingResultEncoder.creditCreditsPostedEncodingOffset(), rows[credit + AccountTable.CREDITS_POSTED])
-            .putByte(PostingResultEncoder.reversedEncodingOffset(), ruling.reversed)
+            .putByte(PostingResultEncoder.reversedEncodingOffset(), evaluation.reversed)
             .putByte(PostingResultEncoder.debitUnconfirmedEncodingOffset(), showsUnconfirmed(debit))
             .putByte(PostingResultEncoder.creditUnconfirmedEncodingOffset(), showsUnconfirmed(credit))
             .putLong(PostingResultEncoder.debitAvailableEncodingOffset(), books.accounts.available(debit))
@@ -97,12 +97,12 @@ public final class ResultWriter {
         return books.accounts.available(row) == -Long.MAX_VALUE ? UnconfirmedFrames.NOT_SHOWN : UnconfirmedFrames.FOLLOWS;
     }
 
-    /** Adds to the decline that was written last why its id is burnt, its leg, and the figures of a declined amount. */
+    /** Adds to the decline that was written last why its id is used up, its leg, and the figures of a declined amount. */
     public void why(final UnsafeBuffer results, final int result) {
-        posting(results, result).reason(ruling.reason).leg((short) ruling.leg);
-        if (ruling.isByAmount()) {
+        posting(results, result).reason(evaluation.reason).leg((short) evaluation.leg);
+        if (evaluation.isByAmount()) {
             decline.wrapAndApplyHeader(results, result, header)
-                .amount(ruling.amount).available(ruling.available).ruleLimit(ruling.limit);
+                .amount(evaluation.amount).available(evaluation.available).ruleLimit(evaluation.limit);
         }
     }
 
@@ -125,7 +125,7 @@ public final class ResultWriter {
     /** Writes the version that {@code set_rule} has set. */
     public void ruleSet(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
         plain(commands, command, results, result, ResultCode.OK);
-        posting(results, result).amount(ruling.amount);
+        posting(results, result).amount(evaluation.amount);
     }
 
     /** Writes the digest that the next checkpoint must name. */
@@ -189,7 +189,7 @@ public final class ResultWriter {
             .unconfirmed(books.accounts.unconfirmed(row));
     }
 
-    /** A transfer that was not done: a burnt id with its command and the reason, or an id that was reversed before it came. */
+    /** A transfer that was not done: a declined id with its command and the reason, or an id that was reversed before it came. */
     void undone(
         final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result,
         final RecordTable records, final int record) {
@@ -197,16 +197,16 @@ public final class ResultWriter {
         final int at = records.at(record);
         transfer(commands, command, results, result, records, record);
         transfer.remaining(0);
-        if (!records.isBurnt(at)) {
+        if (!records.isDeclined(at)) {
             transfer.resultCode(ResultCode.ALREADY_REVERSED.number());
             return;
         }
-        ruling.load(records, record);
-        final boolean showsFigures = ruling.leg <= 1 || !confinement.hasNoNumbers(); // a later leg can have other accounts
-        transfer.resultCode(ResultCode.DECLINED.number()).reason(ruling.reason).leg((short) ruling.leg)
-            .available(showsFigures ? ruling.available : ResultFrame.NONE);
-        if (showsFigures && ruling.isByAmount()) {
-            transfer.amount(ruling.amount).ruleLimit(ruling.limit);
+        evaluation.load(records, record);
+        final boolean showsFigures = evaluation.leg <= 1 || !confinement.hasNoNumbers(); // a later leg can have other accounts
+        transfer.resultCode(ResultCode.DECLINED.number()).reason(evaluation.reason).leg((short) evaluation.leg)
+            .available(showsFigures ? evaluation.available : ResultFrame.NONE);
+        if (showsFigures && evaluation.isByAmount()) {
+            transfer.amount(evaluation.amount).ruleLimit(evaluation.limit);
         }
         if (!Operations.isOnRecord(records.kind(at))) {
             transfer.debitAccountId(words[at + RecordTable.ASKED_DEBIT]).creditAccountId(words[at + RecordTable.ASKED_CREDIT])

@@ -40,7 +40,7 @@ public final class FormatOneBooks {
         this.recordBooks = recordBooks;
     }
 
-    /** Reduces a new burnt id or tombstone to what format 1 kept: id, operation, mark, timestamp and sequence. */
+    /** Reduces a new declined id or tombstone to what format 1 kept: id, operation, mark, timestamp and sequence. */
     public void strip(final int record) {
         final int at = records.at(record);
         records.words[at + RecordTable.KIND] = RecordTable.kindWord(0, records.kind(at), 0, records.marks(at), 0);

@@ -150,7 +150,7 @@ public final class IdIndex {
                         if (records.isLiveHold(at)) {
                             return record;
                         }
-                        found = found == NONE || records.isBurnt(at) ? record : found;
+                        found = found == NONE || records.isDeclined(at) ? record : found;
                     }
                 }
             }

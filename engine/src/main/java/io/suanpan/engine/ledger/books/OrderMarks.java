@@ -59,6 +59,6 @@ public final class OrderMarks {
     }
 
     private static int place(final RecordTable records, final int at, final int word) {
-        return at + (word == 0 && records.isBurnt(at) ? RecordTable.USER_DATA_32_TIMEOUT : RecordTable.REFERENCE_HI + word);
+        return at + (word == 0 && records.isDeclined(at) ? RecordTable.USER_DATA_32_TIMEOUT : RecordTable.REFERENCE_HI + word);
     }
 }

@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Part of the {@link Books} that keeps the records of transfers, holds and burnt ids, and the index of their ids. Each
+ * Part of the {@link Books} that keeps the records of transfers, holds and declined ids, and the index of their ids. Each
  * change updates the digest and can be undone, as in the other books.
  *
  * <p>A new record overwrites the oldest one. Then the ledger forgets that one, unless a history has all records. In this
@@ -141,7 +141,7 @@ public final class RecordBooks {
         retention.onRecord(records.words, at);
     }
 
-    /** Notes that a burnt id has its next attempt. */
+    /** Notes that a declined id has its next attempt. */
     public void markFollowed(final int record) {
         addUse(record, RecordRows.FOLLOWED);
     }
@@ -272,7 +272,7 @@ public final class RecordBooks {
         noteRow(record);
         records.words[at + KIND] &= ~RecordTable.CHANGED_BIT;
         gone -= StateDigest.record(records.words, at); // the ring adds it when it overwrites the row
-        if (records.isBurnt(at)) {
+        if (records.isDeclined(at)) {
             insert(records.words, at, records.balances, records.balancesAt(record));
         } else {
             insert(records.words, at, NO_BALANCES, 0);
@@ -281,7 +281,7 @@ public final class RecordBooks {
 
     /**
      * Inserts a copy of a record as the youngest one. Its balances are in the history, beside the record that was first; a
-     * burnt id has the figures of its decline there.
+     * declined id has the figures of its decline there.
      */
     private void insert(final long[] source, final int sourceAt, final long[] figures, final int figuresAt) {
         final long time = records.youngestInsertion();

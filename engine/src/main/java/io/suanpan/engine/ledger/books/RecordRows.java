@@ -13,7 +13,7 @@ public final class RecordRows {
     public static final int MADE = 2;
     /** Lead: there is no record, or neither it nor any younger one is of interest. */
     public static final int UNKNOWN = -1;
-    /** Lead: the id is burnt. It is less by the {@link #declinedLeg}. */
+    /** Lead of a declined id, before the {@link #declinedLeg} is subtracted. */
     public static final int DECLINED = -2;
     /** Bit of {@link RecordTable#REASON}: the next attempt has left a record. */
     public static final long FOLLOWED = 1L << 40;
@@ -23,7 +23,7 @@ public final class RecordRows {
     private static final int TRANSFER = Operation.TRANSFER.number();
     private static final int HOLD = Operation.HOLD.number();
     private static final int CAPTURE = Operation.CAPTURE.number();
-    private static final long KIND = RecordTable.kindWord(0, 31, 0, RecordTable.BURNT | RecordTable.TOMBSTONE, 0);
+    private static final long KIND = RecordTable.kindWord(0, 31, 0, RecordTable.DECLINED | RecordTable.TOMBSTONE, 0);
     private static final long MORE_LEGS = RecordTable.terms(0, 0, TransferFlags.MORE_LEGS);
     private static final long LINKED = RecordTable.terms(0, 0, TransferFlags.LINKED);
 
@@ -40,7 +40,7 @@ public final class RecordRows {
 
     /** Lead from a record to those that belong to it: its {@link #link}, or at most {@link #DECLINED}. */
     public static int lead(final long[] words, final int at) {
-        return isMarked(words, at, RecordTable.BURNT) ? DECLINED - declinedLeg(words, at) : link(words, at);
+        return isMarked(words, at, RecordTable.DECLINED) ? DECLINED - declinedLeg(words, at) : link(words, at);
     }
 
     /** Whether a record can be a leg of an {@code entry}: it is a hold, or a transfer without a fee rule. */
@@ -54,7 +54,7 @@ public final class RecordRows {
             ? (int) (words[at + RecordTable.USER_DATA_32_TIMEOUT] >>> Integer.SIZE) : FeeRules.NONE;
     }
 
-    /** Leg at which the payment of a burnt id was declined; 0 = it had only one. */
+    /** Leg that caused the decline of a payment; 0 = it had only one. */
     public static int declinedLeg(final long[] words, final int at) {
         return (int) (words[at + RecordTable.REASON] >>> Integer.SIZE) & 0xFF;
     }
@@ -64,12 +64,12 @@ public final class RecordRows {
         return (rule + 1L) << TERMS_SHIFT;
     }
 
-    /** Fee rule in those bits of a burnt id, or {@link FeeRules#NONE}; negative = it has not kept its terms. */
+    /** Fee rule in those bits of a declined id, or {@link FeeRules#NONE}; negative = it has not kept its terms. */
     public static int keptRule(final long[] words, final int at) {
         return (int) (words[at + RecordTable.REASON] >>> TERMS_SHIFT) - 1;
     }
 
-    /** Returns true if a row has a mark, such as {@link RecordTable#BURNT}. */
+    /** Returns true if a row has a mark, such as {@link RecordTable#DECLINED}. */
     public static boolean isMarked(final long[] words, final int at, final int mark) {
         return (words[at + RecordTable.KIND] & RecordTable.kindWord(0, 0, 0, mark, 0)) != 0;
     }

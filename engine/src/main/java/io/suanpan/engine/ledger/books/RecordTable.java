@@ -30,9 +30,9 @@ public final class RecordTable {
     public static final int AMOUNT = 3;
     public static final int REFERENCE_LO = 4;
     public static final int REFERENCE_HI = 5;
-    /** Id of the debited account of a burnt transfer or hold, which has no reference. The account may not exist. */
+    /** Id of the debited account of a declined transfer or hold, which has no reference. The account may not exist. */
     public static final int ASKED_DEBIT = REFERENCE_LO;
-    /** Id of the credited account of a burnt transfer or hold. */
+    /** Id of the credited account of a declined transfer or hold. */
     public static final int ASKED_CREDIT = REFERENCE_HI;
     /** Fee rule of the hold of an order. */
     public static final int HELD_RULE = REFERENCE_LO;
@@ -53,7 +53,7 @@ public final class RecordTable {
     public static final int HOLD_SLOT = REFUNDED;
     /** Of an ended hold: see {@link #held} and {@link #expiryDate}. In the same word as {@link #REFUNDED}. */
     public static final int HELD = REFUNDED;
-    /** Result code of a burnt id, and from bit 32 on what {@link RecordRows} reads. In the same word as {@link #REFUNDED}. */
+    /** Result code of a declined id, and from bit 32 on what {@link RecordRows} reads. In the same word as {@link #REFUNDED}. */
     public static final int REASON = REFUNDED;
     /**
      * Links to the debit before this one of the debited account (bits 0 to 31) and to the credit before this one of the credited
@@ -63,7 +63,7 @@ public final class RecordTable {
 
     /**
      * Words of a row of {@link #balances}: the four balances of the debited account after the posting, in the order of its own
-     * row, then those of the credited account. A burnt id has the figures of its decline there. No part of the digest.
+     * row, then those of the credited account. A declined id has the figures of its decline there. No part of the digest.
      */
     public static final int BALANCES = 8;
     /**
@@ -81,8 +81,8 @@ public final class RecordTable {
     private static final long PRESENT = 1L << 39;
     private static final long NUMBERS = PRESENT - 1;
 
-    /** Mark: a declined id, remembered so that it stays declined. */
-    public static final int BURNT = 1;
+    /** Mark of a <em>declined id</em>: an idempotency key that a transient decline has used up, so that a retry is declined too. */
+    public static final int DECLINED = 1;
     /** Mark: the amount was all that the hold had left, or all that was left to refund. */
     public static final int TOOK_ALL = 2;
     /** The same mark on a hold: a call on an order has made it. */
@@ -430,13 +430,13 @@ public final class RecordTable {
             : ResultCode.HOLD_EXPIRED;
     }
 
-    public boolean isBurnt(final int at) {
-        return (marks(at) & BURNT) != 0;
+    public boolean isDeclined(final int at) {
+        return (marks(at) & DECLINED) != 0;
     }
 
-    /** Result code with which a burnt id was declined; 0 = the record is of no burnt id. */
+    /** Result code of a declined id; 0 = the record is of another kind. */
     public int reason(final int at) {
-        return isBurnt(at) ? (int) words[at + REASON] : 0;
+        return isDeclined(at) ? (int) words[at + REASON] : 0;
     }
 
     /** Whether a row, here or in a history, is of a record that was inserted again. Such a row is in no statement. */
@@ -451,7 +451,7 @@ public final class RecordTable {
 
     /** Whether a record only reserves an id and describes no transfer. */
     public boolean isBare(final int at) {
-        return (marks(at) & (BURNT | TOMBSTONE)) != 0;
+        return (marks(at) & (DECLINED | TOMBSTONE)) != 0;
     }
 
     /** Whether a record is a posting, which can be refunded. */

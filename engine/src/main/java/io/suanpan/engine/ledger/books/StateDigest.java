@@ -111,7 +111,7 @@ public final class StateDigest {
             + (words[at + 7] >>> 32) * K9);
     }
 
-    /** Hash of a remembered transfer or burnt id. */
+    /** Hash of a remembered transfer or declined id. */
     public static long record(final long[] words, final int at) {
         return Mixing.mix(RECORD * K0 + words[at] * K1 + words[at + 1] * K2 + words[at + 2] * K3 + words[at + 3] * K4
             + words[at + 4] * K5 + words[at + 5] * K6 + words[at + 6] * K7 + words[at + 7] * K8 + words[at + 8] * K9

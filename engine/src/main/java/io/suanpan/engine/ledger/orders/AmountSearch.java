@@ -2,7 +2,7 @@ package io.suanpan.engine.ledger.orders;
 
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.ResultCode;
-import io.suanpan.engine.ledger.rules.Ruling;
+import io.suanpan.engine.ledger.rules.Evaluation;
 import io.suanpan.engine.wire.OrderFrames;
 import java.util.function.Supplier;
 
@@ -10,14 +10,14 @@ import java.util.function.Supplier;
 final class AmountSearch {
     private final Call call;
     private final Plan plan;
-    private final Ruling ruling;
+    private final Evaluation evaluation;
     private final Supplier<ResultCode> rules;
 
-    /** The rules judge the call, and fill the plan. */
-    AmountSearch(final Call call, final Plan plan, final Ruling ruling, final Supplier<ResultCode> rules) {
+    /** The rules evaluate the call, and fill the plan. */
+    AmountSearch(final Call call, final Plan plan, final Evaluation evaluation, final Supplier<ResultCode> rules) {
         this.call = call;
         this.plan = plan;
-        this.ruling = ruling;
+        this.evaluation = evaluation;
         this.rules = rules;
     }
 
@@ -35,8 +35,8 @@ final class AmountSearch {
         }
         final long asked = step.asked;
         final long amount = step.amount;
-        final long limit = ruling.limit;
-        final long guess = ruling.available;
+        final long limit = evaluation.limit;
+        final long guess = evaluation.available;
         long accepted = 0;
         for (long declined = amount; declined - accepted > 1;) {
             final long next = guess > accepted && guess < declined ? guess
@@ -49,7 +49,7 @@ final class AmountSearch {
         }
         call.ask(amount);
         step.asked = asked;
-        ruling.declined(decline, amount, accepted, limit);
+        evaluation.declined(decline, amount, accepted, limit);
     }
 
     private boolean isAccepted(final long amount) {

@@ -68,12 +68,12 @@ final class ChannelNumbers {
         this.writer = writer;
     }
 
-    /** Judges whether the call's event can get its number. An attempt to pay has the parties of the call. */
-    ResultCode judge() {
-        return call.step.channel == 0 ? ResultCode.OK : judge(call.step);
+    /** Checks whether the call's event can get its number. An attempt to pay has the parties of the call. */
+    ResultCode check() {
+        return call.step.channel == 0 ? ResultCode.OK : check(call.step);
     }
 
-    private ResultCode judge(final Step event) {
+    private ResultCode check(final Step event) {
         takeIds();
         notes = 0;
         final boolean isBooked = isKnown(0);
@@ -98,19 +98,19 @@ final class ChannelNumbers {
         return ResultCode.OK;
     }
 
-    /** Judges the number of a call that is a repeat in all else. Ok = its event has none yet, and can get it. */
-    ResultCode judgeRepeat(final Step event) {
+    /** Checks the number of a call that is a repeat in all else. Ok = its event has none yet, and can get it. */
+    ResultCode checkRepeat(final Step event) {
         if (call.step.channel == 0 || event.hasChannelNumberOf(call.step)) {
             return ResultCode.EXISTS;
         }
         if (event.channel != 0 || !isOfParty()) { // a decline would say that no money has moved
             return ResultCode.EXISTS_WITH_DIFFERENT_CHANNEL_NUMBER;
         }
-        return order.needsIds || event.equals(order.plainRefund) || !writer.areNotesFree() ? ResultCode.ORDER_NEEDS_IDS : judge(event);
+        return order.needsIds || event.equals(order.plainRefund) || !writer.areNotesFree() ? ResultCode.ORDER_NEEDS_IDS : check(event);
     }
 
     /**
-     * Writes the number that was judged last, if the call has one, after all other records of the call.
+     * Writes the number that was checked last, if the call has one, after all other records of the call.
      *
      * @param place {@linkplain Step#note place} of the event's note
      */

@@ -22,7 +22,7 @@ final class DisputedParts {
         amounts[count++] = amount;
     }
 
-    /** Adds up, by the places of a side, what open disputes and what lost ones have. A win is divided as in {@link Takings#divide}. */
+    /** Adds up the open and the lost disputes of each party of a side. A win is divided as in {@link SaleDeductions#divide}. */
     void sum(final Side side, final long[] open, final long[] lost) {
         long won = 0;
         long whole = 0;

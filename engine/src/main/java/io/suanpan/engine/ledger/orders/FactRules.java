@@ -10,11 +10,11 @@ import io.suanpan.engine.command.RuleChange;
 import io.suanpan.engine.ledger.books.AccountTable;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.Roles;
+import io.suanpan.engine.ledger.rules.Evaluation;
 import io.suanpan.engine.ledger.rules.FeeAmounts;
 import io.suanpan.engine.ledger.rules.Leg;
 import io.suanpan.engine.ledger.rules.LegWalk;
 import io.suanpan.engine.ledger.rules.Legs;
-import io.suanpan.engine.ledger.rules.Ruling;
 import io.suanpan.engine.wire.OrderFrames;
 
 /**
@@ -23,7 +23,7 @@ import io.suanpan.engine.wire.OrderFrames;
  */
 final class FactRules {
     private final Books books;
-    private final Ruling ruling;
+    private final Evaluation evaluation;
     private final Call call;
     private final Step step;
     private final Order order;
@@ -33,23 +33,23 @@ final class FactRules {
     private final NamedParts parts;
     /** Postings of one dispute or refund. */
     private final Legs taken;
-    private final Takings takings;
+    private final SaleDeductions deductions;
     /** Payees that share the fee of a dispute, by the rows of their accounts, with what it takes from each. */
     private final Side sharers = new Side();
 
-    FactRules(final Books books, final LegWalk walk, final Ruling ruling, final Call call, final Order order, final Plan plan,
+    FactRules(final Books books, final LegWalk walk, final Evaluation evaluation, final Call call, final Order order, final Plan plan,
         final FeePlanner fees, final Surcharges surcharges) {
         this.surcharges = surcharges;
         this.books = books;
-        this.ruling = ruling;
+        this.evaluation = evaluation;
         this.call = call;
         this.step = call.step;
         this.order = order;
         this.plan = plan;
         this.fees = fees;
         this.parts = new NamedParts(books.accounts, step, order);
-        this.takings = new Takings(books, walk, call, order);
-        this.taken = takings.postings;
+        this.deductions = new SaleDeductions(books, walk, call, order);
+        this.taken = deductions.postings;
     }
 
     /** Dispute that an outcome names, or the attempt that a failure names; null = none was made. */
@@ -69,7 +69,7 @@ final class FactRules {
     }
 
     /** Refuses a new fact that could mean the money of several payers, or an amount with or without the surcharge. */
-    ResultCode judgeMeaning() {
+    ResultCode checkMeaning() {
         final boolean isDispute = step.kind == OrderEvent.Kind.DISPUTE;
         final boolean hasAmount = isDispute || call.operation == Operation.REVERSE_ORDER || step.isTakenByChannel()
             || (step.kind == OrderEvent.Kind.REFUND && call.has(OrderFrames.BY_CHANNEL));
@@ -85,7 +85,7 @@ final class FactRules {
     }
 
     ResultCode dispute() {
-        final ResultCode code = parts.judgePaid();
+        final ResultCode code = parts.checkPaid();
         if (code != ResultCode.OK) {
             return code;
         }
@@ -94,7 +94,7 @@ final class FactRules {
         step.amount = step.asked == CommandFrame.ALL ? most : step.asked;
         final long onTop = books.rules().has(RuleChange.ALL_FACTS) ? disputableOnTop() : 0;
         if (step.amount - most > onTop || step.amount == 0) {
-            return ruling.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, most + onTop, 0);
+            return evaluation.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, most + onTop, 0);
         }
         if (order.count(OrderEvent.Kind.DISPUTE) == Order.MOST_DISPUTES || order.legs.isFull()) {
             return ResultCode.STEPS_EXHAUSTED;
@@ -122,14 +122,14 @@ final class FactRules {
         }
         step.amount = step.asked == 0 ? dispute.amount : step.asked;
         if (step.amount > dispute.amount) {
-            return ruling.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, dispute.amount, 0);
+            return evaluation.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, dispute.amount, 0);
         }
         if (dispute.end != null && order.changes == Order.MOST_CHANGES) {
             return ResultCode.STEPS_EXHAUSTED;
         }
-        takings.read(dispute);
-        takings.divide(dispute.end == null ? 0 : dispute.end.won(), dispute.amount, -1);
-        takings.divide(step.won(), dispute.amount, 1);
+        deductions.read(dispute);
+        deductions.divide(dispute.end == null ? 0 : dispute.end.won(), dispute.amount, -1);
+        deductions.divide(step.won(), dispute.amount, 1);
         final boolean wasReturned = dispute.end != null && (dispute.end.flags & OrderFrames.RETURN_FEE) != 0;
         for (int i = 0; i < taken.count(); i++) {
             if (taken.get(i).role == Roles.SALE) {
@@ -151,7 +151,7 @@ final class FactRules {
         }
         step.attempt = refund.attempt;
         step.amount = refund.amount;
-        takings.read(refund);
+        deductions.read(refund);
         if (taken.amount(Roles.SALE) != refund.amount) { // the ledger has forgotten some
             return ResultCode.ORDER_NEEDS_IDS;
         }
@@ -187,11 +187,11 @@ final class FactRules {
 
     /** Fees on top that a capture has taken, or a refund has returned. Only its postings tell that under all rules. */
     long movedOnTop(final Step event) {
-        takings.read(event);
+        deductions.read(event);
         long sum = 0;
         for (int i = 0; i < taken.count(); i++) {
             final Leg paid = order.legs.find(taken.get(i).idLo, taken.get(i).idHi);
-            final Leg fee = paid != null ? paid : takings.originalOf(taken.get(i));
+            final Leg fee = paid != null ? paid : deductions.originalOf(taken.get(i));
             sum += fee == null || !fee.isOnTop ? 0 : paid != null ? taken.get(i).amount : -taken.get(i).amount;
         }
         return event.kind == OrderEvent.Kind.CAPTURE ? sum : -sum;
@@ -215,7 +215,7 @@ final class FactRules {
 
     /** Gives each part the weight of what no refund has taken, and is not due. Returns the sum. */
     long weighUnrefunded() {
-        takings.subtractDisputes();
+        deductions.subtractDisputes();
         for (int i = 0; i < order.legs.count(); i++) {
             final Leg leg = order.legs.get(i);
             leg.weight = leg.left + (leg.amount - leg.weight);
@@ -269,7 +269,7 @@ final class FactRules {
         if (weighPartsOfFirstPayer() == 0 || (!isDespite && order.state() == OrderState.REFUNDED)) {
             return 0;
         }
-        takings.subtractDisputes();
+        deductions.subtractDisputes();
         long sum = 0;
         for (int i = 0; i < order.legs.count(); i++) {
             final Leg leg = order.legs.get(i);
@@ -291,7 +291,7 @@ final class FactRules {
 
     /** Gives each part the weight of what no dispute has taken, and is not due. Returns the sum. */
     private long weighUndisputed() {
-        takings.subtractDisputes();
+        deductions.subtractDisputes();
         return weighWhatIsNotDue();
     }
 
@@ -363,10 +363,10 @@ final class FactRules {
     }
 
     /** Gives the receiver of a posting again what another has taken. A negative amount takes it once more. */
-    private void restitute(final Leg taking, final long amount) {
-        final Leg original = takings.originalOf(taking);
+    private void restitute(final Leg deduction, final long amount) {
+        final Leg original = deductions.originalOf(deduction);
         if (original != null && amount > 0) {
-            plan.restitute(original, amount, taking);
+            plan.restitute(original, amount, deduction);
         } else if (original != null && amount < 0) {
             plan.add(Move.Kind.REFUND, original, -amount);
         }

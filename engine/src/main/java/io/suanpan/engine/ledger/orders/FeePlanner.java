@@ -153,7 +153,7 @@ final class FeePlanner {
             final long due = Math.max(0, dues[fee]);
             if (hold != null && hold.slot >= 0 && (due > 0 || kind == Move.Kind.LAST_CAPTURE)) {
                 plan.add(kind, hold, due);
-                plan.checkDebit(hold.debit, isByChannel ? 0 : Math.max(0, due - hold.left));
+                plan.requireDebitCheck(hold.debit, isByChannel ? 0 : Math.max(0, due - hold.left));
             } else if (isByChannel && fees.isOnTop(fee)) {
                 add(Move.Kind.TRANSFER, order.holds.get(0).debit, fee, due);
             }

@@ -25,8 +25,8 @@ final class NamedParts {
         return (step.payer == 0 || order.payers.indexOf(step.payer) >= 0) && (step.payee == 0 || order.payees.indexOf(step.payee) >= 0);
     }
 
-    /** Judges whether a step can take money back from them. */
-    ResultCode judgePaid() {
+    /** Checks whether a step can take money back from them. */
+    ResultCode checkPaid() {
         if (order.legs.count() == 0 || order.isTakenBack()) {
             return ResultCode.ORDER_NOT_PAID;
         }

@@ -211,8 +211,8 @@ final class NewOrders {
 
     private boolean mayPay() {
         final long debit = legs[0].amount + onTop;
-        return checks.judgeDebit(legs[0].debit, debit, false) == ResultCode.OK
-            && velocities.judge(legs[0].debit, debit, 1) == ResultCode.OK;
+        return checks.checkDebit(legs[0].debit, debit, false) == ResultCode.OK
+            && velocities.check(legs[0].debit, debit, 1) == ResultCode.OK;
     }
 
     private boolean isInside() {

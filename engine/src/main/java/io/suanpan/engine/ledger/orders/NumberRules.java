@@ -40,7 +40,7 @@ public final class NumberRules {
     private final OrderReader reader;
     private final OrderWriter writer;
 
-    /** Whether the command that was judged last cancels its order if it is done. */
+    /** Whether the command that was checked last cancels its order if it is done. */
     private boolean cancels;
 
     NumberRules(
@@ -58,10 +58,10 @@ public final class NumberRules {
         this.writer = writer;
     }
 
-    /** Judges a command with a new id, right after the rules of attempts have let it pass. */
-    public ResultCode judge(final UnsafeBuffer buffer, final int offset, final Attempts attempts) {
+    /** Checks a command with a new id, right after the rules of attempts have let it pass. */
+    public ResultCode check(final UnsafeBuffer buffer, final int offset, final Attempts attempts) {
         cancels = false;
-        final ResultCode ofWall = standApart() ? judgeWall(buffer, offset) : ResultCode.OK;
+        final ResultCode ofWall = standApart() ? checkSeparation(buffer, offset) : ResultCode.OK;
         if (ofWall != ResultCode.OK) {
             return ofWall;
         }
@@ -73,7 +73,7 @@ public final class NumberRules {
             return ResultCode.OK;
         }
         if (use == NumberUse.REFUND) {
-            return judgeRefund(buffer, offset);
+            return checkRefund(buffer, offset);
         }
         call.read(batch.entry(), batch.reference(offset));
         reader.read(attempts.isPaymentOfNumber() ? NumberUse.PAYMENT : use, null);
@@ -95,10 +95,10 @@ public final class NumberRules {
                 order.isMade() && order.hasMoney() && !order.isPaidByCaptureOf(lo, hi) && isDone(named) && isOf(OrderIds.Form.HOLD, lo, hi)
                     && order.payers.indexOf(payer(named)) >= 0 && order.payees.indexOf(payee(named)) >= 0);
         }
-        return judgeReversal(buffer, offset, named);
+        return checkReversal(buffer, offset, named);
     }
 
-    /** Completes the command that was judged last, after it was done. */
+    /** Completes the command that was checked last, after it was done. */
     public void onDone() {
         if (!cancels) {
             return;
@@ -119,10 +119,10 @@ public final class NumberRules {
         return books.rules().has(RuleChange.ORDERS_STAND_APART);
     }
 
-    private ResultCode judgeWall(final UnsafeBuffer buffer, final int offset) {
+    private ResultCode checkSeparation(final UnsafeBuffer buffer, final int offset) {
         final int operation = CommandFrame.operation(buffer, offset);
         if (operation == HOLD) {
-            return judgeHold(buffer, offset);
+            return checkHold(buffer, offset);
         }
         if (!Operations.isOnRecord(operation)) {
             return ResultCode.OK;
@@ -137,7 +137,7 @@ public final class NumberRules {
     }
 
     /** The other payments share their ids with the attempts of an order, so the rules of ids and attempts stop them. */
-    private ResultCode judgeHold(final UnsafeBuffer buffer, final int offset) {
+    private ResultCode checkHold(final UnsafeBuffer buffer, final int offset) {
         if (NumberUse.of(buffer, offset) == NumberUse.NONE || batch.reference(offset) == OpenBatch.NONE) {
             return ResultCode.OK;
         }
@@ -153,7 +153,7 @@ public final class NumberRules {
         return order.isVisible ? ResultCode.BELONGS_TO_ORDER : ResultCode.OUT_OF_BOUNDS;
     }
 
-    private ResultCode judgeRefund(final UnsafeBuffer buffer, final int offset) {
+    private ResultCode checkRefund(final UnsafeBuffer buffer, final int offset) {
         final long now = CommandFrame.timestamp(buffer, offset);
         final int made = idempotency.known(NumberUse.refundLo(buffer, offset), NumberUse.refundHi(buffer, offset), now);
         if (isDone(made) || isGuard(made)) {
@@ -165,7 +165,7 @@ public final class NumberRules {
     }
 
     /** A reversal that undoes something else than the payment of its number has that text only as a label. */
-    private ResultCode judgeReversal(final UnsafeBuffer buffer, final int offset, final int original) {
+    private ResultCode checkReversal(final UnsafeBuffer buffer, final int offset, final int original) {
         final long lo = CommandFrame.referenceLo(buffer, offset);
         final long hi = CommandFrame.referenceHi(buffer, offset);
         if (original != IdIndex.NONE && !records.isBare(records.at(original))) {
@@ -173,7 +173,7 @@ public final class NumberRules {
             call.step.amount = order.legs.left(Roles.SALE) + order.holds.left(Roles.SALE);
             return ResultCode.OK;
         }
-        cancels = RefundRules.judgeOriginalId(buffer, offset) == ResultCode.OK
+        cancels = RefundRules.checkOriginalId(buffer, offset) == ResultCode.OK
             && (isOf(OrderIds.Form.REVERSE, CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset))
                 || isOf(OrderIds.Form.ORDER, lo, hi) || isOf(OrderIds.Form.TRANSFER, lo, hi) || isOf(OrderIds.Form.HOLD, lo, hi));
         if (cancels && !order.isVisible) {

@@ -23,11 +23,11 @@ import io.suanpan.engine.ledger.recall.NumberUse;
 import io.suanpan.engine.ledger.recall.OrderWalk;
 import io.suanpan.engine.ledger.recall.Recalls;
 import io.suanpan.engine.ledger.rules.Confinement;
+import io.suanpan.engine.ledger.rules.Evaluation;
 import io.suanpan.engine.ledger.rules.FeeAmounts;
 import io.suanpan.engine.ledger.rules.Leg;
 import io.suanpan.engine.ledger.rules.LegWalk;
 import io.suanpan.engine.ledger.rules.Legs;
-import io.suanpan.engine.ledger.rules.Ruling;
 import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.wire.OrderFrames;
 import java.util.Arrays;
@@ -45,7 +45,7 @@ final class OrderReader implements NamedRecords.Visitor {
     private final NamedParts parts;
     private final OrderWalk walk;
     private final FeeAmounts fees;
-    private final Ruling figures = new Ruling();
+    private final Evaluation figures = new Evaluation();
 
     private RecordHistory history;
     private RecordTable records;
@@ -221,7 +221,8 @@ final class OrderReader implements NamedRecords.Visitor {
         if (firstLead == RecordRows.MADE) {
             return later == 0 && !records.isBare(at);
         }
-        return later == walk.leg() - 1 && (firstLead == RecordRows.CHAINED ? RecordRows.isOfEntry(records.words, at) : records.isBurnt(at));
+        return later == walk.leg() - 1
+            && (firstLead == RecordRows.CHAINED ? RecordRows.isOfEntry(records.words, at) : records.isDeclined(at));
     }
 
     private int onPostingOfNote() {
@@ -264,7 +265,7 @@ final class OrderReader implements NamedRecords.Visitor {
     }
 
     private int onUnpaid() {
-        if (!records.isBurnt(at)) {
+        if (!records.isDeclined(at)) {
             order.hasTombstone |= walk.attempt() <= order.attempt() + 1;
             order.nextPayment = order.hasTombstone ? 0 : order.nextPayment;
             return RecordRows.LAST;
@@ -403,7 +404,7 @@ final class OrderReader implements NamedRecords.Visitor {
     }
 
     private int onPlainHold() {
-        if (records.isBurnt(at)) {
+        if (records.isDeclined(at)) {
             isHoldFollowed = !noteIfOpen();
             return firstLead;
         }

@@ -19,11 +19,11 @@ import io.suanpan.engine.ledger.books.RecordKeys;
 import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.Roles;
+import io.suanpan.engine.ledger.rules.Evaluation;
 import io.suanpan.engine.ledger.rules.FeeAmounts;
 import io.suanpan.engine.ledger.rules.Idempotency;
 import io.suanpan.engine.ledger.rules.Leg;
 import io.suanpan.engine.ledger.rules.Releases;
-import io.suanpan.engine.ledger.rules.Ruling;
 import io.suanpan.engine.ledger.rules.VelocityRules;
 import io.suanpan.engine.wire.OrderFrames;
 import java.util.Arrays;
@@ -104,12 +104,12 @@ final class OrderWriter {
         text(call.step.metadata, OrderNotes.TEXT, call.now);
     }
 
-    /** Burns the id of an attempt, as that of a {@code pay} is burnt. */
-    void decline(final Ruling figures) {
+    /** Records the decline of an attempt. That uses up its id, as for a {@code pay}. */
+    void decline(final Evaluation figures) {
         final Step step = call.step;
         follow(order.openPayments);
         final int kind = (step.kind == OrderEvent.Kind.PAYMENT ? Operation.TRANSFER : Operation.HOLD).number();
-        final int marks = RecordTable.BURNT | (step.kind == OrderEvent.Kind.PAYMENT ? 0 : RecordTable.OF_ORDER);
+        final int marks = RecordTable.DECLINED | (step.kind == OrderEvent.Kind.PAYMENT ? 0 : RecordTable.OF_ORDER);
         final int at = begin(step.idLo, step.idHi, RecordTable.kindWord(books.bookDate(), kind, 0, marks, 0), call.now);
         records.words[at + RecordTable.AMOUNT] = step.amount;
         records.words[at + RecordTable.ASKED_DEBIT] = call.payers.accounts[0];

@@ -22,6 +22,7 @@ import io.suanpan.engine.ledger.recall.NumberFloors;
 import io.suanpan.engine.ledger.recall.NumberUse;
 import io.suanpan.engine.ledger.recall.Recalls;
 import io.suanpan.engine.ledger.rules.Confinement;
+import io.suanpan.engine.ledger.rules.Evaluation;
 import io.suanpan.engine.ledger.rules.FeeAmounts;
 import io.suanpan.engine.ledger.rules.Idempotency;
 import io.suanpan.engine.ledger.rules.Leg;
@@ -29,7 +30,6 @@ import io.suanpan.engine.ledger.rules.LegWalk;
 import io.suanpan.engine.ledger.rules.Legs;
 import io.suanpan.engine.ledger.rules.PostingChecks;
 import io.suanpan.engine.ledger.rules.Releases;
-import io.suanpan.engine.ledger.rules.Ruling;
 import io.suanpan.engine.ledger.rules.SharedFees;
 import io.suanpan.engine.ledger.rules.VelocityRules;
 import io.suanpan.engine.log.RecordHistory;
@@ -46,7 +46,7 @@ public final class Orders {
     private final OpenBatch batch;
     private final Recalls recalls;
     private final Lookahead lookahead;
-    private final Ruling ruling;
+    private final Evaluation evaluation;
     private final Call call = new Call();
     private final Order order = new Order();
     private final Plan plan;
@@ -76,12 +76,12 @@ public final class Orders {
     public Orders(
         final Books books, final Idempotency idempotency, final Confinement confinement, final PostingChecks checks,
         final VelocityRules velocities, final Releases releases, final OpenBatch batch, final Recalls recalls,
-        final Lookahead lookahead, final Ruling ruling) {
+        final Lookahead lookahead, final Evaluation evaluation) {
         this.lookahead = lookahead;
         this.books = books;
         this.batch = batch;
         this.recalls = recalls;
-        this.ruling = ruling;
+        this.evaluation = evaluation;
         this.confinement = confinement;
         final FeeAmounts fees = new FeeAmounts(books.feeRules);
         final LegWalk walk = new LegWalk(books, idempotency);
@@ -91,11 +91,11 @@ public final class Orders {
         final OwnFees ownFees = new OwnFees(books, order, plan, fees, payeeFees);
         final FeePlanner planner = new FeePlanner(books, order, plan, fees, payeeFees, ownFees, surcharges);
         reader = new OrderReader(books, walk, confinement, call, order, fees, recalls);
-        facts = new FactRules(books, walk, ruling, call, order, plan, planner, surcharges);
+        facts = new FactRules(books, walk, evaluation, call, order, plan, planner, surcharges);
         payments = new PaymentRules(books, confinement, call, order, plan, planner, ownFees, facts);
-        steps = new StepRules(books, ruling, call, order, plan, planner, ownFees, facts, surcharges);
-        reversals = new ReversalRules(books, walk, ruling, call, order, plan, planner, surcharges);
-        search = new AmountSearch(call, plan, ruling, this::judge);
+        steps = new StepRules(books, evaluation, call, order, plan, planner, ownFees, facts, surcharges);
+        reversals = new ReversalRules(books, walk, evaluation, call, order, plan, planner, surcharges);
+        search = new AmountSearch(call, plan, evaluation, this::evaluate);
         writer = new OrderWriter(books, idempotency, releases, velocities, call, order, plan);
         answers = new OrderAnswers(books, call, order);
         channelNumbers = new ChannelNumbers(books, idempotency, recalls, confinement, call, order, writer);
@@ -136,7 +136,7 @@ public final class Orders {
             read(number);
             order.clear();
         }
-        if ((hasNotes && !(writer.areNotesFree() && channelNumbers.judge() == ResultCode.OK))
+        if ((hasNotes && !(writer.areNotesFree() && channelNumbers.check() == ResultCode.OK))
             || !newOrders.pay(commands, command, number, results, result)) {
             return false;
         }
@@ -153,7 +153,7 @@ public final class Orders {
         return newOrders.view(books.feed.terms(), sequence);
     }
 
-    /** Judges a call of the open batch that changes an order, and applies it if no rule forbids it. */
+    /** Checks a call of the open batch that changes an order, and applies it if all checks pass. */
     public ResultCode apply(
         final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result, final RowMemory rows) {
         isAnswered = false;
@@ -170,11 +170,11 @@ public final class Orders {
         if (!order.isVisible || !order.isChangeable || (isDecidedByOperator() && !confinement.decidesForOperators())) {
             return ResultCode.OUT_OF_BOUNDS;
         }
-        ruling.begin();
+        evaluation.begin();
         plan.clear();
         repeated = null;
         addsChannelNumber = false;
-        ResultCode code = judgeKnown();
+        ResultCode code = checkKnown();
         if (code != null && code != ResultCode.EXISTS && code != ResultCode.ORDER_NEEDS_IDS && call.step.channel != 0) {
             numberUndoneEvent();
         }
@@ -287,8 +287,8 @@ public final class Orders {
         lookahead.numbers().giveTo(lookahead.place(), number, call.ids);
     }
 
-    /** Result that follows from the state and the earlier events alone; null = the call must be judged. */
-    private ResultCode judgeKnown() {
+    /** Result that follows from the state and the earlier events alone; null = the call must be evaluated. */
+    private ResultCode checkKnown() {
         final OrderState state = order.state();
         final boolean isPayment = call.operation == Operation.PAY_ORDER;
         final boolean isCancellation = call.operation == Operation.CANCEL_ORDER;
@@ -310,7 +310,7 @@ public final class Orders {
         }
         final Step last = last();
         if (last != null && isRepeat(last) && !(isPayment && (state == OrderState.CANCELLED || order.needsIds))) {
-            return isOtherAttempt(last) ? refuseOtherAttempt(last) : judgeRepeat(last);
+            return isOtherAttempt(last) ? refuseOtherAttempt(last) : checkRepeat(last);
         }
         if (isCaptureByChannel() && order.hasOvertakenAuthorization() && !order.wasAuthorized()) {
             return ResultCode.CAPTURE_NEEDS_NEW_ORDER;
@@ -322,9 +322,9 @@ public final class Orders {
             return ResultCode.ORDER_NEEDS_IDS;
         }
         if (isCancellation) {
-            return judgeCancellation(call.attempt());
+            return checkCancellation(call.attempt());
         }
-        return hasAttempts() ? judgeAttempt(last, call.step.attempt) : null;
+        return hasAttempts() ? checkAttempt(last, call.step.attempt) : null;
     }
 
     private boolean hasCapitals(final UnsafeBuffer commands, final int command) {
@@ -361,10 +361,10 @@ public final class Orders {
     }
 
     /** A fact of the channel can open a cancelled order again. Then only the next attempt cancels it, and no late copy does. */
-    private ResultCode judgeCancellation(final int attempt) {
+    private ResultCode checkCancellation(final int attempt) {
         final Step last = order.lastCancellation();
         if (last == null || !books.rules().has(RuleChange.CANCELLATION_HAS_ATTEMPTS)) {
-            return judgeAttempt(order.failedCancellation(), attempt);
+            return checkAttempt(order.failedCancellation(), attempt);
         }
         final int next = order.nextCancellation();
         if (attempt >= next) {
@@ -377,11 +377,11 @@ public final class Orders {
             return ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT;
         }
         repeated = last;
-        return last.end == null && order.isAllBack() ? judgeChannelNumber() : ResultCode.REFUND_FAILED;
+        return last.end == null && order.isAllBack() ? checkChannelNumber() : ResultCode.REFUND_FAILED;
     }
 
     /** Null = an attempt follows the last one, which has ended or is null. */
-    private ResultCode judgeAttempt(final Step last, final int attempt) {
+    private ResultCode checkAttempt(final Step last, final int attempt) {
         final int ended = last == null ? 0 : last.lastAttempt();
         if (attempt <= ended) {
             repeated = last;
@@ -434,7 +434,7 @@ public final class Orders {
         };
     }
 
-    private ResultCode judgeRepeat(final Step last) {
+    private ResultCode checkRepeat(final Step last) {
         if (last.isOutcome() && call.step.attempt < last.attempt) {
             return ResultCode.OUTCOME_CHANGED;
         }
@@ -447,14 +447,14 @@ public final class Orders {
         if (lapse != null) {
             return lapse;
         }
-        return repeated == null ? code : judgeChannelNumber();
+        return repeated == null ? code : checkChannelNumber();
     }
 
     /** An event that has failed, expired or was cancelled has happened all the same. So its repeat can still add the channel's number. */
     private void numberUndoneEvent() {
         final Step event = last();
         if (event != null && event.isDone() && event.attempt == call.attempt() && !order.needsIds && compare(event) == ResultCode.EXISTS
-            && channelNumbers.judgeRepeat(event) == ResultCode.OK) {
+            && channelNumbers.checkRepeat(event) == ResultCode.OK) {
             repeated = event;
             addsChannelNumber = true;
         }
@@ -464,8 +464,8 @@ public final class Orders {
         return event.isAttemptToPay() ? payments.compare() : steps.compare(event);
     }
 
-    private ResultCode judgeChannelNumber() {
-        final ResultCode code = channelNumbers.judgeRepeat(repeated);
+    private ResultCode checkChannelNumber() {
+        final ResultCode code = channelNumbers.checkRepeat(repeated);
         addsChannelNumber = code == ResultCode.OK;
         if (addsChannelNumber || code == ResultCode.EXISTS) {
             return ResultCode.EXISTS;
@@ -567,7 +567,7 @@ public final class Orders {
         return order.isGuessed() && books.rules().has(RuleChange.TRUE_FIGURES);
     }
 
-    /** Attempt of the call's payment or step that would be judged now; 0 = none, or the first of a call that has not asked for another. */
+    /** Next new attempt of the call's payment or step; 0 = none, or the first of a call that has not asked for another. */
     private int nextAttempt(final ResultCode code) {
         final boolean reopens = hasAttempts() && mayReopen() && books.rules().has(RuleChange.FACTS_PASS_CLOSED_ACCOUNTS);
         if (!books.rules().has(RuleChange.TRUE_FIGURES) || order.needsIds || (order.state() == OrderState.CANCELLED && !reopens)
@@ -600,15 +600,15 @@ public final class Orders {
         if (isCaptureByChannel() && order.hidesAuthorization()) {
             reader.resumeAuthorization();
         }
-        final ResultCode ofNumber = channelNumbers.judge();
-        step.result = ofNumber == ResultCode.OK ? judge() : ofNumber;
+        final ResultCode ofNumber = channelNumbers.check();
+        step.result = ofNumber == ResultCode.OK ? evaluate() : ofNumber;
         if (books.rules().has(RuleChange.TRUE_FIGURES)) {
             search.correct(step.result);
         }
-        step.available = ruling.available;
+        step.available = evaluation.available;
         if (step.isDone() ? plan.count() > 0 : isFirstAttempt && step.result.isTransient() && !endsChain) {
             giveId(step, isFirstAttempt);
-            step.result = step.isDone() ? judgeRoom(step) : step.result;
+            step.result = step.isDone() ? checkRoom(step) : step.result;
         }
         if (!step.isDone()) {
             dropPlan(step);
@@ -623,7 +623,7 @@ public final class Orders {
                 lookahead.cartLegs(plan.count());
             }
         } else if (isFirstAttempt && step.result.isTransient()) {
-            writer.decline(ruling);
+            writer.decline(evaluation);
         } else if (step.isDone() || (step.result.isTransient() && hasAttempts() && !isCancelled)) {
             writer.step();
         }
@@ -633,12 +633,12 @@ public final class Orders {
         return step.result;
     }
 
-    /** Judges a call that is no repeat, and fills the plan. */
-    private ResultCode judge() {
+    /** Evaluates a call that is no repeat, and fills the plan. */
+    private ResultCode evaluate() {
         if (call.step.isAttemptToPay()) {
-            return payments.judge();
+            return payments.evaluate();
         }
-        final ResultCode meaning = facts.judgeMeaning();
+        final ResultCode meaning = facts.checkMeaning();
         final ResultCode planned = meaning != ResultCode.OK ? meaning : switch (call.step.kind) {
             case CAPTURE -> steps.capture();
             case RAISE -> steps.raise();
@@ -651,7 +651,7 @@ public final class Orders {
             case REVERSAL -> reversals.reverse();
             default -> steps.cancel(confinement.returnsDisputeFees());
         };
-        return planned == ResultCode.OK ? plan.judge(call.step.kind, order) : planned;
+        return planned == ResultCode.OK ? plan.check(call.step.kind, order) : planned;
     }
 
     /** The note of a declined attempt has the terms that no posting shows. */
@@ -672,7 +672,7 @@ public final class Orders {
         }
     }
 
-    private ResultCode judgeRoom(final Step step) {
+    private ResultCode checkRoom(final Step step) {
         if (plan.count() > Payment.MAX_LEGS && books.rules().has(RuleChange.CARTS)) {
             return ResultCode.STEPS_EXHAUSTED;
         }

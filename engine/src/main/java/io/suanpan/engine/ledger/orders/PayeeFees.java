@@ -21,7 +21,7 @@ final class PayeeFees {
     private final Order order;
     private final Plan plan;
     private final FeeAmounts fees;
-    private final Takings takings;
+    private final SaleDeductions deductions;
     private final int[] rows = new int[OrderFrames.MOST_PAYEES];
     private final long[] captured = new long[OrderFrames.MOST_PAYEES];
     /** Part of that which has gone back with its fees. */
@@ -37,7 +37,7 @@ final class PayeeFees {
         this.order = order;
         this.plan = plan;
         this.fees = fees;
-        this.takings = new Takings(books, walk, call, order);
+        this.deductions = new SaleDeductions(books, walk, call, order);
     }
 
     /** Returns true for a paid order whose fees can come to need this class. */
@@ -73,11 +73,11 @@ final class PayeeFees {
             captured[payee] = 0;
             refunded[payee] = 0;
         }
-        takings.subtractDisputes();
+        deductions.subtractDisputes();
         for (int i = 0; i < order.stepCount; i++) {
             final Step step = order.steps[i];
             if (isWithoutFees(step) && step.payee == 0) {
-                takings.subtract(step);
+                deductions.subtract(step);
             } else if (isWithoutFees(step)) {
                 refunded[order.payees.indexOf(step.payee)] -= step.amount;
             }

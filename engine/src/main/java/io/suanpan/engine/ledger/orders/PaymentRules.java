@@ -79,8 +79,8 @@ final class PaymentRules {
         return rule == FeeRules.NONE ? 0 : books.feeRules.key(rule);
     }
 
-    /** Judges the next attempt. Gives the order its ledger and its rule. */
-    ResultCode judge() {
+    /** Evaluates the next attempt. Gives the order its ledger and its rule. */
+    ResultCode evaluate() {
         if (!isInside(call.payers) || !isInside(call.payees)) {
             return ResultCode.OUT_OF_BOUNDS;
         }
@@ -102,7 +102,7 @@ final class PaymentRules {
         if (Order.dueNs(call.now, call.timeoutS) < 0) {
             return ResultCode.OVERFLOWS_TIMEOUT;
         }
-        final ResultCode meaning = facts.judgeMeaning();
+        final ResultCode meaning = facts.checkMeaning();
         if (meaning != ResultCode.OK) {
             return meaning;
         }
@@ -125,7 +125,7 @@ final class PaymentRules {
         } else if (isPaid) {
             fees.pay(call.step.amount);
         }
-        return plan.judge(call.step.kind, order);
+        return plan.check(call.step.kind, order);
     }
 
     private ResultCode takeRules() {

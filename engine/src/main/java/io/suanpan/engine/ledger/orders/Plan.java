@@ -17,7 +17,7 @@ import io.suanpan.engine.ledger.rules.VelocityRules;
 import java.util.Arrays;
 
 /**
- * All postings of one call, before any is made. It judges each account once, by its net change, so nothing needs to be undone. A fee
+ * All postings of one call, before any is made. It checks each account once, by its net change, so nothing needs to be undone. A fee
  * out of arriving money is then no debit for a freeze, a guard or a limit.
  */
 final class Plan {
@@ -115,8 +115,8 @@ final class Plan {
         change(row).unchecked += amount;
     }
 
-    /** Lets the freeze, the guard and the limit of a payer judge a debit of a capture. There is only one such payer. */
-    void checkDebit(final int row, final long amount) {
+    /** Notes a capture's debit that must pass the payer's freeze, overdraft constraint and limit. There is only one such payer. */
+    void requireDebitCheck(final int row, final long amount) {
         unreservedRow = row;
         unreserved += amount;
     }
@@ -166,10 +166,10 @@ final class Plan {
     }
 
     /** Adds a move that gives the payee of a posting again what a record with an id has taken. */
-    void restitute(final Leg leg, final long amount, final Leg taking) {
+    void restitute(final Leg leg, final long amount, final Leg deduction) {
         final Move move = add(Move.Kind.RESTITUTION, leg, amount);
-        move.referenceLo = taking.idLo;
-        move.referenceHi = taking.idHi;
+        move.referenceLo = deduction.idLo;
+        move.referenceHi = deduction.idHi;
     }
 
     /** Adds what is due of some postings. The sale comes first, because such moves are made last to first. */
@@ -224,27 +224,27 @@ final class Plan {
     }
 
     /**
-     * Judges the moves of an event. Only payments and raises count for velocity limits. A capture debits only what is reserved, and fees.
+     * Checks the moves of an event. Only payments and raises count for velocity limits. A capture debits only what is reserved, and fees.
      */
-    ResultCode judge(final OrderEvent.Kind event, final Order order) {
+    ResultCode check(final OrderEvent.Kind event, final Order order) {
         final boolean mayDebit = event == OrderEvent.Kind.CAPTURE;
-        ResultCode code = judgeMoves(order);
+        ResultCode code = checkMoves(order);
         for (int i = 0; i < accountCount && code == ResultCode.OK && !isForced; i++) {
-            code = judgeFreezes(changes[i], mayDebit);
+            code = checkFreezes(changes[i], mayDebit);
         }
         for (int i = 0; i < accountCount && code == ResultCode.OK; i++) {
-            code = judgeSums(changes[i]);
+            code = checkSums(changes[i]);
         }
         for (int i = 0; i < accountCount && code == ResultCode.OK && !isForced; i++) {
             final Change change = changes[i];
-            code = change.isDebited() && !mayDebit ? judgeDebit(change, event) : code;
-            code = code == ResultCode.OK && change.isCredited() ? checks.judgeCredit(change.row, change.netCredit()) : code;
+            code = change.isDebited() && !mayDebit ? checkDebit(change, event) : code;
+            code = code == ResultCode.OK && change.isCredited() ? checks.checkCredit(change.row, change.netCredit()) : code;
         }
         for (int i = 0; i < accountCount && code == ResultCode.OK && !isForced; i++) {
-            code = changes[i].isPayer ? velocities.judge(changes[i].row, changes[i].netDebit(), changes[i].times()) : code;
+            code = changes[i].isPayer ? velocities.check(changes[i].row, changes[i].netDebit(), changes[i].times()) : code;
         }
         if (code == ResultCode.OK && unreserved > 0) {
-            code = judgeUnreserved();
+            code = checkUnreserved();
         }
         return code == ResultCode.OK && books.holds.slots.size() + count(Move.Kind.HOLD) > books.sizes().of(LedgerTable.HOLDS)
             ? ResultCode.HOLDS_EXHAUSTED : code;
@@ -262,21 +262,21 @@ final class Plan {
     }
 
     /** Only a step that gives a payment back can take unconfirmed money. */
-    private ResultCode judgeDebit(final Change change, final OrderEvent.Kind event) {
+    private ResultCode checkDebit(final Change change, final OrderEvent.Kind event) {
         final boolean spends = event == OrderEvent.Kind.PAYMENT || change.isPending;
-        return spends ? checks.judgeDebit(change.row, change.netDebit(), change.isPending)
-            : checks.judgeGuard(change.row, change.netDebit());
+        return spends ? checks.checkDebit(change.row, change.netDebit(), change.isPending)
+            : checks.checkGuard(change.row, change.netDebit());
     }
 
-    private ResultCode judgeUnreserved() {
+    private ResultCode checkUnreserved() {
         if (accounts.has(unreservedRow, AccountFlags.DEBIT_FROZEN)) {
             return ResultCode.DEBIT_ACCOUNT_FROZEN;
         }
-        final ResultCode code = checks.judgeDebit(unreservedRow, unreserved, true);
-        return code == ResultCode.OK ? velocities.judge(unreservedRow, unreserved, 0) : code;
+        final ResultCode code = checks.checkDebit(unreservedRow, unreserved, true);
+        return code == ResultCode.OK ? velocities.check(unreservedRow, unreserved, 0) : code;
     }
 
-    private ResultCode judgeMoves(final Order order) {
+    private ResultCode checkMoves(final Order order) {
         for (int i = 0; i < count; i++) {
             final Move move = moves[i];
             final boolean isFree = (Roles.isFee(move.role) || move.role == Roles.COVER) && confinement.namesRule(order.ruleOf(move.payee));
@@ -286,7 +286,7 @@ final class Plan {
         }
         ResultCode code = ResultCode.OK;
         for (int i = 0; i < count && code == ResultCode.OK && !passesClosed; i++) {
-            code = moves[i].kind == Move.Kind.RELEASE ? code : checks.judgeClosed(moves[i].debit, moves[i].credit);
+            code = moves[i].kind == Move.Kind.RELEASE ? code : checks.checkClosed(moves[i].debit, moves[i].credit);
         }
         return code;
     }
@@ -298,7 +298,7 @@ final class Plan {
             : confinement.allowsPosting(move.debit, move.credit, move.code, amount);
     }
 
-    private ResultCode judgeFreezes(final Change change, final boolean mayDebit) {
+    private ResultCode checkFreezes(final Change change, final boolean mayDebit) {
         if (change.isDebited() && !mayDebit && accounts.has(change.row, AccountFlags.DEBIT_FROZEN)) {
             return ResultCode.DEBIT_ACCOUNT_FROZEN;
         }
@@ -306,7 +306,7 @@ final class Plan {
             : ResultCode.OK;
     }
 
-    private ResultCode judgeSums(final Change change) {
+    private ResultCode checkSums(final Change change) {
         final long[] rows = accounts.rows;
         if (plus(change.debits, rows[change.row + AccountTable.DEBITS_PENDING] + rows[change.row + AccountTable.DEBITS_POSTED]) < 0) {
             return ResultCode.OVERFLOWS_DEBITS;

@@ -6,10 +6,10 @@ import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.OrderMarks;
 import io.suanpan.engine.ledger.books.RecordTable;
 import io.suanpan.engine.ledger.books.Roles;
+import io.suanpan.engine.ledger.rules.Evaluation;
 import io.suanpan.engine.ledger.rules.Leg;
 import io.suanpan.engine.ledger.rules.LegWalk;
 import io.suanpan.engine.ledger.rules.Legs;
-import io.suanpan.engine.ledger.rules.Ruling;
 import io.suanpan.engine.wire.OrderFrames;
 
 /**
@@ -18,7 +18,7 @@ import io.suanpan.engine.wire.OrderFrames;
  */
 final class ReversalRules {
     private final RecordTable records;
-    private final Ruling ruling;
+    private final Evaluation evaluation;
     private final Call call;
     private final Step step;
     private final Order order;
@@ -26,12 +26,12 @@ final class ReversalRules {
     private final FeePlanner fees;
     private final Surcharges surcharges;
     private final NamedParts parts;
-    private final Takings takings;
+    private final SaleDeductions deductions;
 
-    ReversalRules(final Books books, final LegWalk walk, final Ruling ruling, final Call call, final Order order, final Plan plan,
+    ReversalRules(final Books books, final LegWalk walk, final Evaluation evaluation, final Call call, final Order order, final Plan plan,
         final FeePlanner fees, final Surcharges surcharges) {
         this.records = books.records;
-        this.ruling = ruling;
+        this.evaluation = evaluation;
         this.call = call;
         this.step = call.step;
         this.order = order;
@@ -39,7 +39,7 @@ final class ReversalRules {
         this.fees = fees;
         this.surcharges = surcharges;
         this.parts = new NamedParts(books.accounts, step, order);
-        this.takings = new Takings(books, walk, call, order);
+        this.deductions = new SaleDeductions(books, walk, call, order);
     }
 
     /** Gives the payers exactly what a capture has taken. A later reversal for its payees may have taken an unknown part of it. */
@@ -51,25 +51,25 @@ final class ReversalRules {
         step.amount = capture.amount;
         final long left = parts.weighLeft(order.legs);
         boolean isWhole = !order.isReversedAfter(capture, capture.payee, false);
-        takings.read(capture);
-        for (int i = 0; i < takings.postings.count() && isWhole; i++) {
-            final Leg posting = takings.postings.get(i);
+        deductions.read(capture);
+        for (int i = 0; i < deductions.postings.count() && isWhole; i++) {
+            final Leg posting = deductions.postings.get(i);
             final Leg paid = order.legs.find(posting.idLo, posting.idHi);
             isWhole = paid == null || !(paid.role == Roles.SALE || paid.isOnTop) || take(paid, posting.amount);
         }
         if (!isWhole) {
-            return ruling.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, left, 0);
+            return evaluation.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, left, 0);
         }
         step.fee = order.legs.dueOnTop();
         plan.recordFact();
         takeBack();
-        return judgeRoom(order.hasNoRoomForNotes());
+        return checkRoom(order.hasNoRoomForNotes());
     }
 
     /** Frees reserved money, or takes back paid money, with its part of the surcharges. */
     ResultCode reverse() {
         final boolean frees = call.has(OrderFrames.AUTHORIZE);
-        final ResultCode code = judgeReversible(frees);
+        final ResultCode code = checkReversible(frees);
         if (code != ResultCode.OK) {
             return code;
         }
@@ -79,7 +79,7 @@ final class ReversalRules {
         final long most = sale + counted(paysOnTop ? legs.weighOnTop(false) + legs.weighOnTop(true) : 0);
         step.amount = step.asked == CommandFrame.ALL ? sale : step.asked;
         if (step.amount > most || step.amount == 0) {
-            return ruling.declined(frees ? ResultCode.EXCEEDS_HOLD_AMOUNT : ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, most, 0);
+            return evaluation.declined(frees ? ResultCode.EXCEEDS_HOLD_AMOUNT : ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, most, 0);
         }
         final long byRule = paysOnTop ? weighOnTop(legs, ofFirstPayer(legs), frees) : 0;
         final long share = Surcharges.part(byRule, step.amount, sale + counted(byRule));
@@ -101,10 +101,10 @@ final class ReversalRules {
         } else {
             takeBack();
         }
-        return judgeRoom(order.isFull());
+        return checkRoom(order.isFull());
     }
 
-    private ResultCode judgeReversible(final boolean frees) {
+    private ResultCode checkReversible(final boolean frees) {
         if (call.namedAttempt != 0 && call.namedAttempt < order.attempt()) {
             return ResultCode.ATTEMPT_REPLACED;
         }
@@ -203,7 +203,7 @@ final class ReversalRules {
         }
     }
 
-    private ResultCode judgeRoom(final boolean isFull) {
+    private ResultCode checkRoom(final boolean isFull) {
         final int newFees = plan.count(Move.Kind.TRANSFER);
         return isFull || (newFees > 0 && order.holds.count() + order.legs.count() + newFees > Order.MOST_LEGS)
             ? ResultCode.STEPS_EXHAUSTED : ResultCode.OK;

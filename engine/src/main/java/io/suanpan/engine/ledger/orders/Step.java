@@ -184,7 +184,7 @@ final class Step {
     /** Reads the record of a payment, a hold or a refund. */
     Step readPosting(final OrderEvent.Kind of, final RecordTable records, final int at) {
         begin(of);
-        result = records.isBurnt(at) && records.reason(at) == 0 ? ResultCode.ID_ALREADY_FAILED : ResultCode.ofNumber(records.reason(at));
+        result = records.isDeclined(at) && records.reason(at) == 0 ? ResultCode.ID_ALREADY_FAILED : ResultCode.ofNumber(records.reason(at));
         amount = records.words[at + RecordTable.AMOUNT];
         idLo = records.words[at + RecordTable.ID_LO];
         idHi = records.words[at + RecordTable.ID_HI];

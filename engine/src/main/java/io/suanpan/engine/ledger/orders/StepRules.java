@@ -9,8 +9,8 @@ import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.ledger.books.HoldTable;
 import io.suanpan.engine.ledger.books.Roles;
+import io.suanpan.engine.ledger.rules.Evaluation;
 import io.suanpan.engine.ledger.rules.Leg;
-import io.suanpan.engine.ledger.rules.Ruling;
 import io.suanpan.engine.wire.OrderFrames;
 import java.util.Arrays;
 
@@ -20,7 +20,7 @@ import java.util.Arrays;
  */
 final class StepRules {
     private final Books books;
-    private final Ruling ruling;
+    private final Evaluation evaluation;
     private final Call call;
     private final Step step;
     private final Order order;
@@ -34,12 +34,12 @@ final class StepRules {
     /** Part of each share of a refund that its payee does not have. */
     private final long[] missing = new long[OrderFrames.MOST_PAYEES];
 
-    StepRules(final Books books, final Ruling ruling, final Call call, final Order order, final Plan plan, final FeePlanner fees,
+    StepRules(final Books books, final Evaluation evaluation, final Call call, final Order order, final Plan plan, final FeePlanner fees,
         final OwnFees ownFees, final FactRules facts, final Surcharges surcharges) {
         this.ownFees = ownFees;
         this.surcharges = surcharges;
         this.books = books;
-        this.ruling = ruling;
+        this.evaluation = evaluation;
         this.call = call;
         this.step = call.step;
         this.order = order;
@@ -114,14 +114,14 @@ final class StepRules {
         if (step.isTakenByChannel()) {
             return captureByChannel();
         }
-        final ResultCode code = judgeReserving();
+        final ResultCode code = checkReserving();
         if (code != ResultCode.OK) {
             return code;
         }
         final long reserved = parts.weighLeft(order.holds);
         step.amount = step.asked == CommandFrame.ALL ? reserved : step.asked;
         if (step.amount > reserved) {
-            return ruling.declined(ResultCode.EXCEEDS_HOLD_AMOUNT, step.amount, reserved, 0);
+            return evaluation.declined(ResultCode.EXCEEDS_HOLD_AMOUNT, step.amount, reserved, 0);
         }
         order.holds.divide(step.amount);
         return planCapture(reserved);
@@ -219,7 +219,7 @@ final class StepRules {
     }
 
     ResultCode raise() {
-        final ResultCode code = judgeReserving();
+        final ResultCode code = checkReserving();
         if (code != ResultCode.OK) {
             return code;
         }
@@ -251,7 +251,7 @@ final class StepRules {
     }
 
     ResultCode refund() {
-        final ResultCode code = parts.judgePaid();
+        final ResultCode code = parts.checkPaid();
         if (code != ResultCode.OK) {
             return code;
         }
@@ -264,7 +264,7 @@ final class StepRules {
         final long most = isFact ? facts.weighUnrefunded() : left;
         final long onTop = call.has(OrderFrames.INCLUDES_FEES) ? facts.refundableOnTop() : 0;
         if (step.amount - most > onTop || step.amount == 0) {
-            return ruling.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, most + onTop, 0);
+            return evaluation.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, most + onTop, 0);
         }
         if (order.isFull()) {
             return ResultCode.STEPS_EXHAUSTED;
@@ -323,7 +323,7 @@ final class StepRules {
             missing[i] = Math.max(0, shares.amounts[i] - most);
             final long room = parts.concernFirstPayer(shares.accounts[i]) ? onTop - ofFees : 0;
             if (missing[i] > room) {
-                return ruling.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, most + room, 0);
+                return evaluation.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, most + room, 0);
             }
             ofFees += missing[i];
         }
@@ -379,7 +379,7 @@ final class StepRules {
     }
 
     /** An operator can have released all but the holds of fees. Under older rules, a dispute hides what an order reserves. */
-    private ResultCode judgeReserving() {
+    private ResultCode checkReserving() {
         final boolean hasFacts = books.rules().has(RuleChange.CHANNEL_FACTS);
         if (hasFacts ? !order.hasOpenHold : order.state() != OrderState.AUTHORIZED) {
             return ResultCode.ORDER_NOT_AUTHORIZED;

@@ -13,7 +13,7 @@ public enum NumberUse {
     NONE,
     /** A payment must not follow a captured hold. */
     PAYMENT,
-    /** The capture of a hold must not follow a payment. With the id of a payment, it is judged as one. */
+    /** The capture of a hold must not follow a payment. With the id of a payment, it is checked as one. */
     CAPTURE,
     /** A refund must not repeat one of the order. */
     REFUND,

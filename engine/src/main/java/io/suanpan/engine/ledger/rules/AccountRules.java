@@ -22,7 +22,7 @@ public final class AccountRules {
         this.accounts = books.accounts;
     }
 
-    /** Judges a command, and applies it if no rule forbids it. */
+    /** Checks a command, and applies it if all checks pass. */
     public ResultCode apply(final UnsafeBuffer buffer, final int offset) {
         final long id = CommandFrame.idLo(buffer, offset);
         if (id == 0) {

@@ -36,7 +36,7 @@ public final class Attempts {
     private final OpenBatch batch;
     private final Recalls recalls;
     private final Confinement confinement;
-    private final Ruling ruling;
+    private final Evaluation evaluation;
     private final AttemptIds derived = new AttemptIds();
     private final Lookahead lookahead;
 
@@ -48,7 +48,7 @@ public final class Attempts {
 
     public Attempts(
         final Books books, final Idempotency idempotency, final BareRecords bareRecords, final OpenBatch batch, final Recalls recalls,
-        final Confinement confinement, final Lookahead lookahead, final Ruling ruling) {
+        final Confinement confinement, final Lookahead lookahead, final Evaluation evaluation) {
         this.books = books;
         this.records = books.records;
         this.idempotency = idempotency;
@@ -56,12 +56,12 @@ public final class Attempts {
         this.batch = batch;
         this.recalls = recalls;
         this.confinement = confinement;
-        this.ruling = ruling;
+        this.evaluation = evaluation;
         this.lookahead = lookahead;
     }
 
-    /** Judges a transfer-like command with a new id by the other attempts of its order. */
-    public ResultCode judge(final UnsafeBuffer buffer, final int offset) {
+    /** Checks a transfer-like command with a new id against the other attempts of its order. */
+    public ResultCode check(final UnsafeBuffer buffer, final int offset) {
         final long now = CommandFrame.timestamp(buffer, offset);
         isAlone = false;
         final boolean isPayment = CommandFrame.isPayment(buffer, offset);
@@ -87,35 +87,35 @@ public final class Attempts {
             return ResultCode.OK;
         } else {
             derived.derive(buffer, offset, batch.entry().offset(reference));
-            ResultCode code = judgeForms(buffer, offset, now);
-            code = code == ResultCode.OK ? judgeEarlier(buffer, offset, now) : code;
+            ResultCode code = checkForms(buffer, offset, now);
+            code = code == ResultCode.OK ? checkEarlier(buffer, offset, now) : code;
             if (code != ResultCode.OK) {
                 return code;
             }
         }
-        return judgePrevious(buffer, offset, lo, hi, now);
+        return checkPrevious(buffer, offset, lo, hi, now);
     }
 
-    /** Returns true if the payment that was judged last certainly has no other record with its number, also no hold. */
+    /** Returns true if the payment that was checked last certainly has no other record with its number, also no hold. */
     public boolean isAlone() {
         return isAlone;
     }
 
-    /** Returns true if the id of the command that was judged last, and is not alone, follows from its number as that of a payment. */
+    /** Returns true if the id of the command that was checked last, and is not alone, follows from its number as that of a payment. */
     public boolean isPaymentOfNumber() {
         return derived.lo(AttemptIds.NEXT) != 0;
     }
 
-    /** Index in the entry of the reference that {@link #judge} hashes for a command, or {@link OpenBatch#NONE}. */
+    /** Index in the entry of the reference that {@link #check} hashes for a command, or {@link OpenBatch#NONE}. */
     public int checkedReference(final UnsafeBuffer buffer, final int offset) {
         final boolean mayBeDerived = ReferenceIds.mayBeDerived(CommandFrame.idHi(buffer, offset), CommandFrame.idLo(buffer, offset));
         return mayBeDerived && books.rules().has(RuleChange.ONE_ATTEMPT_SUCCEEDS) ? batch.reference(offset) : OpenBatch.NONE;
     }
 
-    /** As {@link #judge}, but the command does not become the next attempt of a decline. */
+    /** As {@link #check}, but the command does not become the next attempt of a decline. */
     public boolean passes(final UnsafeBuffer buffer, final int offset) {
         final int before = claimed;
-        final ResultCode code = judge(buffer, offset);
+        final ResultCode code = check(buffer, offset);
         claimed = before;
         return code == ResultCode.OK;
     }
@@ -135,8 +135,8 @@ public final class Attempts {
         claimed = 0;
     }
 
-    /** Ends a chain that was undone. A command whose id will be burnt is a next attempt too, and so is the first leg of its payment. */
-    public void onBurnt(final UnsafeBuffer buffer, final int firstLeg, final int command) {
+    /** Ends a chain that was undone. A command whose id will be used up is a next attempt too, and so is the first leg of its payment. */
+    public void onIdUsedUp(final UnsafeBuffer buffer, final int firstLeg, final int command) {
         for (int at = 0; at < claimed; at += CLAIM) {
             if (claims[at] == firstLeg || claims[at] == command) {
                 follow(at, buffer, firstLeg);
@@ -150,7 +150,7 @@ public final class Attempts {
         claimed = 0;
     }
 
-    private ResultCode judgeForms(final UnsafeBuffer buffer, final int offset, final long now) {
+    private ResultCode checkForms(final UnsafeBuffer buffer, final int offset, final long now) {
         final int other = known(AttemptIds.OTHER_FORM, now);
         if (!confinement.sees(other)) {
             return ResultCode.OUT_OF_BOUNDS;
@@ -164,29 +164,29 @@ public final class Attempts {
             return ResultCode.OK;
         }
         final int declined = decisive(CommandFrame.idLo(buffer, offset), CommandFrame.idHi(buffer, offset), now);
-        if (declined != IdIndex.NONE && records.isBurnt(records.at(declined)) && confinement.sees(declined)) {
-            ruling.load(records, declined);
-            ruling.leg = leg;
+        if (declined != IdIndex.NONE && records.isDeclined(records.at(declined)) && confinement.sees(declined)) {
+            evaluation.load(records, declined);
+            evaluation.leg = leg;
         }
         return ResultCode.ID_ALREADY_FAILED;
     }
 
     /** Older rules counted the forms of a payment apart, and no attempts of other operations. So any attempt may have been made. */
-    private ResultCode judgeEarlier(final UnsafeBuffer buffer, final int offset, final long now) {
+    private ResultCode checkEarlier(final UnsafeBuffer buffer, final int offset, final long now) {
         if (derived.earlierIds() > 0 && recalls.areLegsMissing()) {
             return ResultCode.LEGS_EXHAUSTED;
         }
         for (int i = 0; i < derived.earlierIds(); i++) {
             derived.earlier(i);
             final int record = known(AttemptIds.EARLIER, now);
-            if (record != IdIndex.NONE && !records.isBurnt(records.at(record))) {
+            if (record != IdIndex.NONE && !records.isDeclined(records.at(record))) {
                 return tooEarly(buffer, offset);
             }
         }
         return ResultCode.OK;
     }
 
-    private ResultCode judgePrevious(final UnsafeBuffer buffer, final int offset, final long lo, final long hi, final long now) {
+    private ResultCode checkPrevious(final UnsafeBuffer buffer, final int offset, final long lo, final long hi, final long now) {
         final long otherLo = derived.lo(AttemptIds.PREVIOUS);
         final long otherHi = derived.hi(AttemptIds.PREVIOUS);
         if ((lo | hi | otherLo | otherHi) == 0) {
@@ -219,7 +219,7 @@ public final class Attempts {
     }
 
     private static ResultCode tooEarly(final UnsafeBuffer buffer, final int offset) {
-        final ResultCode form = CommandFrame.isPayment(buffer, offset) ? TransferRules.judgeForm(buffer, offset) : ResultCode.OK;
+        final ResultCode form = CommandFrame.isPayment(buffer, offset) ? TransferRules.checkForm(buffer, offset) : ResultCode.OK;
         return form == ResultCode.OK ? ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED : form;
     }
 
@@ -243,18 +243,18 @@ public final class Attempts {
                 books.recordBooks.markFollowed(declined);
             }
         } else if (isOpen(record)) {
-            bareRecords.burnFollowed(claims[claim + 1], claims[claim + 2], record, leg, buffer, offset);
+            bareRecords.recordFollowedDecline(claims[claim + 1], claims[claim + 2], record, leg, buffer, offset);
         }
     }
 
     /** Whether a record is a decline that has no next attempt yet. */
     private boolean isOpen(final int record) {
-        return record != IdIndex.NONE && records.isBurnt(records.at(record))
+        return record != IdIndex.NONE && records.isDeclined(records.at(record))
             && (records.words[records.at(record) + RecordTable.REASON] & RecordRows.FOLLOWED) == 0
             && (declinedLeg(record) == IdIndex.NONE || isOpen(declinedLeg(record)));
     }
 
-    /** Record of the later leg that was burnt with a payment, or {@link IdIndex#NONE}. The next attempt can name either. */
+    /** Record of the later leg that was declined with a payment, or {@link IdIndex#NONE}. The next attempt can name either. */
     private int declinedLeg(final int payment) {
         final int at = records.at(payment);
         final int number = RecordRows.declinedLeg(records.words, at);
@@ -264,7 +264,7 @@ public final class Attempts {
         final long lo = records.words[at + RecordTable.ID_LO];
         final long hi = records.words[at + RecordTable.ID_HI];
         final int record = books.recordBooks.find(LegIds.legLo(hi, lo, number), LegIds.legHi(hi, lo, number));
-        return record != IdIndex.NONE && records.isBurnt(records.at(record))
+        return record != IdIndex.NONE && records.isDeclined(records.at(record))
             && RecordKeys.sequence(records, records.at(record)) == RecordKeys.sequence(records, at) + number - 1
             && RecordRows.declinedLeg(records.words, records.at(record)) == 0 ? record : IdIndex.NONE;
     }
@@ -274,14 +274,14 @@ public final class Attempts {
     }
 
     /**
-     * Record that tells what became of an attempt: that of its first leg that is known. Older rules burnt only the id of the leg that
+     * Record that tells what became of an attempt: that of its first leg that is known. Older rules used up only the id of the leg that
      * was declined. Searches the memory up to {@link Payment#MAX_LEGS} times, if the attempt never arrived.
      */
     private int decisive(final long lo, final long hi, final long now) {
         final boolean isStrict = books.rules().has(RuleChange.DECLINE_HAS_ONE_SUCCESSOR);
         for (leg = 1; leg <= (books.hasOlderRecords() ? Payment.MAX_LEGS : 1) && (lo | hi) != 0; leg++) {
             final int record = idempotency.known(LegIds.legLo(hi, lo, leg), LegIds.legHi(hi, lo, leg), now);
-            if (record != IdIndex.NONE && (leg == 1 || !isStrict || records.isBurnt(records.at(record)))) {
+            if (record != IdIndex.NONE && (leg == 1 || !isStrict || records.isDeclined(records.at(record)))) {
                 return record;
             }
         }

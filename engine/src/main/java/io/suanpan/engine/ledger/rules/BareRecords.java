@@ -14,8 +14,8 @@ import io.suanpan.engine.wire.KeyFrames;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Records of ids that have no transfer but must not be accepted as new: burnt ids, and ids that were reversed before
- * their payment arrived. A burnt id keeps its command and the reason, so that people can find out why it failed.
+ * Records of ids that have no transfer but must not be accepted as new: declined ids, and ids that were reversed before
+ * their payment arrived. A declined id keeps its command and the reason, so that people can find out why it failed.
  * Neither has accounts in {@link RecordTable#ACCOUNTS}: it is in no statement.
  */
 public final class BareRecords {
@@ -25,32 +25,32 @@ public final class BareRecords {
     private final Books books;
     private final Idempotency idempotency;
     private final RecordWriter writer;
-    private final Ruling ruling;
+    private final Evaluation evaluation;
     private final long[] copy = new long[RecordTable.ROW + RecordTable.BALANCES];
 
-    public BareRecords(final Books books, final Idempotency idempotency, final RecordWriter writer, final Ruling ruling) {
+    public BareRecords(final Books books, final Idempotency idempotency, final RecordWriter writer, final Evaluation evaluation) {
         this.books = books;
         this.idempotency = idempotency;
         this.writer = writer;
-        this.ruling = ruling;
+        this.evaluation = evaluation;
     }
 
     /**
-     * Burns the id of the command that was judged last: as new, and declined for a reason that could have passed. So a retry
+     * Uses up the id of the command that was evaluated last: it was new, and its decline is transient. So a retry
      * never becomes an approval. After a chain was undone the id may be known again: if the chain itself had pushed its record
      * out. The younger record then counts; of a hold that is live again, once it has ended.
      *
      * @param reason number of the result code
      * @param leg    leg of its payment that was declined; 0 = it has only one
      */
-    public void burn(final UnsafeBuffer buffer, final int offset, final int reason, final int leg) {
+    public void recordDecline(final UnsafeBuffer buffer, final int offset, final int reason, final int leg) {
         final long idLo = CommandFrame.idLo(buffer, offset);
         final long idHi = CommandFrame.idHi(buffer, offset);
         final int former = books.recordBooks.find(idLo, idHi);
         if (former != IdIndex.NONE && !books.records.isLiveHold(books.records.at(former))) {
             books.recordBooks.releaseId(former);
         }
-        final int record = write(buffer, offset, RecordTable.BURNT);
+        final int record = write(buffer, offset, RecordTable.DECLINED);
         final int at = books.records.at(record);
         final long[] words = books.records.words;
         words[at + RecordTable.REASON] = RecordTable.pair(reason, leg);
@@ -64,15 +64,16 @@ public final class BareRecords {
             words[at + RecordTable.ASKED_DEBIT] = CommandFrame.debitAccountId(buffer, offset);
             words[at + RecordTable.ASKED_CREDIT] = CommandFrame.creditAccountId(buffer, offset);
         }
-        ruling.store(books.records, record);
+        evaluation.store(books.records, record);
         enter(record);
     }
 
     /**
-     * Burns the id of a payment of which older rules have burnt only a later leg, when its next attempt has come. The record is a copy
+     * Uses up the id of a payment of which older rules have used up only a later leg, when its next attempt has come. The record is a copy
      * of that leg's, with the time, the sequence and the key of a command that is applied now.
      */
-    void burnFollowed(final long idLo, final long idHi, final int legRecord, final int leg, final UnsafeBuffer buffer, final int offset) {
+    void recordFollowedDecline(final long idLo, final long idHi, final int legRecord, final int leg, final UnsafeBuffer buffer,
+        final int offset) {
         final RecordTable records = books.records;
         idempotency.claim(Mixing.mix(idLo, idHi), idLo, idHi, CommandFrame.timestamp(buffer, offset));
         System.arraycopy(records.words, records.at(legRecord), copy, 0, RecordTable.ROW);
@@ -80,7 +81,7 @@ public final class BareRecords {
         copy[RecordTable.ID_LO] = idLo;
         copy[RecordTable.ID_HI] = idHi;
         copy[RecordTable.TERMS] &= ~RecordTable.terms(0, 0, TransferFlags.HAS_REFERENCE);
-        copy[RecordTable.KIND] = RecordTable.kindWord(books.bookDate(), records.kind(records.at(legRecord)), 0, RecordTable.BURNT,
+        copy[RecordTable.KIND] = RecordTable.kindWord(books.bookDate(), records.kind(records.at(legRecord)), 0, RecordTable.DECLINED,
             records.overcaptureBps(records.at(legRecord)));
         copy[RecordTable.TIMESTAMP] = CommandFrame.timestamp(buffer, offset);
         copy[RecordTable.REASON] = RecordTable.pair((int) copy[RecordTable.REASON], leg) | RecordRows.FOLLOWED;

@@ -25,18 +25,18 @@ public final class CaptureRules {
     private final PostingChecks checks;
     private final VelocityRules velocityRules;
     private final RecordWriter recordWriter;
-    private final Ruling ruling;
+    private final Evaluation evaluation;
 
     public CaptureRules(
         final Books books, final PostingChecks checks, final VelocityRules velocityRules,
-        final RecordWriter recordWriter, final Ruling ruling) {
+        final RecordWriter recordWriter, final Evaluation evaluation) {
         this.books = books;
         this.records = books.records;
         this.holds = books.holds;
         this.checks = checks;
         this.velocityRules = velocityRules;
         this.recordWriter = recordWriter;
-        this.ruling = ruling;
+        this.evaluation = evaluation;
     }
 
     public ResultCode apply(final UnsafeBuffer buffer, final int offset, final int at) {
@@ -44,7 +44,7 @@ public final class CaptureRules {
         if (!records.isLiveHold(at)) {
             final long ceiling = ceiling(records.held(at), records.overcaptureBps(at));
             return named > ceiling
-                ? ruling.declined(ResultCode.EXCEEDS_HOLD_AMOUNT, named, ceiling, ceiling) : records.ended(at);
+                ? evaluation.declined(ResultCode.EXCEEDS_HOLD_AMOUNT, named, ceiling, ceiling) : records.ended(at);
         }
         final int slot = (int) records.words[at + RecordTable.HOLD_SLOT];
         final long held = holds.remaining(slot);
@@ -54,19 +54,19 @@ public final class CaptureRules {
             final long ceiling = ceiling(holds.total(slot), records.overcaptureBps(at));
             final long left = ceiling - holds.captured(slot);
             if (amount > left) {
-                return ruling.declined(ResultCode.EXCEEDS_HOLD_AMOUNT, amount, left, ceiling);
+                return evaluation.declined(ResultCode.EXCEEDS_HOLD_AMOUNT, amount, left, ceiling);
             }
         }
         final int debit = records.debitRow(at);
         final int credit = records.creditRow(at);
-        ResultCode code = checks.judgeClosed(debit, credit);
+        ResultCode code = checks.checkClosed(debit, credit);
         if (code == ResultCode.OK && excess != 0) {
-            code = checks.judgeGrowth(debit, credit, excess);
-            ruling.addHeld(held);
+            code = checks.checkGrowth(debit, credit, excess);
+            evaluation.addHeld(held);
         }
         if (code == ResultCode.OK) {
             capture(buffer, offset, at, slot, debit, credit, amount, excess);
-            ruling.posted(amount, debit, credit);
+            evaluation.posted(amount, debit, credit);
         }
         return code;
     }

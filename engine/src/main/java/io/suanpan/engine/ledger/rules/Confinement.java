@@ -59,7 +59,7 @@ public final class Confinement {
     private int key;
     /** Bound of the last check that said no; null = none is to blame. */
     private Bound passed;
-    /** Whether the leg that is judged gives back a fee. */
+    /** Whether the leg that is checked gives back a fee. */
     private boolean returnsFee;
 
     public Confinement(final Books books, final Idempotency idempotency, final Lookahead lookahead, final OpenBatch batch) {
@@ -158,7 +158,7 @@ public final class Confinement {
 
     /** Whether a lookup by id shows a record of any table. */
     public boolean looksUp(final RecordTable table, final int at) {
-        return sees(table, at) && (!hasNoNumbers() || table.debitOrdinal(at) != 0 || table.isBurnt(at));
+        return sees(table, at) && (!hasNoNumbers() || table.debitOrdinal(at) != 0 || table.isDeclined(at));
     }
 
     /** Whether the key sees the figures of a decline between two accounts. */
@@ -174,7 +174,7 @@ public final class Confinement {
         if (bounds.isNone()) {
             return false;
         }
-        return table.debitOrdinal(at) != 0 ? isInStatement(table, at) : !table.isBurnt(at) || seesDecline(table, at);
+        return table.debitOrdinal(at) != 0 ? isInStatement(table, at) : !table.isDeclined(at) || seesDecline(table, at);
     }
 
     /** Whether the key sees a record of the ledger's memory, or there is none. Only then may its id decide a command. */
@@ -369,7 +369,7 @@ public final class Confinement {
             && allowsMove(CommandFrame.operation(buffer, offset), CommandFrame.amount(buffer, offset), at);
     }
 
-    /** Judges what a command would move. If it does not fit its record, the other rules decline it. */
+    /** Checks what a command would move. If it does not fit its record, the other rules decline it. */
     private boolean allowsMove(final int operation, final long named, final int at) {
         if (records.isLiveHold(at) && operation != REFUND) {
             final long held = books.holds.remaining((int) records.words[at + RecordTable.HOLD_SLOT]);

@@ -20,25 +20,25 @@ public final class ConfirmationRules {
     private final Books books;
     private final Lookahead lookahead;
     private final RecordWriter recordWriter;
-    private final Ruling ruling;
+    private final Evaluation evaluation;
 
-    public ConfirmationRules(final Books books, final Lookahead lookahead, final RecordWriter recordWriter, final Ruling ruling) {
+    public ConfirmationRules(final Books books, final Lookahead lookahead, final RecordWriter recordWriter, final Evaluation evaluation) {
         this.books = books;
         this.lookahead = lookahead;
         this.recordWriter = recordWriter;
-        this.ruling = ruling;
+        this.evaluation = evaluation;
     }
 
-    /** Judges a command with a new id, and applies it if no rule forbids it. */
+    /** Checks a command with a new id, and applies it if all checks pass. */
     ResultCode apply(final UnsafeBuffer buffer, final int offset) {
-        ResultCode code = TransferRules.judgeForm(buffer, offset);
+        ResultCode code = TransferRules.checkForm(buffer, offset);
         if (code != ResultCode.OK) {
             return code;
         }
         final int source = lookahead.debitRow(CommandFrame.debitAccountId(buffer, offset));
         final int account = lookahead.creditRow(CommandFrame.creditAccountId(buffer, offset));
         final int ledger = CommandFrame.ledger(buffer, offset);
-        code = TransferRules.judgeAccounts(books, source, account, ledger);
+        code = TransferRules.checkAccounts(books, source, account, ledger);
         if (code != ResultCode.OK) {
             return code;
         }
@@ -47,14 +47,14 @@ public final class ConfirmationRules {
         if (code == ResultCode.OK) {
             final long both = RecordTable.pair(AccountTable.ordinal(source), AccountTable.ordinal(account));
             recordWriter.enter(recordWriter.write(buffer, offset, both, amount, ledger, CommandFrame.code(buffer, offset), 0, 0));
-            ruling.posted(amount, source, account);
+            evaluation.posted(amount, source, account);
         }
         return code;
     }
 
     private ResultCode confirm(final int source, final int account, final long amount) {
         if (amount > books.accounts.unconfirmed(account)) {
-            return ruling.declined(ResultCode.EXCEEDS_UNCONFIRMED, amount, books.accounts.unconfirmed(account), 0);
+            return evaluation.declined(ResultCode.EXCEEDS_UNCONFIRMED, amount, books.accounts.unconfirmed(account), 0);
         }
         books.confirm(source, account, amount);
         return ResultCode.OK;

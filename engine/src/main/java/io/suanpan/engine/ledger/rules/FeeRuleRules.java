@@ -20,19 +20,19 @@ public final class FeeRuleRules {
     private final Books books;
     private final FeeRules rules;
     private final OpenBatch batch;
-    private final Ruling ruling;
+    private final Evaluation evaluation;
     private final long[] lines = new long[Fee.MAX_LINES * FeeRules.ROW];
     /** Row of the account that receives each fee, from 1. */
     private final int[] receivers = new int[Fee.MAX_FEES + 1];
 
-    public FeeRuleRules(final Books books, final OpenBatch batch, final Ruling ruling) {
+    public FeeRuleRules(final Books books, final OpenBatch batch, final Evaluation evaluation) {
         this.books = books;
         this.rules = books.feeRules;
         this.batch = batch;
-        this.ruling = ruling;
+        this.evaluation = evaluation;
     }
 
-    /** Judges a command, and applies it if no rule forbids it. The ruling's amount is the version. */
+    /** Checks a command, and applies it if all checks pass. The evaluation's amount is the version. */
     public ResultCode apply(final UnsafeBuffer buffer, final int offset) {
         final int count = read(buffer, offset);
         for (int at = 0; at < count * FeeRules.ROW; at += FeeRules.ROW) {
@@ -40,7 +40,7 @@ public final class FeeRuleRules {
                 return ResultCode.ACCOUNT_NOT_FOUND;
             }
         }
-        final ResultCode code = books.rules().has(RuleChange.FEES_BLOCK_NOTHING) ? judgeAccounts(count) : ResultCode.OK;
+        final ResultCode code = books.rules().has(RuleChange.FEES_BLOCK_NOTHING) ? checkAccounts(count) : ResultCode.OK;
         if (code != ResultCode.OK) {
             return code;
         }
@@ -56,12 +56,12 @@ public final class FeeRuleRules {
             }
             rule = rules.add(buffer, name, lines, count);
         }
-        ruling.amount = rules.version(rule);
+        evaluation.amount = rules.version(rule);
         return ResultCode.OK;
     }
 
     /** Refuses a rule with which no payment could succeed. */
-    private ResultCode judgeAccounts(final int count) {
+    private ResultCode checkAccounts(final int count) {
         final AccountTable accounts = books.accounts;
         int fee = 0;
         for (int at = 0; at < count * FeeRules.ROW; at += FeeRules.ROW) {

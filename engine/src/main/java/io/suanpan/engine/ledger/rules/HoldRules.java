@@ -29,12 +29,12 @@ public final class HoldRules {
     private final IncrementRules incrementRules;
     private final Releases releases;
     private final RecordWriter recordWriter;
-    private final Ruling ruling;
+    private final Evaluation evaluation;
 
     public HoldRules(
         final Books books, final Idempotency idempotency, final CaptureRules captureRules,
         final IncrementRules incrementRules, final Releases releases, final RecordWriter recordWriter,
-        final Ruling ruling) {
+        final Evaluation evaluation) {
         this.books = books;
         this.accounts = books.accounts;
         this.records = books.records;
@@ -43,10 +43,10 @@ public final class HoldRules {
         this.incrementRules = incrementRules;
         this.releases = releases;
         this.recordWriter = recordWriter;
-        this.ruling = ruling;
+        this.evaluation = evaluation;
     }
 
-    /** Judges a command with a new id, and applies it if no rule forbids it. */
+    /** Checks a command with a new id, and applies it if all checks pass. */
     public ResultCode apply(final UnsafeBuffer buffer, final int offset) {
         final long holdLo = CommandFrame.referenceLo(buffer, offset);
         final long holdHi = CommandFrame.referenceHi(buffer, offset);
@@ -64,7 +64,7 @@ public final class HoldRules {
             return ResultCode.HOLD_NOT_FOUND;
         }
         final int at = records.at(record);
-        final ResultCode code = judgeTerms(buffer, offset, at);
+        final ResultCode code = checkTerms(buffer, offset, at);
         if (code != ResultCode.OK) {
             return code;
         }
@@ -77,7 +77,7 @@ public final class HoldRules {
             : release(buffer, offset, at);
     }
 
-    private ResultCode judgeTerms(final UnsafeBuffer buffer, final int offset, final int at) {
+    private ResultCode checkTerms(final UnsafeBuffer buffer, final int offset, final int at) {
         if (records.kind(at) != HOLD) {
             return ResultCode.NOT_A_HOLD;
         }
@@ -104,7 +104,7 @@ public final class HoldRules {
         final long named = CommandFrame.amount(buffer, offset);
         final long amount = named == ALL ? held : named;
         if (amount != held) {
-            return ruling.declined(
+            return evaluation.declined(
                 amount > held ? ResultCode.EXCEEDS_HOLD_AMOUNT : ResultCode.HOLD_HAS_DIFFERENT_AMOUNT, amount, held, 0);
         }
         if (!live) {
@@ -115,7 +115,7 @@ public final class HoldRules {
         final int record = recordWriter.writeOnHold(buffer, offset, at, amount, RecordTable.TOOK_ALL);
         releases.end(slot, HoldStatus.RELEASED);
         recordWriter.enter(record);
-        ruling.posted(amount, debit, credit);
+        evaluation.posted(amount, debit, credit);
         return ResultCode.OK;
     }
 }

@@ -35,11 +35,11 @@ public final class Idempotency {
     private static final int REVERSE = Operation.REVERSE.number();
 
     private final Books books;
-    private final Ruling ruling;
+    private final Evaluation evaluation;
 
-    public Idempotency(final Books books, final Ruling ruling) {
+    public Idempotency(final Books books, final Evaluation evaluation) {
         this.books = books;
-        this.ruling = ruling;
+        this.evaluation = evaluation;
     }
 
     /** The record of an id at a time, or {@link IdIndex#NONE}. Changes nothing, because a chain looks ahead. */
@@ -86,8 +86,8 @@ public final class Idempotency {
         if (belongsToOrder(record)) {
             return ResultCode.BELONGS_TO_ORDER;
         }
-        if (records.isBurnt(at)) {
-            ruling.load(records, record);
+        if (records.isDeclined(at)) {
+            evaluation.load(records, record);
             return ResultCode.ID_ALREADY_FAILED;
         }
         if (records.isBare(at)) {
@@ -260,7 +260,7 @@ public final class Idempotency {
 
     /** Notes both amounts, the first one as what would be accepted. */
     private ResultCode differentAmount(final UnsafeBuffer buffer, final int offset, final int at) {
-        return ruling.declined(ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT, CommandFrame.amount(buffer, offset),
+        return evaluation.declined(ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT, CommandFrame.amount(buffer, offset),
             books.records.words[at + RecordTable.AMOUNT], 0);
     }
 

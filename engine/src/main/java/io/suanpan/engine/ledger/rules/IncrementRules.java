@@ -16,17 +16,17 @@ public final class IncrementRules {
     private final PostingChecks checks;
     private final VelocityRules velocityRules;
     private final RecordWriter recordWriter;
-    private final Ruling ruling;
+    private final Evaluation evaluation;
 
     public IncrementRules(
         final Books books, final PostingChecks checks, final VelocityRules velocityRules,
-        final RecordWriter recordWriter, final Ruling ruling) {
+        final RecordWriter recordWriter, final Evaluation evaluation) {
         this.books = books;
         this.records = books.records;
         this.checks = checks;
         this.velocityRules = velocityRules;
         this.recordWriter = recordWriter;
-        this.ruling = ruling;
+        this.evaluation = evaluation;
     }
 
     public ResultCode apply(final UnsafeBuffer buffer, final int offset, final int at) {
@@ -36,9 +36,9 @@ public final class IncrementRules {
         final int debit = records.debitRow(at);
         final int credit = records.creditRow(at);
         final long amount = CommandFrame.amount(buffer, offset);
-        ResultCode code = checks.judgeClosed(debit, credit);
+        ResultCode code = checks.checkClosed(debit, credit);
         if (code == ResultCode.OK) {
-            code = checks.judgeGrowth(debit, credit, amount);
+            code = checks.checkGrowth(debit, credit, amount);
         }
         if (code == ResultCode.OK) {
             final int slot = (int) records.words[at + RecordTable.HOLD_SLOT];
@@ -48,7 +48,7 @@ public final class IncrementRules {
             velocityRules.count(debit, amount, 0);
             books.holdBooks.raise(slot, amount);
             recordWriter.enter(record);
-            ruling.posted(amount, debit, credit);
+            evaluation.posted(amount, debit, credit);
         }
         return code;
     }

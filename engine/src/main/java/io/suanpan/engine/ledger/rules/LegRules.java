@@ -26,7 +26,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Rules of the commands that make several legs: {@code pay}, a capture with fees, and the commands on all legs of a payment. Each leg
- * is written as a command of its own, and judged by the rules of that command. If one is declined, all are undone.
+ * is written as a command of its own, and checked by the rules of that command. If one is declined, all are undone.
  *
  * <p>Leg n has the id {@link LegIds#leg} and the sequence of the command. The legs take the nanoseconds up to its timestamp, which
  * {@link Numbering} has left free.
@@ -48,7 +48,7 @@ public final class LegRules {
     private final OpenBatch batch;
     private final Recalls recalls;
     private final Confinement confinement;
-    private final Ruling ruling;
+    private final Evaluation evaluation;
     private final SharedFees sharedFees;
     private final LegWalk walk;
     private final FeeAmounts fees;
@@ -70,7 +70,7 @@ public final class LegRules {
 
     public LegRules(
         final Books books, final Idempotency idempotency, final SingleRules singleRules, final RecordWriter recordWriter,
-        final Lookahead lookahead, final OpenBatch batch, final Recalls recalls, final Confinement confinement, final Ruling ruling,
+        final Lookahead lookahead, final OpenBatch batch, final Recalls recalls, final Confinement confinement, final Evaluation evaluation,
         final SharedFees sharedFees) {
         this.books = books;
         this.records = books.records;
@@ -81,13 +81,13 @@ public final class LegRules {
         this.batch = batch;
         this.recalls = recalls;
         this.confinement = confinement;
-        this.ruling = ruling;
+        this.evaluation = evaluation;
         this.sharedFees = sharedFees;
         this.walk = new LegWalk(books, idempotency);
         this.fees = new FeeAmounts(books.feeRules);
     }
 
-    /** Judges a command with a new id that {@linkplain CommandFrame#mostLegs can have legs}, and applies it if no rule forbids it. */
+    /** Checks a command with a new id that {@linkplain CommandFrame#mostLegs can have legs}, and applies it if all checks pass. */
     public ResultCode apply(final UnsafeBuffer buffer, final int offset) {
         final int operation = CommandFrame.operation(buffer, offset);
         final long key = CommandFrame.ruleKey(buffer, offset);
@@ -267,11 +267,11 @@ public final class LegRules {
 
     private ResultCode endHolds(final UnsafeBuffer buffer, final int offset) {
         ResultCode code = onLeg(buffer, offset, 1, count - 1);
-        ruling.keep(count - 1);
+        evaluation.keep(count - 1);
         for (int number = 2; number <= count && code == ResultCode.OK; number++) {
             code = onLeg(buffer, offset, number, count - number);
         }
-        return code == ResultCode.OK ? ruling.restore() : code;
+        return code == ResultCode.OK ? evaluation.restore() : code;
     }
 
     private ResultCode onLeg(final UnsafeBuffer buffer, final int offset, final int number, final int earlierNs) {
@@ -290,7 +290,7 @@ public final class LegRules {
 
     private ResultCode applyWithFees(final UnsafeBuffer buffer, final int offset, final int rule) {
         final boolean isPay = CommandFrame.operation(buffer, offset) == PAY;
-        final ResultCode form = isPay ? TransferRules.judgeForm(buffer, offset) : ResultCode.OK;
+        final ResultCode form = isPay ? TransferRules.checkForm(buffer, offset) : ResultCode.OK;
         if (form != ResultCode.OK) {
             return form;
         }
@@ -321,9 +321,9 @@ public final class LegRules {
         final long data64 = words[first + RecordTable.USER_DATA_64];
         final int data32 = records.userData32(first);
         final int ledger = records.ledger(first);
-        fees.calculate(rule, ruling.amount, books.accounts.rows[ruling.debitRow + AccountTable.ID],
-            books.accounts.rows[ruling.creditRow + AccountTable.ID]);
-        ruling.keep(count - 1);
+        fees.calculate(rule, evaluation.amount, books.accounts.rows[evaluation.debitRow + AccountTable.ID],
+            books.accounts.rows[evaluation.creditRow + AccountTable.ID]);
+        evaluation.keep(count - 1);
         ResultCode code = ResultCode.OK;
         leg.operation((short) TRANSFER).ledger(Integer.toUnsignedLong(ledger)).referenceLo(0).referenceHi(0)
             .userData128Lo(dataLo).userData128Hi(dataHi).userData64(data64).userData32(Integer.toUnsignedLong(data32));
@@ -332,7 +332,7 @@ public final class LegRules {
             leg.debitAccountId(fees.payer(fee)).creditAccountId(fees.receiver(fee)).amount(fees.amount(fee)).code(fees.code(fee));
             code = applyLeg(fee + 1, fee + 1, !fees.isOnTop(fee) && books.rules().has(RuleChange.FEES_BLOCK_NOTHING));
         }
-        return code == ResultCode.OK ? ruling.restore() : code;
+        return code == ResultCode.OK ? evaluation.restore() : code;
     }
 
     /** Writes a leg as a copy of its command. */
@@ -361,14 +361,14 @@ public final class LegRules {
         final ResultCode code = isTaken ? ResultCode.EXISTS_WITH_DIFFERENT_FLAGS
             : number > 1 && !areFeesFree && !confinement.allowsLeg(frame, returnsFees) ? ResultCode.OUT_OF_BOUNDS
             : isPassedOn ? singleRules.applyFee(frame, 0) : singleRules.applyLeg(frame, 0);
-        ruling.leg = code == ResultCode.OK || count == 1 ? 0 : named;
+        evaluation.leg = code == ResultCode.OK || count == 1 ? 0 : named;
         return code;
     }
 
     private ResultCode end(final ResultCode code) {
         if (code == ResultCode.OK) {
             books.commit();
-            ruling.hasLegs = true;
+            evaluation.hasLegs = true;
         } else {
             books.rollback();
         }

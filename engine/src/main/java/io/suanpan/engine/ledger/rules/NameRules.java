@@ -30,7 +30,7 @@ public final class NameRules {
         this.books = books;
     }
 
-    /** Judges a command. If no rule forbids it, applies it and writes its result. */
+    /** Checks a command. If all checks pass, applies it and writes its result. */
     public ResultCode apply(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
         final Subject subject = NameFrames.subject(commands, command);
         final boolean isRead = Operation.isRead(CommandFrame.operation(commands, command));

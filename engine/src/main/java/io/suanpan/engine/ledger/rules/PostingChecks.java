@@ -19,23 +19,23 @@ public final class PostingChecks {
     private final AccountTable accounts;
     private final UnconfirmedBooks unconfirmed;
     private final VelocityRules velocityRules;
-    private final Ruling ruling;
+    private final Evaluation evaluation;
 
-    public PostingChecks(final Books books, final VelocityRules velocityRules, final Ruling ruling) {
+    public PostingChecks(final Books books, final VelocityRules velocityRules, final Evaluation evaluation) {
         this.accounts = books.accounts;
         this.unconfirmed = books.unconfirmed;
         this.velocityRules = velocityRules;
-        this.ruling = ruling;
+        this.evaluation = evaluation;
     }
 
-    public ResultCode judgeClosed(final int debit, final int credit) {
+    public ResultCode checkClosed(final int debit, final int credit) {
         if (accounts.has(debit, AccountFlags.CLOSED)) {
             return ResultCode.DEBIT_ACCOUNT_CLOSED;
         }
         return accounts.has(credit, AccountFlags.CLOSED) ? ResultCode.CREDIT_ACCOUNT_CLOSED : ResultCode.OK;
     }
 
-    public ResultCode judgeFrozen(final int debit, final int credit) {
+    public ResultCode checkFrozen(final int debit, final int credit) {
         if (accounts.has(debit, AccountFlags.DEBIT_FROZEN)) {
             return ResultCode.DEBIT_ACCOUNT_FROZEN;
         }
@@ -43,7 +43,7 @@ public final class PostingChecks {
     }
 
     /** Checks the pending sums. A sum of two numbers below 2^63 that exceeds 2^63-1 is negative. */
-    public ResultCode judgePending(final int debit, final int credit, final long amount) {
+    public ResultCode checkPending(final int debit, final int credit, final long amount) {
         final long[] rows = accounts.rows;
         if (rows[debit + DEBITS_PENDING] + amount < 0) {
             return ResultCode.OVERFLOWS_DEBITS_PENDING;
@@ -51,8 +51,8 @@ public final class PostingChecks {
         return rows[credit + CREDITS_PENDING] + amount < 0 ? ResultCode.OVERFLOWS_CREDITS_PENDING : ResultCode.OK;
     }
 
-    /** Checks the posted sums, as {@link #judgePending} does, and the totals of both kinds. */
-    public ResultCode judgePosted(final int debit, final int credit, final long amount) {
+    /** Checks the posted sums, as {@link #checkPending} does, and the totals of both kinds. */
+    public ResultCode checkPosted(final int debit, final int credit, final long amount) {
         final long[] rows = accounts.rows;
         final long debitsPosted = rows[debit + DEBITS_POSTED] + amount;
         if (debitsPosted < 0) {
@@ -68,9 +68,9 @@ public final class PostingChecks {
     }
 
     /** Checks the guards, after the overflows: a guarded account then has an available amount. */
-    public ResultCode judgeGuards(final int debit, final int credit, final long amount, final boolean isHeld) {
-        final ResultCode code = judgeDebit(debit, amount, isHeld);
-        return code == ResultCode.OK ? judgeCredit(credit, amount) : code;
+    public ResultCode checkGuards(final int debit, final int credit, final long amount, final boolean isHeld) {
+        final ResultCode code = checkDebit(debit, amount, isHeld);
+        return code == ResultCode.OK ? checkCredit(credit, amount) : code;
     }
 
     /**
@@ -78,9 +78,9 @@ public final class PostingChecks {
      *
      * @param isHeld whether the amount is only reserved. Its release would make such money available, so it can take none
      */
-    public ResultCode judgeDebit(final int debit, final long amount, final boolean isHeld) {
+    public ResultCode checkDebit(final int debit, final long amount, final boolean isHeld) {
         if (!accounts.needsConfirmation(debit)) {
-            return judgeGuard(debit, amount);
+            return checkGuard(debit, amount);
         }
         final long brought = isHeld ? 0 : unconfirmed.brought(debit);
         long most = accounts.available(debit);
@@ -90,52 +90,52 @@ public final class PostingChecks {
         if (accounts.has(debit, AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS)) {
             most = Math.min(most, accounts.allowed(debit));
         }
-        return amount > Math.max(0, most) ? ruling.declined(ResultCode.EXCEEDS_CREDITS, amount, most, accounts.creditLimit(debit))
+        return amount > Math.max(0, most) ? evaluation.declined(ResultCode.EXCEEDS_CREDITS, amount, most, accounts.creditLimit(debit))
             : ResultCode.OK;
     }
 
     /** Checks only the guard of a debited account, as for a payment that it gives back. That can take unconfirmed money. */
-    public ResultCode judgeGuard(final int debit, final long amount) {
+    public ResultCode checkGuard(final int debit, final long amount) {
         if (accounts.has(debit, AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS) && amount > accounts.allowed(debit)) {
-            return ruling.declined(ResultCode.EXCEEDS_CREDITS, amount, accounts.allowed(debit), accounts.creditLimit(debit));
+            return evaluation.declined(ResultCode.EXCEEDS_CREDITS, amount, accounts.allowed(debit), accounts.creditLimit(debit));
         }
         return ResultCode.OK;
     }
 
     /** Checks the guard of a credited account. */
-    public ResultCode judgeCredit(final int credit, final long amount) {
+    public ResultCode checkCredit(final int credit, final long amount) {
         return accounts.has(credit, AccountFlags.CREDITS_MUST_NOT_EXCEED_DEBITS) && amount > accounts.allowed(credit)
-            ? ruling.declined(ResultCode.EXCEEDS_DEBITS, amount, accounts.allowed(credit), accounts.creditLimit(credit))
+            ? evaluation.declined(ResultCode.EXCEEDS_DEBITS, amount, accounts.allowed(credit), accounts.creditLimit(credit))
             : ResultCode.OK;
     }
 
     /** Checks an amount that is added to a hold, by an increment or an over-capture, like a new hold. */
-    public ResultCode judgeGrowth(final int debit, final int credit, final long amount) {
-        ResultCode code = judgeFrozen(debit, credit);
+    public ResultCode checkGrowth(final int debit, final int credit, final long amount) {
+        ResultCode code = checkFrozen(debit, credit);
         if (code == ResultCode.OK) {
-            code = judgePending(debit, credit, amount);
+            code = checkPending(debit, credit, amount);
         }
         if (code == ResultCode.OK) {
-            code = judgePosted(debit, credit, amount);
+            code = checkPosted(debit, credit, amount);
         }
         if (code == ResultCode.OK) {
-            code = judgeGuards(debit, credit, amount, true);
+            code = checkGuards(debit, credit, amount, true);
         }
-        return code == ResultCode.OK ? velocityRules.judge(debit, amount, 0) : code;
+        return code == ResultCode.OK ? velocityRules.check(debit, amount, 0) : code;
     }
 
     /** Checks a refund. It spends nothing, so velocity limits do not apply. */
-    public ResultCode judgeReturn(final int debit, final int credit, final long amount) {
-        ResultCode code = judgeClosed(debit, credit);
+    public ResultCode checkReturn(final int debit, final int credit, final long amount) {
+        ResultCode code = checkClosed(debit, credit);
         if (code == ResultCode.OK) {
-            code = judgeFrozen(debit, credit);
+            code = checkFrozen(debit, credit);
         }
         if (code == ResultCode.OK) {
-            code = judgePosted(debit, credit, amount);
+            code = checkPosted(debit, credit, amount);
         }
         if (code == ResultCode.OK) {
-            code = judgeGuard(debit, amount);
+            code = checkGuard(debit, amount);
         }
-        return code == ResultCode.OK ? judgeCredit(credit, amount) : code;
+        return code == ResultCode.OK ? checkCredit(credit, amount) : code;
     }
 }

@@ -39,7 +39,7 @@ public final class RecordWriter {
     }
 
     /**
-     * Creates a record from the frame and the judged values. Its id is known only after {@link #enter}.
+     * Creates a record from the frame and the checked values. Its id is known only after {@link #enter}.
      *
      * @param accounts accounts as in {@link RecordTable#ACCOUNTS}
      * @param status   status of a hold, or the kind of object that a reverse undid

@@ -21,7 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Hands the references of commands over to the history, if the commands have left a record: they were done, or their ids
- * are burnt. The ledger itself keeps no references. A ledger without a history does nothing with them.
+ * are used up. The ledger itself keeps no references. A ledger without a history does nothing with them.
  */
 public final class References {
     private static final int OK = ResultCode.OK.number();
@@ -89,7 +89,8 @@ public final class References {
                 takePayment(buffer, command, ResultFrame.legs(results.buffer(), result), offset);
             } else if (code == OK && CommandFrame.mostLegs(buffer, command) > 1) {
                 takeLegs(start(buffer, command), buffer, offset);
-            } else if (code == OK || ResultCode.ofNumber(code).isTransient() || (i == first && isBurntAsPayment(buffer, command, code))) {
+            } else if (code == OK || ResultCode.ofNumber(code).isTransient()
+                || (i == first && isDeclinedAsPayment(buffer, command, code))) {
                 log.append(CommandFrame.timestamp(buffer, command), CommandFrame.idLo(buffer, command),
                     CommandFrame.idHi(buffer, command), buffer, offset + ReferenceFrames.TEXT);
                 if (CommandFrame.operation(buffer, command) == HOLD) {
@@ -153,8 +154,8 @@ public final class References {
         }
     }
 
-    /** Whether the decline of a later leg has burnt the id of a first leg. */
-    private boolean isBurntAsPayment(final UnsafeBuffer buffer, final int command, final int code) {
+    /** Whether the decline of a later leg has used up the id of a first leg. */
+    private boolean isDeclinedAsPayment(final UnsafeBuffer buffer, final int command, final int code) {
         return code == ResultCode.LINKED_EVENT_FAILED.number() && start(buffer, command)
             && RecordKeys.sequence(walk.records(), walk.at()) == CommandFrame.sequence(buffer, command);
     }

@@ -21,22 +21,22 @@ public final class RefundRules {
     private final Idempotency idempotency;
     private final PostingChecks checks;
     private final RecordWriter recordWriter;
-    private final Ruling ruling;
+    private final Evaluation evaluation;
 
     public RefundRules(
         final Books books, final Idempotency idempotency, final PostingChecks checks, final RecordWriter recordWriter,
-        final Ruling ruling) {
+        final Evaluation evaluation) {
         this.books = books;
         this.records = books.records;
         this.idempotency = idempotency;
         this.checks = checks;
         this.recordWriter = recordWriter;
-        this.ruling = ruling;
+        this.evaluation = evaluation;
     }
 
-    /** Judges a command with a new id, and applies it if no rule forbids it. */
+    /** Checks a command with a new id, and applies it if all checks pass. */
     public ResultCode apply(final UnsafeBuffer buffer, final int offset) {
-        final ResultCode code = judgeOriginalId(buffer, offset);
+        final ResultCode code = checkOriginalId(buffer, offset);
         if (code != ResultCode.OK) {
             return code;
         }
@@ -60,7 +60,7 @@ public final class RefundRules {
             return ResultCode.ORDER_DISPUTED;
         }
         if (amount > left) {
-            return ruling.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, amount, left, records.words[at + RecordTable.AMOUNT]);
+            return evaluation.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, amount, left, records.words[at + RecordTable.AMOUNT]);
         }
         if (amount > 0 && records.isPostingWith(at, RecordTable.EXCESS_BIT)) { // only the order tells what its payer is still charged
             return ResultCode.ORDER_DISPUTED;
@@ -69,7 +69,7 @@ public final class RefundRules {
     }
 
     /** Checks the id of an original by itself, for refunds and reverses. */
-    public static ResultCode judgeOriginalId(final UnsafeBuffer buffer, final int offset) {
+    public static ResultCode checkOriginalId(final UnsafeBuffer buffer, final int offset) {
         final long originalLo = CommandFrame.referenceLo(buffer, offset);
         final long originalHi = CommandFrame.referenceHi(buffer, offset);
         if ((originalLo | originalHi) == 0) {
@@ -94,7 +94,7 @@ public final class RefundRules {
         final int at = records.at(original);
         final int debit = records.creditRow(at);
         final int credit = records.debitRow(at);
-        final ResultCode code = checks.judgeReturn(debit, credit, amount);
+        final ResultCode code = checks.checkReturn(debit, credit, amount);
         if (code == ResultCode.OK) {
             books.recordBooks.refund(original, amount);
             books.transfer(debit, credit, amount);
@@ -102,7 +102,7 @@ public final class RefundRules {
                 RecordTable.pair(records.creditOrdinal(at), records.debitOrdinal(at)), amount, records.ledger(at),
                 records.code(at), reversed, marks);
             recordWriter.enter(record);
-            ruling.posted(amount, debit, credit);
+            evaluation.posted(amount, debit, credit);
         }
         return code;
     }

@@ -25,11 +25,11 @@ public final class ReverseRules {
     private final Releases releases;
     private final BareRecords bareRecords;
     private final RecordWriter recordWriter;
-    private final Ruling ruling;
+    private final Evaluation evaluation;
 
     public ReverseRules(
         final Books books, final Idempotency idempotency, final RefundRules refundRules, final Releases releases,
-        final BareRecords bareRecords, final RecordWriter recordWriter, final Ruling ruling) {
+        final BareRecords bareRecords, final RecordWriter recordWriter, final Evaluation evaluation) {
         this.books = books;
         this.records = books.records;
         this.idempotency = idempotency;
@@ -37,12 +37,12 @@ public final class ReverseRules {
         this.releases = releases;
         this.bareRecords = bareRecords;
         this.recordWriter = recordWriter;
-        this.ruling = ruling;
+        this.evaluation = evaluation;
     }
 
-    /** Judges a command with a new id, and applies it if no rule forbids it. */
+    /** Checks a command with a new id, and applies it if all checks pass. */
     public ResultCode apply(final UnsafeBuffer buffer, final int offset) {
-        final ResultCode code = RefundRules.judgeOriginalId(buffer, offset);
+        final ResultCode code = RefundRules.checkOriginalId(buffer, offset);
         if (code != ResultCode.OK) {
             return code;
         }
@@ -52,7 +52,7 @@ public final class ReverseRules {
             return entomb(buffer, offset, false);
         }
         final int at = records.at(original);
-        if (records.kind(at) == RecordTable.NOTE || (records.isHoldOfOrder(at) && !records.isBurnt(at))
+        if (records.kind(at) == RecordTable.NOTE || (records.isHoldOfOrder(at) && !records.isDeclined(at))
             || (records.sharesFees(at) && !books.rules().has(RuleChange.CAPTURE_CAN_BE_UNDONE))) {
             return ResultCode.BELONGS_TO_ORDER;
         }
@@ -60,7 +60,7 @@ public final class ReverseRules {
             return ResultCode.ORDER_DISPUTED;
         }
         if (records.isBare(at)) {
-            return entomb(buffer, offset, records.isBurnt(at));
+            return entomb(buffer, offset, records.isDeclined(at));
         }
         if (records.kind(at) == HOLD) {
             return records.isLiveHold(at) ? release(buffer, offset, at) : records.ended(at);
@@ -87,23 +87,23 @@ public final class ReverseRules {
         books.post(debit, 0, 0, 0, 0);
         books.post(credit, 0, 0, 0, 0);
         recordWriter.enter(record);
-        ruling.posted(0, debit, credit);
-        ruling.reversed(Reversed.HOLD);
+        evaluation.posted(0, debit, credit);
+        evaluation.reversed(Reversed.HOLD);
         return ResultCode.OK;
     }
 
-    /** Blocks an unknown id. A burnt id needs no record, because it is declined forever. */
-    private ResultCode entomb(final UnsafeBuffer buffer, final int offset, final boolean burnt) {
+    /** Blocks an unknown id. A declined id needs no record, because it is declined forever. */
+    private ResultCode entomb(final UnsafeBuffer buffer, final int offset, final boolean isDeclined) {
         if (books.retention.isExpired(
             CommandFrame.referenceHi(buffer, offset), CommandFrame.timestamp(buffer, offset))) {
             return ResultCode.ORIGINAL_NOT_FOUND;
         }
         final int record = recordWriter.write(buffer, offset, 0, 0, 0, 0, Reversed.TOMBSTONE.number(), 0);
         recordWriter.enter(record);
-        if (!burnt) {
+        if (!isDeclined) {
             bareRecords.entomb(buffer, offset);
         }
-        ruling.reversed(Reversed.TOMBSTONE);
+        evaluation.reversed(Reversed.TOMBSTONE);
         return ResultCode.OK;
     }
 
@@ -116,8 +116,8 @@ public final class ReverseRules {
             records.ledger(at), records.code(at), Reversed.HOLD.number(), 0);
         releases.end(slot, HoldStatus.RELEASED);
         recordWriter.enter(record);
-        ruling.posted(held, debit, credit);
-        ruling.reversed(Reversed.HOLD);
+        evaluation.posted(held, debit, credit);
+        evaluation.reversed(Reversed.HOLD);
         return ResultCode.OK;
     }
 
@@ -125,7 +125,7 @@ public final class ReverseRules {
         final ResultCode code = refundRules.giveBack(buffer, offset, original,
             refundRules.refundable(records.at(original)), Reversed.POSTING.number(), 0);
         if (code == ResultCode.OK) {
-            ruling.reversed(Reversed.POSTING);
+            evaluation.reversed(Reversed.POSTING);
         }
         return code;
     }

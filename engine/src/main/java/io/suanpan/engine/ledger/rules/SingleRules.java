@@ -29,7 +29,7 @@ public final class SingleRules {
         this.reverseRules = reverseRules;
     }
 
-    /** Judges a command with a new id, and applies it if no rule forbids it. */
+    /** Checks a command with a new id, and applies it if all checks pass. */
     public ResultCode apply(final UnsafeBuffer buffer, final int offset, final int operation) {
         if (Operations.isConfirmation(operation)) {
             return confirmationRules.apply(buffer, offset);

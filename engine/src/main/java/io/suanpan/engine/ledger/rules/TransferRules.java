@@ -30,39 +30,39 @@ public final class TransferRules {
     private final PostingChecks checks;
     private final VelocityRules velocityRules;
     private final RecordWriter recordWriter;
-    private final Ruling ruling;
+    private final Evaluation evaluation;
 
     public TransferRules(
         final Books books, final Lookahead lookahead, final PostingChecks checks,
-        final VelocityRules velocityRules, final RecordWriter recordWriter, final Ruling ruling) {
+        final VelocityRules velocityRules, final RecordWriter recordWriter, final Evaluation evaluation) {
         this.lookahead = lookahead;
         this.books = books;
         this.accounts = books.accounts;
         this.checks = checks;
         this.velocityRules = velocityRules;
         this.recordWriter = recordWriter;
-        this.ruling = ruling;
+        this.evaluation = evaluation;
     }
 
-    /** Judges a command with a new id, and applies it if no rule forbids it. */
+    /** Checks a command with a new id, and applies it if all checks pass. */
     public ResultCode apply(final UnsafeBuffer buffer, final int offset) {
         final int operation = CommandFrame.operation(buffer, offset);
         final boolean hold = operation == HOLD;
         final long debitId = CommandFrame.debitAccountId(buffer, offset);
         final long creditId = CommandFrame.creditAccountId(buffer, offset);
-        ResultCode code = judgeForm(buffer, offset, operation, debitId, creditId);
+        ResultCode code = checkForm(buffer, offset, operation, debitId, creditId);
         if (code != ResultCode.OK) {
             return code;
         }
         final int debit = lookahead.debitRow(debitId);
         final int credit = lookahead.creditRow(creditId);
-        code = judgeAccounts(buffer, offset, debit, credit);
-        code = code == ResultCode.OK ? checks.judgeFrozen(debit, credit) : code;
+        code = checkAccounts(buffer, offset, debit, credit);
+        code = code == ResultCode.OK ? checks.checkFrozen(debit, credit) : code;
         if (code != ResultCode.OK) {
             return code;
         }
         final long amount = amount(buffer, offset, debit, credit);
-        code = judgeAmount(buffer, offset, hold, debit, credit, amount);
+        code = checkAmount(buffer, offset, hold, debit, credit, amount);
         if (code != ResultCode.OK) {
             return code;
         }
@@ -72,7 +72,7 @@ public final class TransferRules {
         } else {
             transfer(buffer, offset, debit, credit, amount);
         }
-        ruling.posted(amount, debit, credit);
+        evaluation.posted(amount, debit, credit);
         return ResultCode.OK;
     }
 
@@ -83,11 +83,11 @@ public final class TransferRules {
         final int debit = accounts.find(debitId);
         final int credit = accounts.find(creditId);
         final long amount = CommandFrame.amount(buffer, offset);
-        ResultCode code = judgeForm(buffer, offset, Operation.TRANSFER.number(), debitId, creditId);
-        code = code == ResultCode.OK ? judgeAccounts(buffer, offset, debit, credit) : code;
+        ResultCode code = checkForm(buffer, offset, Operation.TRANSFER.number(), debitId, creditId);
+        code = code == ResultCode.OK ? checkAccounts(buffer, offset, debit, credit) : code;
         code = code == ResultCode.OK && accounts.has(credit, AccountFlags.CREDIT_FROZEN) ? ResultCode.CREDIT_ACCOUNT_FROZEN : code;
-        code = code == ResultCode.OK ? checks.judgePosted(debit, credit, amount) : code;
-        code = code == ResultCode.OK ? checks.judgeCredit(credit, amount) : code;
+        code = code == ResultCode.OK ? checks.checkPosted(debit, credit, amount) : code;
+        code = code == ResultCode.OK ? checks.checkCredit(credit, amount) : code;
         if (code == ResultCode.OK) {
             transfer(buffer, offset, debit, credit, amount);
         }
@@ -95,12 +95,12 @@ public final class TransferRules {
     }
 
     /** Checks a transfer, hold or {@code pay} by itself. */
-    static ResultCode judgeForm(final UnsafeBuffer buffer, final int offset) {
-        return judgeForm(buffer, offset, CommandFrame.operation(buffer, offset), CommandFrame.debitAccountId(buffer, offset),
+    static ResultCode checkForm(final UnsafeBuffer buffer, final int offset) {
+        return checkForm(buffer, offset, CommandFrame.operation(buffer, offset), CommandFrame.debitAccountId(buffer, offset),
             CommandFrame.creditAccountId(buffer, offset));
     }
 
-    private static ResultCode judgeForm(
+    private static ResultCode checkForm(
         final UnsafeBuffer buffer, final int offset, final int operation, final long debitId, final long creditId) {
         final boolean isTransfer = operation == Operation.TRANSFER.number();
         if (debitId == 0) {
@@ -124,14 +124,14 @@ public final class TransferRules {
         return CommandFrame.code(buffer, offset) == 0 ? ResultCode.CODE_MUST_NOT_BE_ZERO : ResultCode.OK;
     }
 
-    private ResultCode judgeAccounts(
+    private ResultCode checkAccounts(
         final UnsafeBuffer buffer, final int offset, final int debit, final int credit) {
-        final ResultCode code = judgeAccounts(books, debit, credit, CommandFrame.ledger(buffer, offset));
-        return code == ResultCode.OK ? checks.judgeClosed(debit, credit) : code;
+        final ResultCode code = checkAccounts(books, debit, credit, CommandFrame.ledger(buffer, offset));
+        return code == ResultCode.OK ? checks.checkClosed(debit, credit) : code;
     }
 
     /** Checks that two rows are accounts of the ledger that their command names. */
-    static ResultCode judgeAccounts(final Books books, final int debit, final int credit, final int named) {
+    static ResultCode checkAccounts(final Books books, final int debit, final int credit, final int named) {
         if (debit == AccountTable.NONE) {
             return ResultCode.DEBIT_ACCOUNT_NOT_FOUND;
         }
@@ -163,21 +163,21 @@ public final class TransferRules {
         return amount;
     }
 
-    private ResultCode judgeAmount(
+    private ResultCode checkAmount(
         final UnsafeBuffer buffer, final int offset, final boolean hold, final int debit, final int credit,
         final long amount) {
-        ResultCode code = hold ? checks.judgePending(debit, credit, amount) : ResultCode.OK;
+        ResultCode code = hold ? checks.checkPending(debit, credit, amount) : ResultCode.OK;
         if (code == ResultCode.OK) {
-            code = checks.judgePosted(debit, credit, amount);
+            code = checks.checkPosted(debit, credit, amount);
         }
         if (code == ResultCode.OK && hold && overflowsTimeout(buffer, offset)) {
             code = ResultCode.OVERFLOWS_TIMEOUT;
         }
         if (code == ResultCode.OK) {
-            code = checks.judgeGuards(debit, credit, amount, hold);
+            code = checks.checkGuards(debit, credit, amount, hold);
         }
         if (code == ResultCode.OK) {
-            code = velocityRules.judge(debit, amount, 1);
+            code = velocityRules.check(debit, amount, 1);
         }
         return code == ResultCode.OK && hold && books.holds.slots.isFull() ? ResultCode.HOLDS_EXHAUSTED : code;
     }

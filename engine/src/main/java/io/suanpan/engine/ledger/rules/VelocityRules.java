@@ -20,23 +20,23 @@ public final class VelocityRules {
     private final Books books;
     private final AccountTable accounts;
     private final VelocityTable velocities;
-    private final Ruling ruling;
+    private final Evaluation evaluation;
 
-    public VelocityRules(final Books books, final Ruling ruling) {
+    public VelocityRules(final Books books, final Evaluation evaluation) {
         this.books = books;
         this.accounts = books.accounts;
         this.velocities = books.velocities;
-        this.ruling = ruling;
+        this.evaluation = evaluation;
     }
 
     /**
      * Checks a debit against the limits. The count is 1, or 0 if the amount increases a debit that was already counted.
      */
-    public ResultCode judge(final int debit, final long amount, final int count) {
-        return accounts.has(debit, AccountTable.HAS_VELOCITY) ? judgeLimited(debit, amount, count) : ResultCode.OK;
+    public ResultCode check(final int debit, final long amount, final int count) {
+        return accounts.has(debit, AccountTable.HAS_VELOCITY) ? checkLimited(debit, amount, count) : ResultCode.OK;
     }
 
-    private ResultCode judgeLimited(final int debit, final long amount, final int count) {
+    private ResultCode checkLimited(final int debit, final long amount, final int count) {
         final int at = velocities.at(slot(debit));
         final long[] words = velocities.words;
         final boolean today = words[at + VelocityTable.BOOK_DATE] == books.bookDate();
@@ -46,13 +46,13 @@ public final class VelocityRules {
         final long maxCount = words[at + VelocityTable.MAX_COUNT];
         final long left = books.rules().has(RuleChange.VELOCITY_LEAVES_ZERO) ? Math.max(0, maxAmount - usedAmount) : maxAmount - usedAmount;
         if (maxAmount != 0 && amount > left) {
-            return ruling.declined(ResultCode.EXCEEDS_VELOCITY_AMOUNT, amount, left, maxAmount);
+            return evaluation.declined(ResultCode.EXCEEDS_VELOCITY_AMOUNT, amount, left, maxAmount);
         }
         return maxCount != 0 && count != 0 && usedCount + count > maxCount
-            ? ruling.declined(ResultCode.EXCEEDS_VELOCITY_COUNT, amount, 0, maxCount) : ResultCode.OK;
+            ? evaluation.declined(ResultCode.EXCEEDS_VELOCITY_COUNT, amount, 0, maxCount) : ResultCode.OK;
     }
 
-    /** Counts a debit that was judged. */
+    /** Counts a debit that was checked. */
     public void count(final int debit, final long amount, final int count) {
         if (accounts.has(debit, AccountTable.HAS_VELOCITY)) {
             books.velocityBooks.use(slot(debit), amount, count, books.bookDate());

@@ -1,5 +1,5 @@
 /**
- * Money rules: each class judges one kind of command, as a list of checks in the order of docs/reference/money-rules.md, and changes
+ * Money rules: each class evaluates one kind of command, as a list of checks in the order of docs/reference/money-rules.md, and changes
  * the {@link io.suanpan.engine.ledger.books.Books books} if no check fails.
  *
  * <p>Owned by the ledger's thread. Allocates nothing after construction.

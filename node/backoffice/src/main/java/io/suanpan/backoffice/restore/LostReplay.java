@@ -176,7 +176,7 @@ final class LostReplay implements Unanswered.Books {
             if (saved.outcomes().get(0).is("type", "tombstone")) {
                 parsed.parse(saved.commands());
                 if (files.earlierAttempts.contains(parsed.id(Field.ORIGINAL_ID))) { // so it was declined before this reversal
-                    burn(parsed.id(Field.ORIGINAL_ID), first);
+                    recordDecline(parsed.id(Field.ORIGINAL_ID), first);
                 }
             }
         }
@@ -184,7 +184,7 @@ final class LostReplay implements Unanswered.Books {
         parsed.move(starts);
         List<JsonValue> answers = apply(line, first);
         if (has(answers, ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED)) {
-            parsed.earlierAttempts().forEach(id -> burn(id, first));
+            parsed.earlierAttempts().forEach(id -> recordDecline(id, first));
             final Command call = parsed.call();
             if (call != null) {
                 declineUpTo(call, call.order().attempt() - 1, first);
@@ -194,10 +194,10 @@ final class LostReplay implements Unanswered.Books {
         outcomes.require(chain, answers);
     }
 
-    /** Burns the id of a command whose cause of decline cannot be made again. */
+    /** Uses up the id of a command whose reason for the decline cannot be reproduced. */
     private void keepDeclined(final Saved saved) {
         for (int i = 0; i < saved.outcomes().size(); i++) {
-            if (Saved.burnsId(saved.outcomes().get(i))) {
+            if (Saved.usesUpId(saved.outcomes().get(i))) {
                 parsed.parse(List.of(saved.commands().get(i)));
                 final Command call = parsed.call();
                 if (call != null) {
@@ -205,15 +205,15 @@ final class LostReplay implements Unanswered.Books {
                     if (!isUndone) { // the decline of a call that ends a chain leaves no trace
                         declineUpTo(call, Math.max(1, call.order().attempt()), saved);
                     }
-                } else if (Operation.namesRecord(CommandFrame.operation(batch.buffer(), 0)) && !isBurnt(saved)) {
-                    burn(parsed.id(Field.ID), saved);
+                } else if (Operation.namesRecord(CommandFrame.operation(batch.buffer(), 0)) && !isDeclined(saved)) {
+                    recordDecline(parsed.id(Field.ID), saved);
                 }
             }
         }
     }
 
-    /** Tries the parsed command. If the other form of its number has declined it, a burn would give its order a second decline. */
-    private boolean isBurnt(final Saved saved) {
+    /** Tries the parsed command. If the other form of its number has declined it, using up the id would add a second decline. */
+    private boolean isDeclined(final Saved saved) {
         if (!ledger.rules().has(RuleChange.LEGS_AND_FEES) || !has(saved.outcomes(), ResultCode.ID_ALREADY_FAILED)) {
             return false;
         }
@@ -258,7 +258,7 @@ final class LostReplay implements Unanswered.Books {
     }
 
     /** Sends a transfer of 0 from an account that cannot exist. An id that the ledger knows stays as it is. */
-    private void burn(final Id128 id, final Saved at) {
+    private void recordDecline(final Id128 id, final Saved at) {
         send(Command.of(Operation.TRANSFER).id(id).debitAccountId(Long.MIN_VALUE).creditAccountId(1).amount(0).ledger(1).code(1).build(),
             at.timestamp());
     }

@@ -26,7 +26,7 @@ record Saved(Source source, String place, long timestamp, long sequence, int aut
     static final String LEGS = "legs";
     static final String BOOK_DATE = "book_date";
 
-    private static final Set<String> BURNING = Stream.of(ResultCode.values())
+    private static final Set<String> USING_UP_ID = Stream.of(ResultCode.values())
         .filter(code -> code.isTransient() || code == ResultCode.ID_ALREADY_FAILED).map(ResultCode::text).collect(Collectors.toSet());
 
     private static final Set<String> CALLS = Stream.of(Operation.values()).filter(operation -> Operations.isOnOrder(operation.number()))
@@ -50,8 +50,8 @@ record Saved(Source source, String place, long timestamp, long sequence, int aut
     }
 
     /** Whether an outcome is a decline that holds for every retry. Other declines leave no trace in the books. */
-    static boolean burnsId(final JsonValue outcome) {
-        return BURNING.contains(outcome.at(RESULT).text());
+    static boolean usesUpId(final JsonValue outcome) {
+        return USING_UP_ID.contains(outcome.at(RESULT).text());
     }
 
     /** Whether a command, an answer or an event is that of a call on an order. */
@@ -72,7 +72,7 @@ record Saved(Source source, String place, long timestamp, long sequence, int aut
     }
 
     boolean isDeclined() {
-        return outcomes.stream().anyMatch(Saved::burnsId);
+        return outcomes.stream().anyMatch(Saved::usesUpId);
     }
 
     boolean repeats(final Saved other) {

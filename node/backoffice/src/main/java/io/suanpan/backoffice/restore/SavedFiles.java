@@ -171,7 +171,7 @@ final class SavedFiles implements Closeable {
         hasDeclines |= event.has(Saved.RESULT);
         if (event.is("type", "hold_expired")) {
             lastExpiryNs = timestamp < beforeNs ? Math.max(lastExpiryNs, timestamp) : lastExpiryNs;
-        } else if (isLost(timestamp, sequence) && !event.is("type", "heartbeat") && (!event.has(Saved.RESULT) || Saved.burnsId(event))) {
+        } else if (isLost(timestamp, sequence) && !event.is("type", "heartbeat") && (!event.has(Saved.RESULT) || Saved.usesUpId(event))) {
             final JsonValue request = event.at("request");
             require(!request.at("commands").items().isEmpty(), "the event has no request, so it cannot be applied again. Save whole "
                 + "events, from a feed of this release or a later one");
@@ -246,9 +246,9 @@ final class SavedFiles implements Closeable {
             "result: is missing in the answer, or is no result code. Save answers as the node has sent them");
         final boolean isRepeat = answers.stream().allMatch(answer -> answer.is(Saved.RESULT, ResultCode.EXISTS.text()))
             || (answers.size() == 1 && answers.get(0).is("replayed", "true") && commands.get(0).has("channel_number")
-                && !Saved.burnsId(answers.get(0))); // the repeat of an event that was undone can add that number
+                && !Saved.usesUpId(answers.get(0))); // the repeat of an event that was undone can add that number
         final boolean isChange = isRepeat || answers.stream().allMatch(answer -> answer.is(Saved.RESULT, ResultCode.OK.text()))
-            || answers.stream().anyMatch(Saved::burnsId);
+            || answers.stream().anyMatch(Saved::usesUpId);
         if (!isChange || Stream.concat(chain.stream(), results.stream()).anyMatch(each -> each.is("dry_run", "true"))) {
             return;
         }

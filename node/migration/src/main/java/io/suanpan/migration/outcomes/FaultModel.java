@@ -59,12 +59,12 @@ final class FaultModel {
         }
         for (int i = 0; i < derived.earlierIds(); i++) {
             derived.earlier(i);
-            if (find(AttemptIds.EARLIER) != IdIndex.NONE && !isBurnt(find(AttemptIds.EARLIER))) {
+            if (find(AttemptIds.EARLIER) != IdIndex.NONE && !isDeclined(find(AttemptIds.EARLIER))) {
                 return false;
             }
         }
         if (find(AttemptIds.PREVIOUS) != IdIndex.NONE) {
-            return isBurnt(find(AttemptIds.PREVIOUS));
+            return isDeclined(find(AttemptIds.PREVIOUS));
         }
         return derived.hi(AttemptIds.PREVIOUS) == 0 || (CommandFrame.isPayment(buffer, command) && namesKnown(buffer, command));
     }
@@ -81,7 +81,7 @@ final class FaultModel {
         return (derived.lo(which) | derived.hi(which)) == 0 ? IdIndex.NONE : books.recordBooks.find(derived.lo(which), derived.hi(which));
     }
 
-    private boolean isBurnt(final int record) {
-        return books.records.isBurnt(books.records.at(record));
+    private boolean isDeclined(final int record) {
+        return books.records.isDeclined(books.records.at(record));
     }
 }

@@ -135,7 +135,7 @@ public final class WrongOutcomes {
         if (RecordKeys.sequence(row, 0) >= sequence) {
             return Before.UNKNOWN;
         }
-        if (RecordRows.isMarked(row, 0, RecordTable.BURNT)) {
+        if (RecordRows.isMarked(row, 0, RecordTable.DECLINED)) {
             return (row[RecordTable.REASON] & RecordRows.FOLLOWED) == 0 ? Before.DECLINED : Before.FOLLOWED;
         }
         return RecordRows.isMarked(row, 0, RecordTable.TOMBSTONE) ? Before.CANCELLED : Before.DONE;

@@ -70,7 +70,7 @@ public interface Bill {
         return ofCurrency;
     }
 
-    /** Judge of the rows in another currency. */
+    /** Check of the rows in another currency. */
     @FunctionalInterface
     interface OtherCurrencies {
         /**

@@ -72,7 +72,7 @@ public final class PayoutReview {
     long confirm(final LocalDate agreed, final Problems problems) throws IOException {
         book.walk(runs, run, payouts -> payouts.forEach(this::survey));
         book.walk(runs, run, payouts -> {
-            payouts.forEach(payout -> judge(payout, agreed));
+            payouts.forEach(payout -> check(payout, agreed));
             givenBack += Collections.frequency(book.write(runs, payouts), Effect.GIVEN_BACK);
             for (final Payout payout : payouts) {
                 if (payout.isChanged() && payout.problem() != null) {
@@ -90,7 +90,7 @@ public final class PayoutReview {
         }
     }
 
-    private void judge(final Payout payout, final LocalDate agreed) {
+    private void check(final Payout payout, final LocalDate agreed) {
         if (payout.state() == PayoutState.RETURNING && agreed == null && !payout.isReturnInDoubt()) {
             payout.become(PayoutState.RETURNED);
         } else if (payout.state() == PayoutState.REJECTED) {

@@ -9,7 +9,7 @@ import io.suanpan.engine.ledger.rules.LegWalk;
 import io.suanpan.engine.ledger.rules.Legs;
 
 /** Reader of the postings by which the disputes and refunds of an order have taken money from its sale. Reused. */
-final class Takings {
+final class SaleDeductions {
     /** Postings of the event that was read last. */
     final Legs postings = new Legs();
     private final Books books;
@@ -17,7 +17,7 @@ final class Takings {
     private final Call call;
     private final Order order;
 
-    Takings(final Books books, final LegWalk walk, final Call call, final Order order) {
+    SaleDeductions(final Books books, final LegWalk walk, final Call call, final Order order) {
         this.books = books;
         this.walk = walk;
         this.call = call;
@@ -71,7 +71,7 @@ final class Takings {
     }
 
     /** Posting of the order that another has taken from; null = it is forgotten. */
-    Leg originalOf(final Leg taking) {
-        return order.legs.find(taking.referenceLo, taking.referenceHi);
+    Leg originalOf(final Leg deduction) {
+        return order.legs.find(deduction.referenceLo, deduction.referenceHi);
     }
 }

@@ -6,10 +6,10 @@ import io.suanpan.engine.command.Reversed;
 import io.suanpan.engine.ledger.books.RecordRows;
 import io.suanpan.engine.ledger.books.RecordTable;
 
-/** Message of the rules to the {@code ResultWriter}: changes of a command that was done, or figures of a declined amount. */
-public final class Ruling {
-    // Words of a burnt id in the table of balances. If the amount was not the reason, all are 0.
-    private static final int JUDGED_AMOUNT = 0;
+/** Evaluation of the current command: what it has posted, or why it was declined. The rules fill it for the {@code ResultWriter}. */
+public final class Evaluation {
+    // Words of a declined id in the table of balances. If the amount was not the reason, all are 0.
+    private static final int DECLINED_AMOUNT = 0;
     private static final int AVAILABLE = 1;
     private static final int LIMIT = 2;
 
@@ -23,11 +23,11 @@ public final class Ruling {
     public long available = ResultFrame.NONE;
     /** Limit behind {@link #available}; 0 = none. */
     public long limit;
-    /** Result code with which the id was burnt before; 0 = it was not. */
+    /** Result code with which the id was used up before; 0 = it was not. */
     public int reason;
     /** Leg that was declined; 0 = none, or the command has only one. */
     public int leg;
-    /** Whether the command was done with several legs, or by a fee rule. */
+    /** True if the command was done with several legs, or by a fee rule. */
     public boolean hasLegs;
     /** Nanoseconds by which the first leg is older than its command. */
     public int earlierNs;
@@ -36,7 +36,7 @@ public final class Ruling {
     private int firstDebitRow;
     private int firstCreditRow;
 
-    /** Forgets why the command before was declined. */
+    /** Clears the decline of the previous command. */
     public void begin() {
         available = ResultFrame.NONE;
         reason = 0;
@@ -71,8 +71,8 @@ public final class Ruling {
     }
 
     /** Notes the figures of a decline. Returns its code. */
-    public ResultCode declined(final ResultCode code, final long judgedAmount, final long most, final long setLimit) {
-        amount = judgedAmount;
+    public ResultCode declined(final ResultCode code, final long declinedAmount, final long most, final long setLimit) {
+        amount = declinedAmount;
         available = most;
         limit = setLimit;
         return code;
@@ -86,27 +86,27 @@ public final class Ruling {
         }
     }
 
-    /** Whether a rule has declined the amount of the command. */
+    /** Returns true if a rule has declined the amount of the command. */
     public boolean isByAmount() {
         return available != ResultFrame.NONE;
     }
 
-    /** Stores the figures with the record of a burnt id. */
+    /** Stores the figures with the record of a declined id. */
     public void store(final RecordTable records, final int record) {
         if (isByAmount()) {
             final int at = records.balancesAt(record);
-            records.balances[at + JUDGED_AMOUNT] = amount;
+            records.balances[at + DECLINED_AMOUNT] = amount;
             records.balances[at + AVAILABLE] = available;
             records.balances[at + LIMIT] = limit;
         }
     }
 
-    /** Loads the reason, the leg and the figures of a burnt id. The figures of a declined amount are never three zeros. */
+    /** Loads the reason, the leg and the figures of a declined id. The figures of a declined amount are never three zeros. */
     public void load(final RecordTable records, final int record) {
         final int at = records.balancesAt(record);
         reason = records.reason(records.at(record));
         leg = RecordRows.declinedLeg(records.words, records.at(record));
-        amount = records.balances[at + JUDGED_AMOUNT];
+        amount = records.balances[at + DECLINED_AMOUNT];
         limit = records.balances[at + LIMIT];
         final long most = records.balances[at + AVAILABLE];
         available = (amount | most | limit) == 0 ? ResultFrame.NONE : most;

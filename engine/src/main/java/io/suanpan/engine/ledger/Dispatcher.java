@@ -25,6 +25,7 @@ import io.suanpan.engine.ledger.rules.CaptureRules;
 import io.suanpan.engine.ledger.rules.Confinement;
 import io.suanpan.engine.ledger.rules.ConfirmationRules;
 import io.suanpan.engine.ledger.rules.ControlRules;
+import io.suanpan.engine.ledger.rules.Evaluation;
 import io.suanpan.engine.ledger.rules.FeeRuleRules;
 import io.suanpan.engine.ledger.rules.HoldRules;
 import io.suanpan.engine.ledger.rules.Idempotency;
@@ -38,17 +39,16 @@ import io.suanpan.engine.ledger.rules.References;
 import io.suanpan.engine.ledger.rules.RefundRules;
 import io.suanpan.engine.ledger.rules.Releases;
 import io.suanpan.engine.ledger.rules.ReverseRules;
-import io.suanpan.engine.ledger.rules.Ruling;
 import io.suanpan.engine.ledger.rules.SingleRules;
 import io.suanpan.engine.ledger.rules.TransferRules;
 import io.suanpan.engine.ledger.rules.VelocityRules;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Judge of single commands: finds the rules for an operation, lets them apply the command if no check fails, and writes
- * its result. {@link Ledger} and {@link Chains} decide which command is next.
+ * Dispatches a single command to the rules of its operation, which apply it if all checks pass. Then writes its result.
+ * {@link Ledger} and {@link Chains} decide which command is next.
  */
-final class Judge {
+final class Dispatcher {
     private static final int TRANSFER = Operation.TRANSFER.number();
     private static final int HOLD = Operation.HOLD.number();
     private static final int RELEASE = Operation.RELEASE.number();
@@ -83,45 +83,46 @@ final class Judge {
     private final Checkpoints checkpoints;
     final Timeline timeline;
     private final NodeCommands nodeCommands;
-    private final Ruling ruling = new Ruling();
+    private final Evaluation evaluation = new Evaluation();
     private final RowMemory rows;
-    /** Null = the commands are applied for good. */
+    /** Null = this is no trial, so the changes of the commands stay. */
     OutcomeTrial trial;
 
     private long declined;
-    /** Whether this entry has had a command of an operator. */
+    /** True if this journal entry has had a command of an operator. */
     private boolean hasAct;
 
-    Judge(final Books books, final RowMemory rows, final long toleratedDivergence) {
+    Dispatcher(final Books books, final RowMemory rows, final long toleratedDivergence) {
         this.books = books;
         recalls = new Recalls(books);
         lookahead = new Lookahead(books, batch, recalls);
         this.rows = rows;
-        idempotency = new Idempotency(books, ruling);
+        idempotency = new Idempotency(books, evaluation);
         confinement = new Confinement(books, idempotency, lookahead, batch);
         accountRules = new AccountRules(books);
-        final VelocityRules velocityRules = new VelocityRules(books, ruling);
-        final PostingChecks checks = new PostingChecks(books, velocityRules, ruling);
+        final VelocityRules velocityRules = new VelocityRules(books, evaluation);
+        final PostingChecks checks = new PostingChecks(books, velocityRules, evaluation);
         final RecordWriter recordWriter = new RecordWriter(books, lookahead);
         releases = new Releases(books, velocityRules);
-        bareRecords = new BareRecords(books, idempotency, recordWriter, ruling);
-        final TransferRules transferRules = new TransferRules(books, lookahead, checks, velocityRules, recordWriter, ruling);
+        bareRecords = new BareRecords(books, idempotency, recordWriter, evaluation);
+        final TransferRules transferRules = new TransferRules(books, lookahead, checks, velocityRules, recordWriter, evaluation);
         final HoldRules holdRules = new HoldRules(books, idempotency,
-            new CaptureRules(books, checks, velocityRules, recordWriter, ruling),
-            new IncrementRules(books, checks, velocityRules, recordWriter, ruling), releases, recordWriter, ruling);
-        final RefundRules refundRules = new RefundRules(books, idempotency, checks, recordWriter, ruling);
-        singleRules = new SingleRules(transferRules, new ConfirmationRules(books, lookahead, recordWriter, ruling), holdRules, refundRules,
-            new ReverseRules(books, idempotency, refundRules, releases, bareRecords, recordWriter, ruling));
-        orders = new Orders(books, idempotency, confinement, checks, velocityRules, releases, batch, recalls, lookahead, ruling);
-        legRules = new LegRules(books, idempotency, singleRules, recordWriter, lookahead, batch, recalls, confinement, ruling,
+            new CaptureRules(books, checks, velocityRules, recordWriter, evaluation),
+            new IncrementRules(books, checks, velocityRules, recordWriter, evaluation), releases, recordWriter, evaluation);
+        final RefundRules refundRules = new RefundRules(books, idempotency, checks, recordWriter, evaluation);
+        singleRules = new SingleRules(transferRules, new ConfirmationRules(books, lookahead, recordWriter, evaluation), holdRules,
+            refundRules,
+            new ReverseRules(books, idempotency, refundRules, releases, bareRecords, recordWriter, evaluation));
+        orders = new Orders(books, idempotency, confinement, checks, velocityRules, releases, batch, recalls, lookahead, evaluation);
+        legRules = new LegRules(books, idempotency, singleRules, recordWriter, lookahead, batch, recalls, confinement, evaluation,
             orders.sharedFees());
-        feeRuleRules = new FeeRuleRules(books, batch, ruling);
-        attempts = new Attempts(books, idempotency, bareRecords, batch, recalls, confinement, lookahead, ruling);
+        feeRuleRules = new FeeRuleRules(books, batch, evaluation);
+        attempts = new Attempts(books, idempotency, bareRecords, batch, recalls, confinement, lookahead, evaluation);
         walk = new LegWalk(books, idempotency);
         references = new References(walk);
         controlRules = new ControlRules(books, velocityRules);
         nameRules = new NameRules(books);
-        writer = new ResultWriter(books, ruling, confinement);
+        writer = new ResultWriter(books, evaluation, confinement);
         legRows = new LegRows(books, writer, recalls, confinement);
         reads = new Reads(books, walk, writer, legRows, confinement, orders);
         checkpoints = new Checkpoints(books, writer, toleratedDivergence);
@@ -215,31 +216,31 @@ final class Judge {
     }
 
     /**
-     * Ends a chain that was undone, with the command that was judged last. Burns its id if the reason could have passed, and the id
-     * of its payment too. A leg whose id is burnt already passes its reason on to the payment.
+     * Ends a chain that was undone, with the command that was evaluated last. A transient decline uses up its id, and the id of its
+     * payment too. A leg whose id is already used up passes its reason on to the payment.
      *
      * @param firstLeg first leg of the payment with legs that the command belongs to; otherwise the command
      * @param leg      its number among those legs; 0 = it belongs to none
      */
     void onDeclined(final UnsafeBuffer commands, final int firstLeg, final int command, final int leg, final ResultCode code) {
-        final int reason = code.isTransient() ? code.number() : code == ResultCode.ID_ALREADY_FAILED && leg > 1 ? ruling.reason : 0;
+        final int reason = code.isTransient() ? code.number() : code == ResultCode.ID_ALREADY_FAILED && leg > 1 ? evaluation.reason : 0;
         if (reason == 0 || Operations.isOnOrder(CommandFrame.operation(commands, command))) {
             attempts.onUndone();
             return;
         }
-        attempts.onBurnt(commands, firstLeg, command);
-        bareRecords.burn(commands, firstLeg, reason, leg == 0 ? ruling.leg : leg);
+        attempts.onIdUsedUp(commands, firstLeg, command);
+        bareRecords.recordDecline(commands, firstLeg, reason, leg == 0 ? evaluation.leg : leg);
         if (leg > 1 && code.isTransient()) {
-            bareRecords.burn(commands, command, reason, 0);
+            bareRecords.recordDecline(commands, command, reason, 0);
         }
     }
 
-    /** Leg at which the payment of the command that was judged last was declined; 0 = it has only one. */
+    /** Leg at which the payment of the command that was evaluated last was declined; 0 = it has only one. */
     int declinedLeg() {
-        return ruling.leg;
+        return evaluation.leg;
     }
 
-    /** Writes the {@code id_already_failed} of the command that was judged last for another leg of its payment. */
+    /** Writes the {@code id_already_failed} of the command that was evaluated last for another leg of its payment. */
     void declineAgain(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
         writer.plain(commands, command, results, result, ResultCode.ID_ALREADY_FAILED);
         writer.why(results, result);
@@ -265,7 +266,7 @@ final class Judge {
         return confinement.sees(record) ? idempotency.compare(commands, command, record) : ResultCode.OUT_OF_BOUNDS;
     }
 
-    /** Judges one command, applies it if no rule forbids it, and writes its result. */
+    /** Checks one command, applies it if all checks pass, and writes its result. */
     ResultCode execute(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
         return execute(commands, command, results, result, CommandFrame.operation(commands, command));
     }
@@ -329,7 +330,7 @@ final class Judge {
         if ((idLo & idHi) == -1L) {
             return decline(commands, command, results, result, ResultCode.ID_MUST_NOT_BE_MAX);
         }
-        ruling.begin();
+        evaluation.begin();
         final long now = CommandFrame.timestamp(commands, command);
         final int record = idempotency.claim(lookahead.idHash(idLo, idHi), idLo, idHi, now);
         if (record != IdIndex.NONE) {
@@ -352,7 +353,7 @@ final class Judge {
         }
         if (trial != null) {
             trial.onOrder(commands, command);
-            ruling.begin();
+            evaluation.begin();
         }
         final boolean isPlain = (operation == TRANSFER || operation == HOLD || Operations.isConfirmation(operation))
             && (CommandFrame.flags(commands, command) & TransferFlags.HAS_REFERENCE) == 0
@@ -362,7 +363,7 @@ final class Judge {
             return declineAmount(commands, command, results, result, code);
         }
         writer.done(commands, command, results, result);
-        if (ruling.hasLegs) {
+        if (evaluation.hasLegs) {
             addLegs(commands, command, results, result);
         }
         return code;
@@ -370,8 +371,8 @@ final class Judge {
 
     ResultCode applyAttempt(final UnsafeBuffer commands, final int command, final int operation) {
         hasAct |= operation == RELEASE && RecentActs.isAct(commands, command);
-        ResultCode code = attempts.judge(commands, command);
-        code = code == ResultCode.OK ? orders.numbers().judge(commands, command, attempts) : code;
+        ResultCode code = attempts.check(commands, command);
+        code = code == ResultCode.OK ? orders.numbers().check(commands, command, attempts) : code;
         if (code != ResultCode.OK) {
             return code;
         }
@@ -386,10 +387,10 @@ final class Judge {
     private void addLegs(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
         final long now = CommandFrame.timestamp(commands, command);
         if (walk.start(CommandFrame.idLo(commands, command), CommandFrame.idHi(commands, command), now, null)) {
-            if (ruling.hasLegs) {
+            if (evaluation.hasLegs) {
                 walk.justMade();
             }
-            legRows.add(walk, !ruling.hasLegs, results, result, rows);
+            legRows.add(walk, !evaluation.hasLegs, results, result, rows);
         }
     }
 
@@ -421,7 +422,7 @@ final class Judge {
         return code;
     }
 
-    /** As {@link #decline}, with the reason for which the id is burnt, and the figures that a rule has noted. */
+    /** As {@link #decline}, with the reason for which the id is used up, and the figures that a rule has noted. */
     private ResultCode declineAmount(
         final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result, final ResultCode code) {
         decline(commands, command, results, result, code);
