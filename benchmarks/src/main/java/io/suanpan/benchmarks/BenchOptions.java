@@ -3,9 +3,9 @@ package io.suanpan.benchmarks;
 import io.suanpan.benchmarks.load.Arrival;
 import io.suanpan.benchmarks.load.CallKind;
 import io.suanpan.benchmarks.load.IdKind;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.benchmarks.load.LoadShape;
 import io.suanpan.benchmarks.load.Mix;
-import io.suanpan.benchmarks.load.Order;
 import io.suanpan.benchmarks.load.Population;
 import io.suanpan.benchmarks.load.Traffic;
 import io.suanpan.benchmarks.run.OrderSettings;
@@ -269,7 +269,8 @@ final class BenchOptions {
         require(members == 0 || durability == Durability.DISK, "--durability", "is for a standalone node; use --cluster-durability");
         require(members == 0 || via != Via.TLS, "--via", "tls measures a standalone node; remove --members");
         require(via != Via.TLS || !hasTail(), "--via", "tls is not possible with --tail, whose lanes choose their ports");
-        require(!isRival() || (durability == Durability.DISK && members == 0 && ids == IdKind.NUMBERS && legs == Order.LEGS && via == null),
+        require(!isRival()
+            || (durability == Durability.DISK && members == 0 && ids == IdKind.NUMBERS && legs == LoadOrder.LEGS && via == null),
             "--engine", "redis and postgresql take only orders with numbers and 3 legs, with --durability disk, and no cluster or --via");
         require(!isEmbedded() || (!isRival() && via == null), "--embedded", "has no port; remove --engine and --via");
         require(!hasHttp() || (batch == 1 && own.isOrderCall() && !own.echo() && !own.hasCurve() && !own.feed()), "--via",

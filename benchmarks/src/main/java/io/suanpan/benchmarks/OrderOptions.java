@@ -3,9 +3,9 @@ package io.suanpan.benchmarks;
 import static io.suanpan.benchmarks.BenchOptions.require;
 
 import io.suanpan.benchmarks.load.IdKind;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.benchmarks.load.Mix;
 import io.suanpan.benchmarks.load.NumberKind;
-import io.suanpan.benchmarks.load.Order;
 import io.suanpan.benchmarks.run.OrderSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,8 +116,8 @@ final class OrderOptions {
     OrderSettings settings(final Mix mix, final int legs, final int members, final IdKind ids, final boolean isElsewhere) {
         require(fees == null || fees.matches("rule|legs"), "--fees", "must be rule or legs");
         final boolean byRule = !"legs".equals(fees);
-        require(legs >= 1 && legs <= (byRule ? Order.MOST_LEGS : Order.LEGS), "--legs",
-            "must be 1 to " + Order.MOST_LEGS + ", and at most " + Order.LEGS + " with --fees legs");
+        require(legs >= 1 && legs <= (byRule ? LoadOrder.MOST_LEGS : LoadOrder.LEGS), "--legs",
+            "must be 1 to " + LoadOrder.MOST_LEGS + ", and at most " + LoadOrder.LEGS + " with --fees legs");
         final boolean isOrderCall = isOrderCall(ids);
         require(call == null || call.equals("pay") || (call.equals("pay_order") && isOrderCall), "--call",
             "must be pay or pay_order; pay_order needs order numbers and --fees rule");

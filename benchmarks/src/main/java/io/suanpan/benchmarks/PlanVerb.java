@@ -4,7 +4,7 @@ import static io.suanpan.benchmarks.BenchOptions.require;
 
 import io.suanpan.benchmarks.load.Mix;
 import io.suanpan.benchmarks.plan.Calibration;
-import io.suanpan.benchmarks.plan.Plan;
+import io.suanpan.benchmarks.plan.CapacityPlan;
 import io.suanpan.benchmarks.plan.Published;
 import io.suanpan.benchmarks.plan.Wish;
 import io.suanpan.benchmarks.remote.CrossingRun;
@@ -133,7 +133,7 @@ public final class PlanVerb extends Verb {
         require(!Files.isRegularFile(report), "--report", "must be a directory");
         final List<Report> crossing = crossingFrom == null ? List.of() : crossingRuns();
         final Calibration calibration = with(calibration(wish), crossing);
-        final Report plan = new Plan(wish, calibration).report();
+        final Report plan = new CapacityPlan(wish, calibration).report();
         final String text = ReportText.answer(plan);
         out().append(choice.format() == OutputFormat.JSON ? Json.write(plan.members()) + '\n' : text).flush();
         final ReportFolder folder = new ReportFolder(report, LocalDate.now(ZoneId.systemDefault()), "plan", ReportOptions.command(spec),

@@ -1,7 +1,7 @@
 package io.suanpan.benchmarks.cluster;
 
 import io.suanpan.benchmarks.load.CallKind;
-import io.suanpan.benchmarks.load.Order;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.benchmarks.load.Population;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.client.Account;
@@ -53,7 +53,7 @@ final class CheckedOrders {
                 .forEach(id -> batch.add(Command.openAccount(id).ledger(Population.LEDGER).code(1)));
             client.execute(batch).forEach(this::onOutcome);
         }
-        onOutcome(client.execute(Order.clientRule(Order.LEGS)));
+        onOutcome(client.execute(LoadOrder.clientRule(LoadOrder.LEGS)));
     }
 
     /** Sends one request with at most this many new orders, and waits for its answer. Returns their number. */
@@ -61,12 +61,12 @@ final class CheckedOrders {
         final int count = (int) Math.min(most, BATCH);
         final Batch batch = new Batch();
         for (int i = 0; i < count; i++) {
-            final Order order = order(++sent);
-            batch.add(OrderCommand.pay(Order.number(order.id()), order.customer(), order.merchant(), order.amount()).scope(order.scope())
-                .rule(Order.RULE));
+            final LoadOrder order = order(++sent);
+            batch.add(OrderCommand.pay(LoadOrder.number(order.id()), order.customer(), order.merchant(), order.amount())
+                .scope(order.scope()).rule(LoadOrder.RULE));
             post(order.customer(), order.merchant(), order.amount());
-            for (int fee = 1; fee < Order.LEGS; fee++) {
-                post(order.merchant(), Order.FEE_ACCOUNT, Order.fee(fee, order.amount()));
+            for (int fee = 1; fee < LoadOrder.LEGS; fee++) {
+                post(order.merchant(), LoadOrder.FEE_ACCOUNT, LoadOrder.fee(fee, order.amount()));
             }
         }
         client.execute(batch).forEach(this::onOutcome);
@@ -89,7 +89,7 @@ final class CheckedOrders {
     /** Reads each order and each account. An order that was paid twice shows in the totals of its accounts. */
     void check(final Report report) {
         report.put("orders", sent);
-        final int paid = count(sent, n -> OrderRecord.read(order(n).scope(), Order.number(order(n).id())),
+        final int paid = count(sent, n -> OrderRecord.read(order(n).scope(), LoadOrder.number(order(n).id())),
             (n, found) -> found != null && found.captured() == order(n).amount());
         final int right = count(accounts, Account::read,
             (id, found) -> found != null && found.debitsPosted() == debits[id] && found.creditsPosted() == credits[id]);
@@ -119,10 +119,10 @@ final class CheckedOrders {
     }
 
     /** Order with a serial number. The merchants have the lower half of the accounts, after that of the fees. */
-    private Order order(final int serial) {
+    private LoadOrder order(final int serial) {
         final SplittableRandom random = new SplittableRandom(seed + serial);
-        return new Order(CallKind.PAY, new UUID(serial, serial), null, random.nextInt(accounts / 2, accounts + 1),
-            random.nextInt(Order.FEE_ACCOUNT + 1, accounts / 2), random.nextInt(LEAST_AMOUNT, MOST_AMOUNT));
+        return new LoadOrder(CallKind.PAY, new UUID(serial, serial), null, random.nextInt(accounts / 2, accounts + 1),
+            random.nextInt(LoadOrder.FEE_ACCOUNT + 1, accounts / 2), random.nextInt(LEAST_AMOUNT, MOST_AMOUNT));
     }
 
     private void post(final long from, final long to, final long amount) {

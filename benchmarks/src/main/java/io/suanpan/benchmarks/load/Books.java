@@ -6,7 +6,7 @@ public final class Books {
     private static final long PENDING = 0x9E3779B97F4A7C15L;
 
     private final int legs;
-    private final long[] sellerNets = new long[Order.SELLERS];
+    private final long[] sellerNets = new long[LoadOrder.SELLERS];
     private long amount;
     private long postings;
     private long fingerprint;
@@ -43,7 +43,7 @@ public final class Books {
     }
 
     /** Books a call, and returns the {@link #figures} that its answer must have. */
-    long add(final Order call) {
+    long add(final LoadOrder call) {
         final long gross = call.amount();
         final long fees = fees(gross);
         postings += call.kind().postings(legs);
@@ -58,7 +58,7 @@ public final class Books {
             case CART -> sellCart(call);
             case REFUND, REFUND_OLD -> {
                 post(call.merchant(), call.customer(), gross);
-                post(Order.FEE_ACCOUNT, call.merchant(), fees);
+                post(LoadOrder.FEE_ACCOUNT, call.merchant(), fees);
             }
             case DECLINE, REPEAT, REPEAT_OLD, READ_OLD -> {
                 // These move no money.
@@ -74,31 +74,31 @@ public final class Books {
     private long fees(final long gross) {
         long fees = 0;
         for (int fee = 1; fee < legs; fee++) {
-            fees += Order.fee(fee, gross);
+            fees += LoadOrder.fee(fee, gross);
         }
         return fees;
     }
 
-    private void sell(final Order call, final long fees) {
+    private void sell(final LoadOrder call, final long fees) {
         post(call.customer(), call.merchant(), call.amount());
-        post(call.merchant(), Order.FEE_ACCOUNT, fees);
+        post(call.merchant(), LoadOrder.FEE_ACCOUNT, fees);
     }
 
     /** Each fee is divided among the sellers in their order, by what the earlier fees have left them. A share of 0 has no posting. */
-    private void sellCart(final Order call) {
-        for (int seller = 0; seller < Order.SELLERS; seller++) {
-            sellerNets[seller] = call.amount() / Order.SELLERS;
+    private void sellCart(final LoadOrder call) {
+        for (int seller = 0; seller < LoadOrder.SELLERS; seller++) {
+            sellerNets[seller] = call.amount() / LoadOrder.SELLERS;
             post(call.customer(), call.merchant() + seller, sellerNets[seller]);
         }
         for (int fee = 1; fee < legs; fee++) {
-            long rest = Order.fee(fee, call.amount());
+            long rest = LoadOrder.fee(fee, call.amount());
             long weights = 0;
             for (final long net : sellerNets) {
                 weights += net;
             }
-            for (int seller = 0; seller < Order.SELLERS; seller++) {
+            for (int seller = 0; seller < LoadOrder.SELLERS; seller++) {
                 final long share = rest * sellerNets[seller] / weights;
-                post(call.merchant() + seller, Order.FEE_ACCOUNT, share);
+                post(call.merchant() + seller, LoadOrder.FEE_ACCOUNT, share);
                 postings -= share == 0 ? 1 : 0;
                 rest -= share;
                 weights -= sellerNets[seller];
@@ -107,7 +107,7 @@ public final class Books {
         }
     }
 
-    private void reserve(final Order call, final long sum) {
+    private void reserve(final LoadOrder call, final long sum) {
         fingerprint += fingerprint(call.customer(), 0, 0, sum, 0) + fingerprint(call.merchant(), 0, 0, 0, sum);
     }
 

@@ -64,7 +64,7 @@ public enum CallKind {
     public int postings(final int legs) {
         return switch (this) {
             case PAY, CAPTURE, REFUND, REFUND_OLD -> legs;
-            case CART -> Order.SELLERS * legs;
+            case CART -> LoadOrder.SELLERS * legs;
             case AUTHORIZE, CANCEL -> 1;
             case DECLINE, REPEAT, REPEAT_OLD, READ_OLD -> 0;
         };

@@ -11,7 +11,7 @@ public enum IdKind {
     /** A counter. */
     SEQUENTIAL,
 
-    /** No id: an {@link Order#number order number}, which follows from the time and a counter. */
+    /** No id: an {@link LoadOrder#number order number}, which follows from the time and a counter. */
     NUMBERS;
 
     /** The name in options and reports, for example {@code uuidv7}. */

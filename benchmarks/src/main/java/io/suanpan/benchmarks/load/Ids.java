@@ -10,7 +10,7 @@ final class Ids {
     private static final long VERSION_7 = 0x7000L;
     private static final long VARIANT = 0x8000_0000_0000_0000L;
     private static final int COUNTER_MASK = 0xFFF;
-    /** Spreads successive serial numbers over all shuffled characters of {@link Order#number}. */
+    /** Spreads successive serial numbers over all shuffled characters of {@link LoadOrder#number}. */
     private static final int SPREAD_BITS = 13;
     private static final DateTimeFormatter SECOND = DateTimeFormatter.ofPattern("yyMMddHHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 

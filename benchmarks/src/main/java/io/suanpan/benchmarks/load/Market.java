@@ -24,7 +24,7 @@ public final class Market {
     private final SplitMix random;
 
     public Market(final int accounts, final SplitMix random) {
-        this.merchants = Math.max(Order.SELLERS, accounts / ACCOUNTS_A_MERCHANT);
+        this.merchants = Math.max(LoadOrder.SELLERS, accounts / ACCOUNTS_A_MERCHANT);
         this.popular = Math.max(1, merchants / MERCHANTS_A_POPULAR_ONE);
         this.penniless = penniless(accounts);
         this.firstCustomer = FIRST_MERCHANT + merchants;
@@ -47,7 +47,7 @@ public final class Market {
 
     /** The first of the successive merchants of a cart. */
     int firstSeller() {
-        return Math.min(merchant(), firstCustomer - Order.SELLERS);
+        return Math.min(merchant(), firstCustomer - LoadOrder.SELLERS);
     }
 
     public int customer() {

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /** Kind of the order numbers of a load. It decides what a new order costs in old books. */
 public enum NumberKind {
-    /** {@link Order#number}, which begins with its second, in the merchant's scope. */
+    /** {@link LoadOrder#number}, which begins with its second, in the merchant's scope. */
     RISING,
     /** The same characters backwards. */
     RANDOM,
@@ -25,7 +25,7 @@ public enum NumberKind {
     }
 
     public String number(final UUID id) {
-        final String rising = Order.number(id);
+        final String rising = LoadOrder.number(id);
         return this == RANDOM || this == RANDOM_UNSCOPED ? new StringBuilder(rising).reverse().toString() : rising;
     }
 

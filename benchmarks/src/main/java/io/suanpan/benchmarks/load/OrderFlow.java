@@ -13,7 +13,7 @@ import org.agrona.collections.LongArrayList;
 import org.agrona.collections.LongArrayQueue;
 
 /**
- * Calls on orders in the shares of a {@link Mix}. Each call is one frame, which a target reads as an {@link Order}. Thread-safe.
+ * Calls on orders in the shares of a {@link Mix}. Each call is one frame, which a target reads as an {@link LoadOrder}. Thread-safe.
  *
  * <p>An order follows from its serial number, so the flow needs one bit for each payment, and can name any of the last billion. It names
  * only orders that were answered, and each at most once. So requests may overtake each other, each call has one right answer, and no
@@ -54,7 +54,7 @@ public final class OrderFlow implements Workload {
     private final LongArrayList firstSerials = new LongArrayList();
     private final Deque<Mark> marks = new ArrayDeque<>();
     private final long[] sent = new long[CallKind.values().length];
-    private final List<Order> samples = new ArrayList<>();
+    private final List<LoadOrder> samples = new ArrayList<>();
     private CallKind[] deck;
     private int card;
     private long callsLeft;
@@ -147,7 +147,7 @@ public final class OrderFlow implements Workload {
     }
 
     /** Random payments from the whole run. Read them while no driver runs. */
-    public List<Order> samples() {
+    public List<LoadOrder> samples() {
         return samples;
     }
 
@@ -186,7 +186,7 @@ public final class OrderFlow implements Workload {
             send(kind.endsHold() ? CallKind.AUTHORIZE : CallKind.PAY, batch, flight);
             return;
         }
-        final Order call = call(kind, serial);
+        final LoadOrder call = call(kind, serial);
         call.addTo(batch);
         flight.add(kind, serial, books.add(call), legs);
         sent[kind.ordinal()]++;
@@ -228,15 +228,16 @@ public final class OrderFlow implements Workload {
         return 0;
     }
 
-    private Order call(final CallKind kind, final long serial) {
+    private LoadOrder call(final CallKind kind, final long serial) {
         terms.restart(SplitMix.mix(seed) + serial);
         final int customer = kind == CallKind.DECLINE ? market.pennilessCustomer() : market.customer();
         final int merchant = kind == CallKind.CART ? market.firstSeller() : market.merchant();
         final int amount = LEAST_AMOUNT + terms.below(AMOUNTS);
         if (kind.isRefund() || kind == CallKind.CAPTURE) {
-            return new Order(kind, id(nextSerial()), id(serial), customer, merchant, amount);
+            return new LoadOrder(kind, id(nextSerial()), id(serial), customer, merchant, amount);
         }
-        return new Order(kind, id(serial), null, customer, merchant, kind == CallKind.CART ? amount - amount % Order.SELLERS : amount);
+        return new LoadOrder(kind, id(serial), null, customer, merchant,
+            kind == CallKind.CART ? amount - amount % LoadOrder.SELLERS : amount);
     }
 
     /** Gives a serial number the same id at each call, by the last time that began at it or before it. */
@@ -255,7 +256,7 @@ public final class OrderFlow implements Workload {
     }
 
     /** Gives each payment of the run the same chance to be a sample. */
-    private void sample(final Order payment) {
+    private void sample(final LoadOrder payment) {
         final long place = (random.next() >>> 1) % sent[CallKind.PAY.ordinal()];
         if (samples.size() < SAMPLES) {
             samples.add(payment);

@@ -1,6 +1,6 @@
 package io.suanpan.benchmarks.plan;
 
-import io.suanpan.benchmarks.load.Order;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.report.Results;
 import java.util.Comparator;
@@ -41,7 +41,7 @@ public record Calibration(Results source, Report engine, Report port, Report clu
      * @return arguments of {@code bench} by the name of the run
      */
     public static Map<String, List<String>> runs(final Wish wish, final double seconds) {
-        final String all = "--mix " + wish.mix() + " --legs " + Math.min(wish.legs(), Order.MOST_LEGS) + " --seconds " + seconds
+        final String all = "--mix " + wish.mix() + " --legs " + Math.min(wish.legs(), LoadOrder.MOST_LEGS) + " --seconds " + seconds
             + " --warmup " + 2 * seconds + " --accounts " + Math.max(LEAST_ACCOUNTS, Math.min(wish.accounts(), MOST_ACCOUNTS))
             + " --retained " + Math.round(Math.min(MOST_RETAINED, seconds * RETAINED_A_SECOND));
         final String search = "search --times 1 --arrival poisson --p99 " + Math.round(wish.p99Us()) + "us --batch 1 --rate "

@@ -9,8 +9,8 @@ import static io.suanpan.benchmarks.plan.Section.rate;
 import static io.suanpan.benchmarks.plan.Section.time;
 
 import io.suanpan.benchmarks.load.CallKind;
+import io.suanpan.benchmarks.report.RateStep;
 import io.suanpan.benchmarks.report.Report;
-import io.suanpan.benchmarks.report.Step;
 import io.suanpan.engine.ledger.LedgerContext;
 import java.util.Comparator;
 import java.util.List;
@@ -163,33 +163,33 @@ final class Capacity {
     }
 
     /** Periods of the run through a port, with their rates in transfers a second. */
-    List<Step> steps() {
+    List<RateStep> steps() {
         final Report port = calibration.port();
         return port == null ? List.of()
-            : Step.all(port).stream().map(step -> new Step(step.rate() * Calibration.transfersACommand(port) / work(port),
+            : RateStep.all(port).stream().map(step -> new RateStep(step.rate() * Calibration.transfersACommand(port) / work(port),
                 step.isMissed(), step.p50Us(), step.p99Us(), step.seconds(), step.isFull())).toList();
     }
 
     /** Lowest full period that missed the limit. */
-    Optional<Step> firstMiss() {
-        return steps().stream().filter(step -> step.isFull() && !holds(step)).min(Comparator.comparingDouble(Step::rate));
+    Optional<RateStep> firstMiss() {
+        return steps().stream().filter(step -> step.isFull() && !holds(step)).min(Comparator.comparingDouble(RateStep::rate));
     }
 
     /** Highest period that held the limit. Luck at a rate does not count if a full period missed the limit at or below it. */
-    Optional<Step> proof() {
-        final double missed = firstMiss().map(Step::rate).orElse(Double.MAX_VALUE);
+    Optional<RateStep> proof() {
+        final double missed = firstMiss().map(RateStep::rate).orElse(Double.MAX_VALUE);
         return steps().stream().filter(step -> holds(step) && step.rate() < missed)
-            .max(Comparator.comparingDouble(Step::rate).thenComparing(Step::isFull));
+            .max(Comparator.comparingDouble(RateStep::rate).thenComparing(RateStep::isFull));
     }
 
-    private boolean holds(final Step step) {
+    private boolean holds(final RateStep step) {
         return step.holds(wish.p99Us() - slowerUs());
     }
 
     /** Transfers a second that a port carries. */
     private double portRate() {
         return steps().isEmpty() ? USABLE * Calibration.ceiling(calibration.port()) / work(calibration.port())
-            : proof().map(Step::rate).orElse(0.0);
+            : proof().map(RateStep::rate).orElse(0.0);
     }
 
     /** Returns true if the runs have missed the limit. Without a run at a fixed rate, that of a node at full speed counts. */

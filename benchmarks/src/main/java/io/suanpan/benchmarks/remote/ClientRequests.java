@@ -2,8 +2,8 @@ package io.suanpan.benchmarks.remote;
 
 import io.suanpan.benchmarks.load.CallKind;
 import io.suanpan.benchmarks.load.IdKind;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.benchmarks.load.NumberKind;
-import io.suanpan.benchmarks.load.Order;
 import io.suanpan.benchmarks.load.Population;
 import io.suanpan.benchmarks.run.Answers;
 import io.suanpan.benchmarks.run.OrderSettings;
@@ -62,7 +62,7 @@ final class ClientRequests {
         final SortedMap<Integer, CompletableFuture<OrderRecord>> reads = new TreeMap<>();
         for (int i = 0; i < frames.count(); i++) {
             if (isRead(frames, i)) {
-                reads.put(i, client.submit(read(Order.of(frames, i))));
+                reads.put(i, client.submit(read(LoadOrder.of(frames, i))));
             } else {
                 commands.add(command(frames, i));
             }
@@ -80,13 +80,13 @@ final class ClientRequests {
     }
 
     /** Reads an order by its number. */
-    Request<OrderRecord> read(final Order order) {
+    Request<OrderRecord> read(final LoadOrder order) {
         return OrderRecord.read(settings.numbers().isScoped() ? order.scope() : null, settings.numbers().number(order.id()));
     }
 
     /** Id under which the ledger has the first leg of an order. */
     UUID ledgerId(final UUID order) {
-        return hasNumbers ? DerivedIds.of("entry", Order.number(order), 1) : order;
+        return hasNumbers ? DerivedIds.of("entry", LoadOrder.number(order), 1) : order;
     }
 
     private static int operation(final CommandBatch frames) {
@@ -94,7 +94,7 @@ final class ClientRequests {
     }
 
     private static boolean isRead(final CommandBatch frames, final int index) {
-        return operation(frames) == Operation.PAY.number() && Order.kind(frames, index) == CallKind.READ_OLD;
+        return operation(frames) == Operation.PAY.number() && LoadOrder.kind(frames, index) == CallKind.READ_OLD;
     }
 
     private static CompletableFuture<List<Outcome>> submit(final SuanpanClient client, final List<Request<Outcome>> commands) {
@@ -113,25 +113,26 @@ final class ClientRequests {
             return Command.openAccount(CommandFrame.idLo(frames, offset)).creditLimit(CommandFrame.creditLimit(frames, offset))
                 .debitsMustNotExceedCredits().ledger(CommandFrame.ledger(frames, offset)).code(CommandFrame.code(frames, offset));
         }
-        final Order order = Order.of(batch, index);
+        final LoadOrder order = LoadOrder.of(batch, index);
         if (settings.isOrderCall()) {
             return call(order).scope(settings.numbers().isScoped() ? order.scope() : null);
         }
         return settings.byRule() ? byRule(order) : byLegs(order);
     }
 
-    private OrderCommand call(final Order order) {
+    private OrderCommand call(final LoadOrder order) {
         final NumberKind numbers = settings.numbers();
         final String number = numbers.number(order.id());
         return switch (order.kind()) {
             case PAY, DECLINE, REPEAT, REPEAT_OLD ->
-                OrderCommand.pay(number, order.customer(), order.merchant(), order.amount()).rule(Order.RULE);
-            case AUTHORIZE -> OrderCommand.pay(number, order.customer(), order.merchant(), order.amount()).rule(Order.RULE)
-                .authorize(Order.HOLD_SECONDS);
+                OrderCommand.pay(number, order.customer(), order.merchant(), order.amount()).rule(LoadOrder.RULE);
+            case AUTHORIZE -> OrderCommand.pay(number, order.customer(), order.merchant(), order.amount()).rule(LoadOrder.RULE)
+                .authorize(LoadOrder.HOLD_SECONDS);
             case CART -> {
-                final OrderCommand cart = OrderCommand.pay(number, order.amount()).payer(order.customer(), order.amount()).rule(Order.RULE);
-                for (int seller = 0; seller < Order.SELLERS; seller++) {
-                    cart.payee(order.merchant() + seller, order.amount() / Order.SELLERS);
+                final OrderCommand cart = OrderCommand.pay(number, order.amount()).payer(order.customer(), order.amount())
+                    .rule(LoadOrder.RULE);
+                for (int seller = 0; seller < LoadOrder.SELLERS; seller++) {
+                    cart.payee(order.merchant() + seller, order.amount() / LoadOrder.SELLERS);
                 }
                 yield cart;
             }
@@ -142,25 +143,25 @@ final class ClientRequests {
         };
     }
 
-    private Command byRule(final Order order) {
+    private Command byRule(final LoadOrder order) {
         final Command command = order.original() != null ? Command.refund(ledgerId(order.original())).proportionalFees()
-            : Command.pay(Order.RULE).debitAccountId(order.customer()).creditAccountId(order.merchant()).amount(order.amount())
+            : Command.pay(LoadOrder.RULE).debitAccountId(order.customer()).creditAccountId(order.merchant()).amount(order.amount())
                 .ledger(Population.LEDGER).code(Population.TRANSFER_CODE);
-        return hasNumbers ? command.reference(Order.number(order.id())) : command.id(order.id());
+        return hasNumbers ? command.reference(LoadOrder.number(order.id())) : command.id(order.id());
     }
 
     /** Sends each leg. A refund has the legs of its order, in the other direction. */
-    private Payment byLegs(final Order order) {
+    private Payment byLegs(final LoadOrder order) {
         final Command[] legs = new Command[settings.legs()];
         legs[0] = leg(order, order.customer(), order.merchant()).amount(order.amount()).code(Population.TRANSFER_CODE);
         for (int fee = 1; fee < legs.length; fee++) {
-            legs[fee] = leg(order, order.merchant(), Order.FEE_ACCOUNT).amount(Order.fee(fee, order.amount()))
+            legs[fee] = leg(order, order.merchant(), LoadOrder.FEE_ACCOUNT).amount(LoadOrder.fee(fee, order.amount()))
                 .code(Population.TRANSFER_CODE + fee);
         }
-        return hasNumbers ? Payment.of(legs).reference(Order.number(order.id())) : Payment.of(legs).id(order.id());
+        return hasNumbers ? Payment.of(legs).reference(LoadOrder.number(order.id())) : Payment.of(legs).id(order.id());
     }
 
-    private static Command leg(final Order order, final long from, final long to) {
+    private static Command leg(final LoadOrder order, final long from, final long to) {
         final boolean isBack = order.original() != null;
         return Command.transfer().debitAccountId(isBack ? to : from).creditAccountId(isBack ? from : to).ledger(Population.LEDGER);
     }

@@ -1,6 +1,6 @@
 package io.suanpan.benchmarks.remote;
 
-import io.suanpan.benchmarks.load.Order;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.benchmarks.measure.MemoryLog;
 import io.suanpan.benchmarks.measure.ThreadTimes;
 import io.suanpan.benchmarks.report.Report;
@@ -89,7 +89,7 @@ public final class DayRun extends PartRun {
         report.put("orders", day.orders()).put("refunds", day.refunds()).put("merchants", day.merchants())
             .put("paying_cpu_ns_per_order", paying.nodeCpuNs() / day.orders());
         send("day-cut", 1, i -> Command.dayCut(day.date().plusDays(1)));
-        send("the next day", retained / Order.LEGS + 1, i -> day.sale(nextOrder++));
+        send("the next day", retained / LoadOrder.LEGS + 1, i -> day.sale(nextOrder++));
     }
 
     /** Each build gets its merchants as its manual opens them. Builds up to 0.7.0 refuse the flag, and withhold by a list. */

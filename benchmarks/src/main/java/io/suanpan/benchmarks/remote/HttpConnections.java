@@ -1,7 +1,7 @@
 package io.suanpan.benchmarks.remote;
 
 import io.suanpan.benchmarks.load.CallKind;
-import io.suanpan.benchmarks.load.Order;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.benchmarks.run.Answers;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.ResultCode;
@@ -64,7 +64,7 @@ final class HttpConnections implements Submitter, AutoCloseable {
     /** Sends a batch of one call. */
     @Override
     public Submission submit(final CommandBatch batch, final ResultHandler handler) {
-        final ByteBuffer request = ByteBuffer.wrap(request(Order.of(batch, 0)).getBytes(StandardCharsets.ISO_8859_1));
+        final ByteBuffer request = ByteBuffer.wrap(request(LoadOrder.of(batch, 0)).getBytes(StandardCharsets.ISO_8859_1));
         Connection connection = free.poll();
         while (connection != null && !connection.channel.isOpen()) { // the node closes connections that are idle for long
             connection = free.poll();
@@ -90,25 +90,26 @@ final class HttpConnections implements Submitter, AutoCloseable {
         selector.wakeup();
     }
 
-    private String request(final Order order) {
-        final String number = Order.number(order.id());
+    private String request(final LoadOrder order) {
+        final String number = LoadOrder.number(order.id());
         final String names = "{\"number\":\"" + number + "\",\"scope\":\"" + order.scope() + '"';
         return switch (order.kind()) {
             case PAY, CART, DECLINE, REPEAT, REPEAT_OLD -> post("", names + sale(order) + '}');
-            case AUTHORIZE -> post("", names + sale(order) + ",\"capture\":false,\"timeout_s\":" + Order.HOLD_SECONDS + '}');
-            case CAPTURE -> post('/' + Order.number(order.original()) + "/captures", names + '}');
+            case AUTHORIZE -> post("", names + sale(order) + ",\"capture\":false,\"timeout_s\":" + LoadOrder.HOLD_SECONDS + '}');
+            case CAPTURE -> post('/' + LoadOrder.number(order.original()) + "/captures", names + '}');
             case CANCEL -> post('/' + number + "/cancel?scope=" + order.scope(), "");
-            case REFUND, REFUND_OLD -> post('/' + Order.number(order.original()) + "/refunds", names + '}');
+            case REFUND, REFUND_OLD -> post('/' + LoadOrder.number(order.original()) + "/refunds", names + '}');
             case READ_OLD -> "GET /v1/orders/" + number + "?scope=" + order.scope() + headers + "\r\n\r\n";
         };
     }
 
-    private static String sale(final Order order) {
+    private static String sale(final LoadOrder order) {
         final String payees = order.kind() != CallKind.CART ? "\"payee\":" + order.merchant()
-            : IntStream.range(0, Order.SELLERS)
-                .mapToObj(seller -> "{\"account\":" + (order.merchant() + seller) + ",\"amount\":" + order.amount() / Order.SELLERS + '}')
+            : IntStream.range(0, LoadOrder.SELLERS)
+                .mapToObj(seller -> "{\"account\":" + (order.merchant() + seller)
+                    + ",\"amount\":" + order.amount() / LoadOrder.SELLERS + '}')
                 .collect(Collectors.joining(",", "\"payees\":[", "]"));
-        return ",\"payer\":" + order.customer() + ',' + payees + ",\"amount\":" + order.amount() + ",\"rule\":\"" + Order.RULE + '"';
+        return ",\"payer\":" + order.customer() + ',' + payees + ",\"amount\":" + order.amount() + ",\"rule\":\"" + LoadOrder.RULE + '"';
     }
 
     private String post(final String path, final String body) {

@@ -8,7 +8,6 @@ import io.suanpan.client.Command;
 import io.suanpan.client.ImportListener;
 import io.suanpan.client.ImportReport;
 import io.suanpan.client.WalletImport;
-import io.suanpan.engine.acts.NightNote.Step;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;

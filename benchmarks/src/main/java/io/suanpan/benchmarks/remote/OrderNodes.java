@@ -2,8 +2,8 @@ package io.suanpan.benchmarks.remote;
 
 import io.suanpan.benchmarks.cluster.MemberSettings;
 import io.suanpan.benchmarks.load.IdKind;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.benchmarks.load.LoadShape;
-import io.suanpan.benchmarks.load.Order;
 import io.suanpan.benchmarks.measure.StageUse;
 import io.suanpan.benchmarks.measure.ThreadTimes;
 import io.suanpan.benchmarks.report.Report;
@@ -234,7 +234,7 @@ public final class OrderNodes implements OrderTarget {
     @Override
     public void setFees() throws IOException {
         try {
-            final Outcome outcome = settings.orders().byRule() ? client.execute(Order.clientRule(settings.orders().legs())) : null;
+            final Outcome outcome = settings.orders().byRule() ? client.execute(LoadOrder.clientRule(settings.orders().legs())) : null;
             if (outcome != null && outcome.status() != Outcome.Status.SUCCEEDED) {
                 throw new IOException("the node did not take the fee rule: " + outcome);
             }
@@ -245,14 +245,14 @@ public final class OrderNodes implements OrderTarget {
 
     /** A node of another build may have no search in its TCP port, so it is asked for the id that follows from the number. */
     @Override
-    public boolean finds(final Order order) {
+    public boolean finds(final LoadOrder order) {
         if (settings.orders().isOrderCall()) {
             final OrderRecord found = client.execute(requests.read(order));
             return found != null && found.payer() == order.customer() && found.payee() == order.merchant()
                 && found.captured() == order.amount();
         }
         final boolean isSearch = settings.ids() == IdKind.NUMBERS && settings.orders().program() == null;
-        final List<Transfer> legs = isSearch ? client.execute(Transfer.search(Order.number(order.id())))
+        final List<Transfer> legs = isSearch ? client.execute(Transfer.search(LoadOrder.number(order.id())))
             : List.of(client.execute(Transfer.read(requests.ledgerId(order.id()))));
         return legs.size() == (isSearch ? settings.orders().legs() : 1) && legs.stream().allMatch(leg -> leg.result() == Reason.OK)
             && legs.get(0).debitAccountId() == order.customer() && legs.get(0).creditAccountId() == order.merchant()
@@ -265,7 +265,7 @@ public final class OrderNodes implements OrderTarget {
      */
     @Override
     public void restart(final Report report) throws IOException {
-        client.execute(Account.read(Order.FEE_ACCOUNT));
+        client.execute(Account.read(LoadOrder.FEE_ACCOUNT));
         final long sequence = state().sequence();
         final int last = nodes.size() - 1;
         final boolean warmsUp = settings.orders().hasCurve() && settings.orders().program() == null && settings.members() == 0

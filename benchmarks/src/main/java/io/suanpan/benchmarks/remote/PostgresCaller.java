@@ -1,6 +1,6 @@
 package io.suanpan.benchmarks.remote;
 
-import io.suanpan.benchmarks.load.Order;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.ResultCode;
@@ -74,17 +74,17 @@ final class PostgresCaller extends RivalCaller {
 
     @Override
     void order(final CommandBatch batch) throws SQLException {
-        final List<Order> orders = IntStream.range(0, batch.count()).mapToObj(i -> Order.of(batch, i)).toList();
+        final List<LoadOrder> orders = IntStream.range(0, batch.count()).mapToObj(i -> LoadOrder.of(batch, i)).toList();
         final Object[][] columns = new Object[ORDER_TYPES.size()][orders.size()];
         for (int i = 0; i < orders.size(); i++) {
-            final Order order = orders.get(i);
-            columns[0][i] = Order.number(order.id());
+            final LoadOrder order = orders.get(i);
+            columns[0][i] = LoadOrder.number(order.id());
             if (order.original() == null) {
                 columns[2][i] = order.customer();
                 columns[3][i] = order.merchant();
                 columns[4][i] = order.amount();
             } else {
-                columns[1][i] = Order.number(order.original());
+                columns[1][i] = LoadOrder.number(order.original());
             }
         }
         if (orders.size() == 1) {
@@ -122,10 +122,10 @@ final class PostgresCaller extends RivalCaller {
     }
 
     @Override
-    boolean finds(final Order order) throws IOException {
+    boolean finds(final LoadOrder order) throws IOException {
         try (PreparedStatement select = connection
             .prepareStatement("SELECT customer, merchant, amount FROM orders WHERE number = ? AND NOT declined")) {
-            select.setString(1, Order.number(order.id()));
+            select.setString(1, LoadOrder.number(order.id()));
             try (ResultSet row = select.executeQuery()) {
                 return row.next() && row.getLong(1) == order.customer() && row.getLong(2) == order.merchant()
                     && row.getLong(3) == order.amount();

@@ -1,6 +1,6 @@
 package io.suanpan.benchmarks.remote;
 
-import io.suanpan.benchmarks.load.Order;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
 import io.suanpan.engine.command.ResultCode;
@@ -70,12 +70,12 @@ final class RedisCaller extends RivalCaller {
         request.append('*').append(3 + ARGUMENTS * batch.count()).append("\r\n");
         arguments("EVALSHA", orderScript, "0");
         for (int i = 0; i < batch.count(); i++) {
-            final Order order = Order.of(batch, i);
+            final LoadOrder order = LoadOrder.of(batch, i);
             if (order.original() == null) {
-                arguments(Order.number(order.id()), Long.toString(order.customer()), Long.toString(order.merchant()),
+                arguments(LoadOrder.number(order.id()), Long.toString(order.customer()), Long.toString(order.merchant()),
                     Long.toString(order.amount()));
             } else {
-                arguments(Order.number(order.id()), Order.number(order.original()), "", "");
+                arguments(LoadOrder.number(order.id()), LoadOrder.number(order.original()), "", "");
             }
         }
         send();
@@ -86,8 +86,8 @@ final class RedisCaller extends RivalCaller {
     }
 
     @Override
-    boolean finds(final Order order) throws IOException {
-        command("GETRANGE", "o" + Order.number(order.id()), "0", "-1"); // empty for an unknown key
+    boolean finds(final LoadOrder order) throws IOException {
+        command("GETRANGE", "o" + LoadOrder.number(order.id()), "0", "-1"); // empty for an unknown key
         send();
         return ((String) read()).matches("(paid|refunded) " + order.customer() + ' ' + order.merchant() + ' ' + order.amount() + " .*");
     }

@@ -1,6 +1,6 @@
 package io.suanpan.benchmarks.remote;
 
-import io.suanpan.benchmarks.load.Order;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.benchmarks.run.Answers;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
@@ -36,7 +36,7 @@ abstract class RivalCaller implements Caller {
 
     abstract void order(CommandBatch batch) throws IOException, SQLException;
 
-    abstract boolean finds(Order order) throws IOException;
+    abstract boolean finds(LoadOrder order) throws IOException;
 
     /** Number of stored orders and refunds. */
     abstract long transfers() throws IOException;

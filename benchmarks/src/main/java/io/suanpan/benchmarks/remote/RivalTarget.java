@@ -1,6 +1,6 @@
 package io.suanpan.benchmarks.remote;
 
-import io.suanpan.benchmarks.load.Order;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.benchmarks.run.OrderTarget;
 import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.command.CommandBatch;
@@ -63,7 +63,7 @@ abstract class RivalTarget implements OrderTarget {
     }
 
     @Override
-    public boolean finds(final Order order) throws IOException {
+    public boolean finds(final LoadOrder order) throws IOException {
         return own.finds(order);
     }
 

@@ -9,7 +9,7 @@ import io.suanpan.backoffice.export.PostingExport;
 import io.suanpan.backoffice.export.Selection;
 import io.suanpan.backoffice.export.WholeFile;
 import io.suanpan.benchmarks.load.CallKind;
-import io.suanpan.benchmarks.load.Order;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.benchmarks.measure.MemoryLog;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.run.Progress;
@@ -51,7 +51,7 @@ import java.util.stream.Stream;
 public final class SqlRun extends PartRun {
     private static final int MERCHANTS = 10_000;
     private static final int CUSTOMERS = 100_000;
-    private static final int FIRST_MERCHANT = Order.FEE_ACCOUNT + 1;
+    private static final int FIRST_MERCHANT = LoadOrder.FEE_ACCOUNT + 1;
     private static final int BATCH = 1_000;
     private static final int MOST_AMOUNT = 100_000;
     private static final int QUERIES = 5;
@@ -66,17 +66,17 @@ public final class SqlRun extends PartRun {
     /** Prepares a run in an empty directory. */
     public SqlRun(final long postings, final Path directory, final Progress progress) {
         super(directory, progress);
-        orders = (postings + Order.LEGS - 1) / Order.LEGS;
+        orders = (postings + LoadOrder.LEGS - 1) / LoadOrder.LEGS;
     }
 
     /** Makes the books, and measures. */
     public Report run() throws IOException {
         final Path data = directory.resolve("books");
         pay(data);
-        report.put("postings", orders * Order.LEGS);
+        report.put("postings", orders * LoadOrder.LEGS);
         final double parquetSeconds = exportParquet(JournalFiles.of(data));
         final double csvSeconds = exportCsv(JournalFiles.of(data));
-        report.put("tps", orders * Order.LEGS / parquetSeconds).put("times_csv", csvSeconds / parquetSeconds)
+        report.put("tps", orders * LoadOrder.LEGS / parquetSeconds).put("times_csv", csvSeconds / parquetSeconds)
             .put("size_ratio", report.number("parquet_bytes") / report.number("csv_bytes"));
         try {
             query(new ParquetFolder(data.resolve(ParquetFolder.USUAL), true));
@@ -92,7 +92,7 @@ public final class SqlRun extends PartRun {
             execute(node, 1, none -> Command.of(Operation.DAY_CUT).bookDate(date).build());
             execute(node, FIRST_MERCHANT + MERCHANTS + CUSTOMERS,
                 id -> Command.of(Operation.OPEN_ACCOUNT).id(id + 1).ledger(LEDGER).code(1).build());
-            execute(node, 1, none -> Order.rule(Order.LEGS));
+            execute(node, 1, none -> LoadOrder.rule(LoadOrder.LEGS));
             execute(node, orders, this::order);
             execute(node, 1, none -> Command.of(Operation.DAY_CUT).bookDate(date + 1).build());
         }
@@ -100,8 +100,8 @@ public final class SqlRun extends PartRun {
 
     private Command order(final long serial) {
         final long amount = 100L + random.nextInt(MOST_AMOUNT);
-        paid = paid.add(BigDecimal.valueOf(amount + Order.fee(1, amount) + Order.fee(2, amount)));
-        return new Order(CallKind.PAY, new UUID(serial / BATCH, serial), null, FIRST_MERCHANT + MERCHANTS + random.nextLong(CUSTOMERS),
+        paid = paid.add(BigDecimal.valueOf(amount + LoadOrder.fee(1, amount) + LoadOrder.fee(2, amount)));
+        return new LoadOrder(CallKind.PAY, new UUID(serial / BATCH, serial), null, FIRST_MERCHANT + MERCHANTS + random.nextLong(CUSTOMERS),
             FIRST_MERCHANT + random.nextLong(MERCHANTS), amount).call();
     }
 

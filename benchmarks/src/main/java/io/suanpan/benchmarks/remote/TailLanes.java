@@ -1,6 +1,6 @@
 package io.suanpan.benchmarks.remote;
 
-import io.suanpan.benchmarks.load.Order;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.benchmarks.run.OrderTarget;
 import io.suanpan.benchmarks.run.RunSettings;
 import io.suanpan.benchmarks.run.TailRun;
@@ -104,7 +104,7 @@ public final class TailLanes implements TailRun.Track, AutoCloseable {
     @SuppressWarnings("FutureReturnValueIgnored") // the turn hears of every end
     private Lane clientLane(final SuanpanClient client) {
         return (turn, call) -> client.submit(OrderCommand.pay(Long.toString(sales.number()), sales.customer(), sales.merchant(),
-            Sales.AMOUNT).rule(Order.RULE).scope(Sales.SCOPE)).whenComplete((outcome, failure) -> {
+            Sales.AMOUNT).rule(LoadOrder.RULE).scope(Sales.SCOPE)).whenComplete((outcome, failure) -> {
                 if (failure == null && outcome.status() == Outcome.Status.SUCCEEDED) {
                     turn.onPaid(call);
                 } else {

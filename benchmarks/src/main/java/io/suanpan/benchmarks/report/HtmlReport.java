@@ -109,7 +109,7 @@ final class HtmlReport {
         page.plots(Plots.of(run).values());
         if (run.isSearch()) {
             page.table("steps", List.of("offered", "for", "p50", "p99", "result"),
-                Step.all(run).stream().map(step -> step.cells(run.number("limit_us"))));
+                RateStep.all(run).stream().map(step -> step.cells(run.number("limit_us"))));
         }
         if (run.hlogs().containsKey("latency")) {
             page.add("p class='note'", (run.number("offered") > 0 ? "Latency counts from the time at which each command was due. "

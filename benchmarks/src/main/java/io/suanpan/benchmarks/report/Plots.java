@@ -69,7 +69,7 @@ final class Plots {
     }
 
     private static String load(final Report search) {
-        final List<Step> steps = Step.all(search);
+        final List<RateStep> steps = RateStep.all(search);
         final Chart chart = new Chart("Load and latency")
             .add("p99", steps.stream().map(step -> new Chart.Point(step.rate(), step.p99Us())))
             .add("limit", Stream.of(0.0, search.number("ceiling_per_s")).map(rate -> new Chart.Point(rate, search.number("limit_us"))))

@@ -10,7 +10,7 @@ import java.util.Set;
 /** Text of a report for people: the headline, one line for each group of conditions and figures, and the checks. */
 public final class ReportText {
     private static final Set<String> ELSEWHERE = Set.of("valid", "why_invalid", "checks", "remarks", "gave_way", "answer",
-        OrderSummary.RATES, Step.STEPS,
+        OrderSummary.RATES, RateStep.STEPS,
         Repetitions.VALUES, Report.MEMORY_LOG, CallCosts.COSTS, Gains.GAINS, Gains.GAIN, Gains.MAIN);
     private static final String PERCENTILE = "(p\\d+|max)_us";
     private static final Map<String, String> GROUPS = Map.of(PERCENTILE, "latency", "tps|accepted|declined|.*_per_s", "rate",
@@ -36,7 +36,7 @@ public final class ReportText {
             return page.text.toString();
         }
         if (report.isSearch()) {
-            Step.all(report).forEach(step -> page.text.append(
+            RateStep.all(report).forEach(step -> page.text.append(
                 String.format(Locale.ROOT, "  %12s for %7s   p50 %7s   p99 %7s   %s%n", step.cells(report.number("limit_us")).toArray())));
             page.text.append('\n');
         }

@@ -1,6 +1,6 @@
 package io.suanpan.benchmarks.run;
 
-import io.suanpan.benchmarks.load.Order;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.CommandFrame;
@@ -30,7 +30,7 @@ public abstract class FrameTarget implements OrderTarget {
 
     /** Commands of the engine that make the calls of a load. */
     protected static List<Command> calls(final CommandBatch batch) {
-        return IntStream.range(0, batch.count()).mapToObj(index -> Order.of(batch, index).call()).toList();
+        return IntStream.range(0, batch.count()).mapToObj(index -> LoadOrder.of(batch, index).call()).toList();
     }
 
     /** Receiver of the frames. */
@@ -43,15 +43,15 @@ public abstract class FrameTarget implements OrderTarget {
 
     @Override
     public final void setFees() throws IOException {
-        final Result result = execute(Order.rule(legs));
+        final Result result = execute(LoadOrder.rule(legs));
         if (result.code() != ResultCode.OK) {
             throw new IOException("the node did not take the fee rule: " + result.code().text());
         }
     }
 
     @Override
-    public final boolean finds(final Order order) throws IOException {
-        final OrderRecord found = execute(OrderCall.read(Order.number(order.id())).scope(order.scope()).build()).order();
+    public final boolean finds(final LoadOrder order) throws IOException {
+        final OrderRecord found = execute(OrderCall.read(LoadOrder.number(order.id())).scope(order.scope()).build()).order();
         return found != null && found.payer() == order.customer() && found.payee() == order.merchant()
             && found.captured() == order.amount();
     }

@@ -1,8 +1,8 @@
 package io.suanpan.benchmarks.run;
 
 import io.suanpan.benchmarks.load.CallKind;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.benchmarks.load.LoadShape;
-import io.suanpan.benchmarks.load.Order;
 import io.suanpan.benchmarks.load.OrderFlow;
 import io.suanpan.benchmarks.measure.MemoryLog;
 import io.suanpan.benchmarks.report.RateLog;
@@ -175,9 +175,9 @@ public final class OrderRun {
             new LatencyCurve(settings, report).measureFirstSeconds(phases);
         }
         phases.checkBooks();
-        final List<Order> samples = phases.flow().samples();
+        final List<LoadOrder> samples = phases.flow().samples();
         int found = 0;
-        for (final Order order : samples) {
+        for (final LoadOrder order : samples) {
             found += target.finds(order) ? 1 : 0;
         }
         report.check("sampled orders found", found == samples.size() && found > 0, found + " of " + samples.size());

@@ -1,6 +1,6 @@
 package io.suanpan.benchmarks.run;
 
-import io.suanpan.benchmarks.load.Order;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.benchmarks.measure.ThreadTimes;
 import io.suanpan.benchmarks.report.Report;
 import java.io.IOException;
@@ -20,7 +20,7 @@ public interface OrderTarget extends Target {
     }
 
     /** Searches an order by its number or id. Returns whether it is stored as paid, with the same accounts and amount. */
-    boolean finds(Order order) throws IOException;
+    boolean finds(LoadOrder order) throws IOException;
 
     /** Passes on the highest sequence of each answer that has paid something, on the thread that answers; null = no longer. */
     default void watchAnswers(final LongConsumer sequences) {

@@ -1,7 +1,7 @@
 package io.suanpan.benchmarks.run;
 
+import io.suanpan.benchmarks.report.RateStep;
 import io.suanpan.benchmarks.report.Report;
-import io.suanpan.benchmarks.report.Step;
 import io.suanpan.benchmarks.report.Unit;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ final class RateSearch {
     private final SearchGoal goal;
     private final double seconds;
     private final Meter meter;
-    private final List<Step> steps = new ArrayList<>();
+    private final List<RateStep> steps = new ArrayList<>();
     private final TreeMap<Double, Report> failures = new TreeMap<>();
     private Report last;
 
@@ -56,7 +56,7 @@ final class RateSearch {
         report.putAll(last);
         report.put("limit_us", goal.p99Us()).put("times", goal.times()).put("found_per_s", found).put("ceiling_per_s", ceiling)
             .put("gave_way", Bottleneck.of(above == null ? flatOut : above.getValue(), goal.p99Us()))
-            .put(Step.STEPS, steps.stream().map(Step::members).toList());
+            .put(RateStep.STEPS, steps.stream().map(RateStep::members).toList());
     }
 
     private double trialSeconds() {
@@ -92,7 +92,7 @@ final class RateSearch {
 
     private boolean attempt(final double rate, final boolean isFull) throws InterruptedException {
         last = meter.measure(rate, isFull ? seconds : trialSeconds());
-        final Step step = Step.of(last, isFull);
+        final RateStep step = RateStep.of(last, isFull);
         steps.add(step);
         if (!step.holds(goal.p99Us())) {
             failures.put(rate, last);

@@ -1,6 +1,6 @@
 package io.suanpan.benchmarks.tail;
 
-import io.suanpan.benchmarks.load.Order;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.SuanpanClient;
@@ -10,7 +10,7 @@ public record EmbeddedClientLane(SuanpanClient client, Sales sales) implements L
     @Override
     public void send(final Turn turn, final int call) {
         final Outcome outcome = client.execute(OrderCommand.pay(Long.toString(sales.number()), sales.customer(), sales.merchant(),
-            Sales.AMOUNT).rule(Order.RULE).scope(Sales.SCOPE));
+            Sales.AMOUNT).rule(LoadOrder.RULE).scope(Sales.SCOPE));
         if (outcome.status() == Outcome.Status.SUCCEEDED) {
             turn.onPaid(call);
         } else {

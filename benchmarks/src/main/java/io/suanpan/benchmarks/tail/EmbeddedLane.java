@@ -1,5 +1,6 @@
 package io.suanpan.benchmarks.tail;
 
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
@@ -11,7 +12,6 @@ import io.suanpan.engine.ring.ResultHandler;
 import io.suanpan.engine.ring.Submission;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import io.suanpan.benchmarks.load.Order;
 
 /**
  * One caller of an engine in this process.
@@ -22,7 +22,7 @@ public record EmbeddedLane(Suanpan engine, boolean spins, Sales sales) implement
     @Override
     public void send(final Turn turn, final int call) {
         final Command order = OrderCall.pay(Long.toString(sales.number()), sales.customer(), sales.merchant(), Sales.AMOUNT)
-            .rule(Order.RULE).scope(Sales.SCOPE).build();
+            .rule(LoadOrder.RULE).scope(Sales.SCOPE).build();
         final ResultCode code = (spins ? spinFor(order) : engine.execute(order)).code();
         if (code == ResultCode.OK) {
             turn.onPaid(call);

@@ -1,6 +1,6 @@
 package io.suanpan.benchmarks.tail;
 
-import java.nio.channels.SocketChannel;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.benchmarks.load.SplitMix;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
@@ -18,10 +18,10 @@ import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
-import io.suanpan.benchmarks.load.Order;
 
 /** Plain socket to a node's TCP port, or to a bare echo. It allocates nothing, so the tail is the server's. A thread reads the answers. */
 public final class SocketLane implements Lane, Closeable {
@@ -45,7 +45,7 @@ public final class SocketLane implements Lane, Closeable {
         this.socket = socket;
         this.isEcho = isEcho;
         this.sales = sales;
-        final Command sample = OrderCall.pay("a".repeat(DIGITS), 1, 2, Sales.AMOUNT).rule(Order.RULE).scope(Sales.SCOPE).build();
+        final Command sample = OrderCall.pay("a".repeat(DIGITS), 1, 2, Sales.AMOUNT).rule(LoadOrder.RULE).scope(Sales.SCOPE).build();
         final CommandBatch frames = CommandBatch.onHeap(2);
         sample.encode(frames);
         final UnsafeBuffer bytes = new UnsafeBuffer(out.putInt(0, REQUEST).putShort(STATUS, (short) 2));

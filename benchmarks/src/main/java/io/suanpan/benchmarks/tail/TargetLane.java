@@ -1,7 +1,7 @@
 package io.suanpan.benchmarks.tail;
 
 import io.suanpan.benchmarks.load.CallKind;
-import io.suanpan.benchmarks.load.Order;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.engine.command.CommandBatch;
 import io.suanpan.engine.command.ResultBatch;
 import io.suanpan.engine.command.ResultCode;
@@ -15,7 +15,7 @@ public record TargetLane(Submitter target, int threads, Sales sales) implements 
     @Override
     public void send(final Turn turn, final int call) {
         final CommandBatch batch = CommandBatch.onHeap(1);
-        new Order(CallKind.PAY, new UUID(1, sales.number()), null, sales.customer(), sales.merchant(), Sales.AMOUNT).addTo(batch);
+        new LoadOrder(CallKind.PAY, new UUID(1, sales.number()), null, sales.customer(), sales.merchant(), Sales.AMOUNT).addTo(batch);
         final ResultHandler handler = handler(turn, call);
         Submission submission = target.submit(batch, handler);
         while (submission == Submission.OVERLOADED) {

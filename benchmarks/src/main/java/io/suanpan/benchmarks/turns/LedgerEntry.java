@@ -1,6 +1,6 @@
 package io.suanpan.benchmarks.turns;
 
-import io.suanpan.benchmarks.load.Order;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.benchmarks.load.Population;
 import io.suanpan.benchmarks.run.OrderSettings;
 import io.suanpan.engine.command.Command;
@@ -18,7 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Frames of one journal entry, as ports would have made them from the requests of a load. Reusable. One thread. */
 final class LedgerEntry {
     /** Most frames of one command: a cart has a number, a payer and its sellers. */
-    static final int MOST_FRAMES = 3 + Order.SELLERS;
+    static final int MOST_FRAMES = 3 + LoadOrder.SELLERS;
 
     private final OrderSettings orders;
     private final CommandBatch request = CommandBatch.onHeap(CommandBatch.MAX_COMMANDS);
@@ -42,7 +42,7 @@ final class LedgerEntry {
     void setRule() {
         count = 0;
         commands = 0;
-        add(List.of(Order.rule(orders.legs())));
+        add(List.of(LoadOrder.rule(orders.legs())));
     }
 
     /** Becomes the commands of a load, in requests of a size. */
@@ -55,7 +55,7 @@ final class LedgerEntry {
                 request.clear().addAll(load.buffer(), from * CommandFrame.BYTES, to - from);
                 addRequest();
             } else {
-                add(IntStream.range(from, to).mapToObj(index -> command(Order.of(load, index))).toList());
+                add(IntStream.range(from, to).mapToObj(index -> command(LoadOrder.of(load, index))).toList());
             }
         }
     }
@@ -79,16 +79,16 @@ final class LedgerEntry {
         target.put(0, frames.byteArray(), 0, count * CommandFrame.BYTES);
     }
 
-    private Command command(final Order order) {
+    private Command command(final LoadOrder order) {
         if (orders.isOrderCall()) {
             return order.call();
         }
         final CommandBuilder command = order.original() != null
-            ? Command.of(Operation.REFUND).reference(ReferenceIds.id(ReferenceIds.ENTRY, Order.number(order.original()), 1))
+            ? Command.of(Operation.REFUND).reference(ReferenceIds.id(ReferenceIds.ENTRY, LoadOrder.number(order.original()), 1))
                 .amount(CommandFrame.ALL).flags(TransferFlags.PROPORTIONAL)
-            : Command.of(Operation.PAY).rule(Order.RULE).debitAccountId(order.customer()).creditAccountId(order.merchant())
+            : Command.of(Operation.PAY).rule(LoadOrder.RULE).debitAccountId(order.customer()).creditAccountId(order.merchant())
                 .amount(order.amount()).ledger(Population.LEDGER).code(Population.TRANSFER_CODE);
-        return command.merchantReference(Order.number(order.id())).build();
+        return command.merchantReference(LoadOrder.number(order.id())).build();
     }
 
     private void add(final List<Command> batch) {

@@ -3,7 +3,7 @@ package io.suanpan.benchmarks.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.benchmarks.load.Order;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.client.Command;
 import io.suanpan.client.OrderCommand;
@@ -37,7 +37,7 @@ class CheckedOrdersTest {
             client.execute(OrderCommand.pay("one too many", 10, 2, 1));
             assertEquals("INVALID: no order is paid twice: 8 of 10 accounts have the totals of their orders", verdict(orders));
 
-            client.execute(Command.freeze(Order.FEE_ACCOUNT, Command.Side.CREDIT));
+            client.execute(Command.freeze(LoadOrder.FEE_ACCOUNT, Command.Side.CREDIT));
             orders.pay(1);
             assertTrue(verdict(orders).startsWith("INVALID: every call succeeded: "), () -> verdict(orders));
 

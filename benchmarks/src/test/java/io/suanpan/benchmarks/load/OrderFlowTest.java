@@ -31,22 +31,22 @@ class OrderFlowTest {
         .parse("pay=61,authorize=9,capture=7,cancel=2,cart=4,decline=3,repeat=2,refund=4,repeat-old=2,refund-old=5,read-old=1");
 
     /** Sends batches, of which two are in flight. So a call is answered when the batch after the next one is filled. */
-    private static List<Order> calls(final Mix mix, final IdKind ids) {
+    private static List<LoadOrder> calls(final Mix mix, final IdKind ids) {
         final OrderFlow flow = new OrderFlow(new Population(ACCOUNTS), ids, 1, 3, RETAINED, false).use(mix);
         final List<Flight> flights = List.of(Flight.of(BATCH), Flight.of(BATCH));
         final CommandBatch batch = new CommandBatch(BATCH);
-        final List<Order> calls = new ArrayList<>();
+        final List<LoadOrder> calls = new ArrayList<>();
         for (int i = 0; i < BATCHES; i++) {
             flow.onReturn(flights.get(i % 2));
             flow.fill(batch.clear(), flights.get(i % 2), BATCH);
-            IntStream.range(0, BATCH).forEach(index -> calls.add(Order.of(batch, index)));
+            IntStream.range(0, BATCH).forEach(index -> calls.add(LoadOrder.of(batch, index)));
         }
         return calls;
     }
 
     @Test
     void shouldGiveDistinctNumbersOf20To30Characters() {
-        final Set<String> numbers = calls(Mix.of(CallKind.PAY), IdKind.NUMBERS).stream().map(call -> Order.number(call.id()))
+        final Set<String> numbers = calls(Mix.of(CallKind.PAY), IdKind.NUMBERS).stream().map(call -> LoadOrder.number(call.id()))
             .collect(Collectors.toSet());
 
         assertEquals(BATCHES * BATCH, numbers.size());
@@ -66,12 +66,12 @@ class OrderFlowTest {
     @ParameterizedTest
     @EnumSource
     void shouldNameEachAnsweredOrderOnceAndOldOnesOnlyOutsideTheMemory(final IdKind ids) {
-        final List<Order> calls = calls(ALL, ids);
+        final List<LoadOrder> calls = calls(ALL, ids);
         final long[] postings = new long[calls.size() + 1];
         final Map<UUID, Integer> places = new HashMap<>();
         final Set<UUID> named = new HashSet<>();
         for (int at = 0; at < calls.size(); at++) {
-            final Order call = calls.get(at);
+            final LoadOrder call = calls.get(at);
             postings[at + 1] = postings[at] + call.kind().postings(3);
             if (call.original() != null || call.kind().isNewOrder() || call.kind() == CallKind.DECLINE) {
                 assertNull(places.put(call.id(), at), call::toString);
@@ -80,7 +80,7 @@ class OrderFlowTest {
                 final UUID id = call.original() == null ? call.id() : call.original();
                 final int place = places.get(id);
                 assertEquals(
-                    new Order(call.kind().endsHold() ? CallKind.AUTHORIZE : CallKind.PAY, id, null, call.customer(), call.merchant(),
+                    new LoadOrder(call.kind().endsHold() ? CallKind.AUTHORIZE : CallKind.PAY, id, null, call.customer(), call.merchant(),
                         call.amount()),
                     calls.get(place));
                 assertTrue(named.add(id) && at / BATCH - place / BATCH >= 2, call::toString);
@@ -91,7 +91,7 @@ class OrderFlowTest {
 
     @Test
     void shouldPayHalfToOneMerchantInAHundred() {
-        final List<Order> calls = calls(Mix.of(CallKind.PAY), IdKind.NUMBERS);
+        final List<LoadOrder> calls = calls(Mix.of(CallKind.PAY), IdKind.NUMBERS);
 
         assertEquals(0.5, (double) calls.stream().filter(call -> call.merchant() < 2 + ACCOUNTS / 10 / 100).count() / calls.size(), 0.03);
         assertTrue(calls.stream().allMatch(call -> call.merchant() < 2 + ACCOUNTS / 10 && call.customer() >= 2 + ACCOUNTS / 10));

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.benchmarks.load.CallKind;
+import io.suanpan.benchmarks.load.LoadOrder;
 import io.suanpan.benchmarks.load.LoadShape;
 import io.suanpan.benchmarks.load.Mix;
-import io.suanpan.benchmarks.load.Order;
 import io.suanpan.benchmarks.remote.EmbeddedOrders;
 import io.suanpan.benchmarks.report.CallCosts;
 import io.suanpan.benchmarks.report.Report;
@@ -139,7 +139,7 @@ class OrderRunTest {
         }
 
         @Override
-        public boolean finds(final Order order) throws IOException {
+        public boolean finds(final LoadOrder order) throws IOException {
             return node.finds(order);
         }
 

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.suanpan.benchmarks.report.RateStep;
 import io.suanpan.benchmarks.report.Report;
-import io.suanpan.benchmarks.report.Step;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ class RateSearchTest {
         final Report report = search((rate, seconds) -> period(rate, seconds, rate <= 62_000));
         assertEquals("61,300 commands/s held p99 within 10 ms", report.headline());
         assertEquals(List.of(7_000.0, 61_300.0, 61_300.0, 61_300.0),
-            Step.all(report).stream().filter(step -> step.seconds() == 60).map(Step::rate).toList());
+            RateStep.all(report).stream().filter(step -> step.seconds() == 60).map(RateStep::rate).toList());
     }
 
     @Test

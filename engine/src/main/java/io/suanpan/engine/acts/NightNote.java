@@ -13,36 +13,15 @@ import java.util.Locale;
  * and the count in the upper half. The positions of the constants are their numbers.
  *
  * @param bookDate epoch day
- * @param count    see {@link Step}; a larger one than {@link #MOST_COUNT} becomes that
+ * @param count    see {@link NightStep}; a larger one than {@link #MOST_COUNT} becomes that
  */
-public record NightNote(int bookDate, Step step, State state, long count) {
+public record NightNote(int bookDate, NightStep step, State state, long count) {
     /** Largest count. */
     public static final long MOST_COUNT = (1 << 28) - 1;
 
     private static final int MARK = 21;
-    private static final Step[] STEPS = Step.values();
+    private static final NightStep[] STEPS = NightStep.values();
     private static final State[] STATES = State.values();
-
-    /** Step of a night, and the meaning of its count. */
-    public enum Step {
-        /** The bills are compared. Counts those that are not. */
-        RECONCILED,
-        /** The merchants' payouts are reserved. Counts them. */
-        SETTLED,
-        /** The bank has answered each payout. Counts the payouts. */
-        PAID_OUT,
-        /** The bank holds what the customers own. Counts the ledgers without that proof. */
-        PROVED,
-        /** The differences that began on this date are cleared. Counts the open ones. */
-        DIFFERENCES,
-        /** The payments that were carried over from this date have arrived. Counts the others. */
-        CARRIED;
-
-        /** Name in JSON and in metrics. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-    }
 
     /** State of a step. */
     public enum State {

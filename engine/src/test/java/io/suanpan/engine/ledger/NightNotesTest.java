@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.suanpan.engine.acts.Night;
 import io.suanpan.engine.acts.NightNote;
 import io.suanpan.engine.acts.NightNote.State;
-import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.command.RulesVersion;
 import io.suanpan.engine.ledger.books.Books;
 import io.suanpan.engine.state.ImageMemory;
@@ -29,21 +29,22 @@ class NightNotesTest {
 
     @Test
     void shouldKeepTheLastNoteOfEachStepWithTheTimeOfItsChange() {
-        note(DATE + 1, Step.SETTLED, State.WAITING, 0);
-        note(DATE, Step.DIFFERENCES, State.WAITING, Long.MAX_VALUE);
+        note(DATE + 1, NightStep.SETTLED, State.WAITING, 0);
+        note(DATE, NightStep.DIFFERENCES, State.WAITING, Long.MAX_VALUE);
         rig.pass(5_000_000_000L);
-        note(DATE + 1, Step.SETTLED, State.DONE, 7);
-        note(DATE, Step.DIFFERENCES, State.WAITING, Long.MAX_VALUE);
+        note(DATE + 1, NightStep.SETTLED, State.DONE, 7);
+        note(DATE, NightStep.DIFFERENCES, State.WAITING, Long.MAX_VALUE);
         final List<Night> nights = LedgerNames.nights(ledger);
-        assertEquals(new NightNote(DATE, Step.DIFFERENCES, State.WAITING, NightNote.MOST_COUNT), nights.get(0).note(Step.DIFFERENCES));
-        assertEquals(new NightNote(DATE + 1, Step.SETTLED, State.DONE, 7), nights.get(1).note(Step.SETTLED));
+        assertEquals(new NightNote(DATE, NightStep.DIFFERENCES, State.WAITING, NightNote.MOST_COUNT),
+            nights.get(0).note(NightStep.DIFFERENCES));
+        assertEquals(new NightNote(DATE + 1, NightStep.SETTLED, State.DONE, 7), nights.get(1).note(NightStep.SETTLED));
         assertEquals(List.of(List.of(0L, 0L, 0L, 0L, 1L, 0L), List.of(0L, 6L, 0L, 0L, 0L, 0L)),
             nights.stream().map(Night::timesS).toList());
     }
 
     @Test
     void shouldKeepOnlyTheNewestDates() {
-        List.of(DATE - 1, DATE, DATE + 1, DATE + Night.REMEMBERED, DATE).forEach(date -> note(date, Step.PROVED, State.DONE, 0));
+        List.of(DATE - 1, DATE, DATE + 1, DATE + Night.REMEMBERED, DATE).forEach(date -> note(date, NightStep.PROVED, State.DONE, 0));
         assertEquals(List.of(DATE + 1, DATE + Night.REMEMBERED), LedgerNames.nights(ledger).stream().map(Night::bookDate).toList());
     }
 
@@ -51,7 +52,7 @@ class NightNotesTest {
     void shouldIgnoreNotesUnderReleasedRules() {
         books.rules(RulesVersion.V2);
         final long digest = books.digest(0, 0);
-        note(DATE, Step.SETTLED, State.DONE, 7);
+        note(DATE, NightStep.SETTLED, State.DONE, 7);
         assertEquals(List.of(), LedgerNames.nights(ledger));
         assertEquals(digest, books.digest(0, 0));
     }
@@ -61,8 +62,8 @@ class NightNotesTest {
         final List<StateTable> tables = ledger.tables().list();
         final long digest = books.digest(0, 0);
         books.begin();
-        books.nights.set(new NightNote(DATE, Step.CARRIED, State.WAITING, 1), 0);
-        books.nights.set(new NightNote(DATE + Night.REMEMBERED, Step.SETTLED, State.DONE, 1), 0);
+        books.nights.set(new NightNote(DATE, NightStep.CARRIED, State.WAITING, 1), 0);
+        books.nights.set(new NightNote(DATE + Night.REMEMBERED, NightStep.SETTLED, State.DONE, 1), 0);
         assertNotEquals(digest, books.digest(0, 0));
         books.rollback();
         assertEquals(List.of(), LedgerNames.nights(ledger));
@@ -78,8 +79,8 @@ class NightNotesTest {
             final StateCopy captured = StateCopy.empty(ledger);
             final StateCapture capture = new StateCapture(ledger.tables(), new ImageMemory(1 << 14, 1 << 14));
             ledger.begin(capture);
-            note(DATE, Step.SETTLED, State.DONE, round);
-            note(DATE + round, Step.PROVED, State.STOPPED, 1);
+            note(DATE, NightStep.SETTLED, State.DONE, round);
+            note(DATE + round, NightStep.PROVED, State.STOPPED, 1);
             final StatePages pages = new StatePages(capture, StateTable.BLOCK * 1_024);
             while (captured.takeNext(pages)) {
                 pages.drain();
@@ -93,7 +94,7 @@ class NightNotesTest {
         }
     }
 
-    private void note(final int date, final Step step, final State state, final long count) {
+    private void note(final int date, final NightStep step, final State state, final long count) {
         rig.ok(new NightNote(date, step, state, count).command().toBuilder());
     }
 }

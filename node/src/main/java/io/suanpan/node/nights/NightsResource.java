@@ -5,7 +5,7 @@ import io.suanpan.engine.acts.Act;
 import io.suanpan.engine.acts.Night;
 import io.suanpan.engine.acts.NightNote;
 import io.suanpan.engine.acts.NightNote.State;
-import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.command.DayCuts;
 import io.suanpan.engine.command.Result;
 import io.suanpan.engine.command.RuleChange;
@@ -69,7 +69,7 @@ public final class NightsResource extends ChangeResource<List<NightNote>> {
         try {
             final long date = LocalDate.parse(parts[0]).toEpochDay();
             if (date > 0 && date <= DayCuts.LAST_DATE) {
-                return new NightNote((int) date, Step.valueOf(parts[1]), State.valueOf(parts[2]), Long.parseLong(parts[3]));
+                return new NightNote((int) date, NightStep.valueOf(parts[1]), State.valueOf(parts[2]), Long.parseLong(parts[3]));
             }
         } catch (final DateTimeException | IllegalArgumentException e) {
             // The exception below has the rule.

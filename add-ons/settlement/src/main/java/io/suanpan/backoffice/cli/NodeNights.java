@@ -7,7 +7,7 @@ import io.suanpan.backoffice.settle.confirm.Confirmations;
 import io.suanpan.engine.acts.Night;
 import io.suanpan.engine.acts.NightNote;
 import io.suanpan.engine.acts.NightNote.State;
-import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.acts.NightStep;
 import io.suanpan.node.cli.VerbException;
 import io.suanpan.node.cluster.Deadline;
 import io.suanpan.node.cluster.NodeClient;
@@ -103,7 +103,7 @@ final class NodeNights {
         state.rows().forEach(row -> known.put(LocalDate.parse(row.get("book_date")), row));
         final List<NightNote> changed = new ArrayList<>();
         known.tailMap(today().minusDays(Night.REMEMBERED)).forEach((date, row) -> {
-            for (final Step step : Step.values()) {
+            for (final NightStep step : NightStep.values()) {
                 final NightNote note = report.note(date, step);
                 final String before = row.getOrDefault(step.text(), State.NONE.text());
                 final boolean staysDone = note.state() == State.OFF && !State.valueOf(before.toUpperCase(Locale.ROOT)).isOpen();

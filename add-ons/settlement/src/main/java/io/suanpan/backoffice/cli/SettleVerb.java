@@ -10,7 +10,7 @@ import io.suanpan.backoffice.settle.bank.BankAnswers;
 import io.suanpan.backoffice.settle.bank.LostPayouts;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.confirm.Confirmations;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
@@ -113,7 +113,7 @@ public final class SettleVerb extends Verb {
         final LocalDate date = date("--book-date", bookDate);
         final LocalDate sentDate = "none".equals(sent) ? null : date("--after-restore", sent);
         final LocalDate last = date("--until", until);
-        final Plan plan = source == null ? Plan.read(planFile) : null;
+        final SettlementPlan plan = source == null ? SettlementPlan.read(planFile) : null;
         try (SuanpanClient client = node.connect()) {
             if (source != null) {
                 Confirmations.confirmSource(new Books(client), source, last);
@@ -181,7 +181,7 @@ public final class SettleVerb extends Verb {
         return text == null ? null : NightPlan.date(text);
     }
 
-    private int settle(final SuanpanClient client, final Plan plan, final LocalDate date) throws IOException {
+    private int settle(final SuanpanClient client, final SettlementPlan plan, final LocalDate date) throws IOException {
         final SettleReport report;
         try (ProgressReport progress = ProgressReport.ofThings("settling", "merchants", isInteractive());
             TaskReports reading = new TaskReports(isInteractive())) {
@@ -217,7 +217,7 @@ public final class SettleVerb extends Verb {
     }
 
     /** Things that an operator must confirm, each with its command. */
-    private Map<String, String> tasks(final SuanpanClient client, final Plan plan, final LocalDate date) throws IOException {
+    private Map<String, String> tasks(final SuanpanClient client, final SettlementPlan plan, final LocalDate date) throws IOException {
         final String command = "suanpan settle --plan " + planFile;
         final Books books = new Books(client);
         final Map<String, String> tasks = new LinkedHashMap<>();
@@ -235,7 +235,7 @@ public final class SettleVerb extends Verb {
         return tasks;
     }
 
-    private int answer(final SuanpanClient client, final Plan plan) throws IOException {
+    private int answer(final SuanpanClient client, final SettlementPlan plan) throws IOException {
         long problems = 0;
         for (final Path file : answers) {
             final AnswerReport report;

@@ -4,7 +4,7 @@ import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.settle.AccountLists;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.Balances;
-import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
@@ -114,7 +114,7 @@ final class BankReceivables {
 
     private void tell(final Channel channel, final LocalDate date, final long amount, final NightReport report) {
         final String subject = date + " " + channel.name() + ": ";
-        report.stop(Step.PROVED, date);
+        report.stop(NightStep.PROVED, date);
         report.add(NightReport.Outcome.STOPPED, subject + "no statement has the remittance of "
             + bank.money().text(amount) + ", so no further money of this channel is confirmed");
         report.task(subject + "ask the channel for its remittance. If another amount has come, book the bill's amount from account "

@@ -4,11 +4,11 @@ import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.night.NightReport.Outcome;
 import io.suanpan.backoffice.settle.AccountLists;
 import io.suanpan.backoffice.settle.NegativeBalances;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.TrialBalance;
 import io.suanpan.engine.acts.NightNote.State;
-import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -38,7 +38,7 @@ final class BankReconciliation {
     private final Bank bank;
     private final Books books;
     private final AccountLists accounts;
-    private final List<Plan> plans;
+    private final List<SettlementPlan> plans;
     private final List<Long> mirrors;
     private final BankReceivables receivables;
     private final NightDirectory directory;
@@ -57,13 +57,14 @@ final class BankReconciliation {
      *
      * @param plans settlements of the currency
      */
-    BankReconciliation(final Bank bank, final Books books, final AccountLists accounts, final List<Plan> plans,
+    BankReconciliation(final Bank bank, final Books books, final AccountLists accounts, final List<SettlementPlan> plans,
         final BankReceivables receivables, final NightDirectory directory, final NightReport report) {
         this.bank = bank;
         this.books = books;
         this.accounts = accounts;
         this.plans = plans;
-        this.mirrors = Stream.concat(plans.stream().map(Plan::bankAccount), Stream.ofNullable(bank.rules()).map(BankRules::mirror))
+        this.mirrors = Stream.concat(plans.stream().map(SettlementPlan::bankAccount),
+            Stream.ofNullable(bank.rules()).map(BankRules::mirror))
             .distinct().toList();
         this.receivables = receivables;
         this.directory = directory;
@@ -100,17 +101,17 @@ final class BankReconciliation {
                 Files.deleteIfExists(failure(finding.date()));
             }
             if (counts && finding.outcome() != Outcome.DONE) {
-                report.stop(Step.PROVED, finding.date());
+                report.stop(NightStep.PROVED, finding.date());
                 needsPerson = true;
             }
         }
         for (final LocalDate date : report.dates()) {
             final State state = date.isAfter(proved) ? State.WAITING : FileLookup.exists(file(date)) ? State.DONE : State.COVERED;
-            report.note(date, Step.PROVED, state, state == State.WAITING ? 1 : 0);
+            report.note(date, NightStep.PROVED, state, state == State.WAITING ? 1 : 0);
         }
         final LocalDate oldest = report.dates().stream().filter(proved::isBefore).findFirst().orElse(last);
         if (oldest.plusDays(patienceDays(bank)).isBefore(last)) {
-            report.stop(Step.PROVED, oldest);
+            report.stop(NightStep.PROVED, oldest);
             report.add(Outcome.STOPPED,
                 oldest + " bank of ledger " + bank.money().ledger() + ": no date has passed bank reconciliation since this one");
             needsPerson = true;

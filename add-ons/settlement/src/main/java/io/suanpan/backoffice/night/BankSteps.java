@@ -2,7 +2,7 @@ package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.settle.AccountLists;
 import io.suanpan.backoffice.settle.stored.Books;
-import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.acts.NightStep;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ record BankSteps(Books books, AccountLists accounts, NightPlan plan, NightDirect
         final Map<Integer, LocalDate> agreed = new HashMap<>();
         plan.banks().forEach(bank -> agreed.put(bank.money().ledger(), reconcile(bank, last, overdue)));
         for (final PayoutSteps each : payouts) { // without statements, an answer that cannot be read may be the one that contradicts
-            report.attempt("answers", Step.PAID_OUT, report::newest,
+            report.attempt("answers", NightStep.PAID_OUT, report::newest,
                 () -> each.confirm(agreed.getOrDefault(each.plan().ledger(), unread.contains(each) ? LocalDate.EPOCH : null)));
         }
         return overdue;
@@ -38,11 +38,11 @@ record BankSteps(Books books, AccountLists accounts, NightPlan plan, NightDirect
         final Set<PayoutSteps> unread = new HashSet<>();
         final List<Path> answers = new ArrayList<>();
         if (plan.answers() != null) {
-            report.attempt("answers", Step.PAID_OUT, report::newest, () -> answers.addAll(PayoutSteps.answers(plan.answers())));
+            report.attempt("answers", NightStep.PAID_OUT, report::newest, () -> answers.addAll(PayoutSteps.answers(plan.answers())));
         }
         for (final PayoutSteps each : payouts) {
             for (final Path file : answers) {
-                if (!report.attempt("answers", Step.PAID_OUT, report::newest, () -> each.answer(file))) {
+                if (!report.attempt("answers", NightStep.PAID_OUT, report::newest, () -> each.answer(file))) {
                     unread.add(each);
                 }
             }
@@ -60,26 +60,26 @@ record BankSteps(Books books, AccountLists accounts, NightPlan plan, NightDirect
             report);
         final LocalDate unbilled = billing.stream().map(ChannelReconciliation::next).min(LocalDate::compareTo).orElse(LocalDate.MAX);
         final LocalDate proved = reconciliation.newest();
-        report.attempt("bank reconciliation", Step.PROVED, report::newest, () -> {
+        report.attempt("bank reconciliation", NightStep.PROVED, report::newest, () -> {
             directory.forgetProofs(ledger, unbilled, report.today());
             reconciliation.forgetOutdated();
         });
         boolean isBooked = true;
         for (final PayoutSteps each : paying) {
             for (final LocalDate date : dates(proved.minusDays(BankReconciliation.MOST_DAYS - 1), last)) {
-                isBooked &= report.attempt("statements", Step.PAID_OUT, () -> date,
+                isBooked &= report.attempt("statements", NightStep.PAID_OUT, () -> date,
                     () -> each.statements(new BankDays(bank, books), date, proved));
             }
         }
         if (bank.rules() != null) {
             final BankBookings bookings = new BankBookings(books, bank, directory, billing);
             dates(Collections.max(List.of(reconciliation.newest(), last.minusDays(BankReconciliation.MOST_DAYS - 1))), last)
-                .forEach(date -> report.attempt("statements", Step.PROVED, () -> date, () -> bookings.book(date)));
-            if (!report.attempt("remittances", Step.PROVED, report::newest, () -> overdue.putAll(receivables.overdue(last, report)))) {
+                .forEach(date -> report.attempt("statements", NightStep.PROVED, () -> date, () -> bookings.book(date)));
+            if (!report.attempt("remittances", NightStep.PROVED, report::newest, () -> overdue.putAll(receivables.overdue(last, report)))) {
                 bank.rules().channels().forEach(channel -> overdue.put(channel.account(), channel.firstDate()));
             }
         }
-        report.attempt("bank reconciliation", Step.PROVED, report::newest, () -> {
+        report.attempt("bank reconciliation", NightStep.PROVED, report::newest, () -> {
             final LocalDate open = Stream.concat(Stream.of(unbilled), paying.stream().map(PayoutSteps::unexplained))
                 .min(LocalDate::compareTo).orElseThrow();
             reconciliation.run(last, billing.stream().allMatch(ChannelReconciliation::isChecked) ? open : plan.firstDate(),

@@ -7,7 +7,7 @@ import io.suanpan.backoffice.reconcile.OrderNumber;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.Account;
-import io.suanpan.engine.acts.NightNote;
+import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.Sha256;
 import java.io.IOException;
@@ -180,7 +180,7 @@ final class ChannelReconciliation {
             : ". If that day has no bill, create the empty file " + missing.getFileName() + '.' + DayBill.NONE + " beside it");
         report.add(NightReport.Outcome.WAITING, text);
         if (wasReconciled || next.plusDays(PATIENCE_DAYS).isBefore(report.today())) {
-            report.stop(NightNote.Step.RECONCILED, next);
+            report.stop(NightStep.RECONCILED, next);
             report.task(text, report.command("night"));
         }
     }

@@ -8,7 +8,7 @@ import io.suanpan.backoffice.settle.confirm.Confirmations;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Sources;
 import io.suanpan.engine.acts.NightNote.State;
-import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,16 +77,16 @@ final class Channels {
         new FormerDecisions(books, directory, report).carryOver(all);
         for (final ChannelReconciliation each : all) {
             final Channel channel = each.channel();
-            if (!report.attempt(channel.name(), Step.RECONCILED, () -> Collections.min(List.of(each.next(), report.newest())),
+            if (!report.attempt(channel.name(), NightStep.RECONCILED, () -> Collections.min(List.of(each.next(), report.newest())),
                 () -> each.reconcile(last, unconfirmed(channel), skipsBills(channel),
                     byAccount.get(channel.account()).stream().map(ChannelReconciliation::channel).toList(), days, progress))) {
                 failed.add(each);
             }
             for (final LocalDate date : report.dates().stream().filter(date -> !date.isBefore(channel.firstDate())).toList()) {
                 final boolean isDone = date.isBefore(each.next());
-                report.note(date, Step.RECONCILED, isDone ? State.DONE : State.WAITING, isDone ? 0 : 1);
-                report.note(date, Step.DIFFERENCES, State.DONE, 0);
-                report.note(date, Step.CARRIED, State.DONE, 0);
+                report.note(date, NightStep.RECONCILED, isDone ? State.DONE : State.WAITING, isDone ? 0 : 1);
+                report.note(date, NightStep.DIFFERENCES, State.DONE, 0);
+                report.note(date, NightStep.CARRIED, State.DONE, 0);
             }
         }
     }
@@ -101,7 +101,7 @@ final class Channels {
         ended.clear();
         byAccount.forEach((account, siblings) -> {
             final Channel first = siblings.getFirst().channel();
-            report.attempt(first.name(), Step.DIFFERENCES, report::newest, () -> {
+            report.attempt(first.name(), NightStep.DIFFERENCES, report::newest, () -> {
                 if (siblings.stream()
                     .anyMatch(each -> (mayBook && !each.isChecked()) || each.next().isBefore(unconfirmed(each.channel())))) {
                     return;
@@ -116,7 +116,7 @@ final class Channels {
             });
         });
         if (reviews.size() < all.size()) {
-            report.unknown(Step.DIFFERENCES, Step.CARRIED);
+            report.unknown(NightStep.DIFFERENCES, NightStep.CARRIED);
         }
     }
 
@@ -140,7 +140,7 @@ final class Channels {
             final LocalDate doubted = isUnreviewed ? first
                 : own.stream().flatMap(each -> each.findings.stream()).filter(Break::stops).map(Break::since)
                     .min(LocalDate::compareTo).orElse(LocalDate.MAX);
-            report.attempt(channel.name(), Step.RECONCILED, report::newest, () -> {
+            report.attempt(channel.name(), NightStep.RECONCILED, report::newest, () -> {
                 final Confirmations evidence = confirmations(channel.money().ledger());
                 evidence.retract(account, doubted);
                 evidence.report(account, first, next, claims, claim -> ended.getOrDefault(account, Set.of()).contains(claim.item()));
@@ -209,7 +209,7 @@ final class Channels {
             report.task("and " + (tasks.size() - MOST_TASKS) + " more", command);
         }
         abandoned().stream().limit(MOST_TASKS).forEach(each -> {
-            report.stop(Step.DIFFERENCES, report.newest());
+            report.stop(NightStep.DIFFERENCES, report.newest());
             report.task(each.text(), command);
         });
     }
@@ -221,9 +221,9 @@ final class Channels {
         for (final Break each : review.findings) {
             final boolean isCarried = each.state() == Break.State.CARRIED;
             final LocalDate date = Collections.max(List.of(each.since(), plan.firstDate()));
-            report.note(date, isCarried ? Step.CARRIED : Step.DIFFERENCES, State.WAITING, 1);
+            report.note(date, isCarried ? NightStep.CARRIED : NightStep.DIFFERENCES, State.WAITING, 1);
             if (each.needsPerson()) {
-                report.stop(Step.DIFFERENCES, date);
+                report.stop(NightStep.DIFFERENCES, date);
             }
             carried += isCarried ? 1 : 0;
             withheld += each.withheld();

@@ -3,7 +3,7 @@ package io.suanpan.backoffice.night;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.settle.plan.AccountKinds;
 import io.suanpan.backoffice.settle.plan.MerchantList;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.Account;
 import io.suanpan.client.Flag;
@@ -28,13 +28,13 @@ final class Merchants {
     private static final int RECENT_ROWS = 32;
 
     private final Books books;
-    private final List<Plan> plans;
+    private final List<SettlementPlan> plans;
     private final Map<Long, Set<String>> scopes = new HashMap<>();
     private final Map<Long, Boolean> payees = new HashMap<>();
     private LongHashSet accounts;
     private boolean isWhole = true;
 
-    Merchants(final Books books, final List<Plan> plans) {
+    Merchants(final Books books, final List<SettlementPlan> plans) {
         this.books = books;
         this.plans = plans;
     }
@@ -60,7 +60,7 @@ final class Merchants {
     /** Those of some account codes that a plan names, or that its merchants or their reserves have. */
     Set<Integer> codes(final Set<Integer> some) throws IOException {
         final Set<Integer> found = new TreeSet<>();
-        for (final Plan plan : plans) {
+        for (final SettlementPlan plan : plans) {
             final AccountKinds kinds = plan.kinds();
             final Set<Integer> allowed = some.stream().filter(code -> kinds.isMerchant(code) || kinds.isReserve(code))
                 .collect(Collectors.toSet());
@@ -90,7 +90,7 @@ final class Merchants {
     private LongHashSet accounts() {
         if (accounts == null) {
             accounts = new LongHashSet();
-            for (final Plan plan : plans) {
+            for (final SettlementPlan plan : plans) {
                 try {
                     MerchantList.accounts(plan, accounts::add);
                 } catch (final IOException | BadInputException e) {

@@ -9,8 +9,8 @@ import io.suanpan.backoffice.reconcile.bill.BillChoice;
 import io.suanpan.backoffice.reconcile.bill.BillFormat;
 import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.reconcile.bill.StatementFormat;
-import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.plan.Section;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Collections;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  *
  * @param answers directory with the banks' answers; null = there is none
  */
-public record NightPlan(Path file, LocalDate firstDate, Path directory, List<Channel> channels, List<Plan> plans, Path answers,
+public record NightPlan(Path file, LocalDate firstDate, Path directory, List<Channel> channels, List<SettlementPlan> plans, Path answers,
     boolean searchesUnlisted, List<Bank> banks) {
     private static final int MOST_DAYS = 31;
 
@@ -40,15 +40,15 @@ public record NightPlan(Path file, LocalDate firstDate, Path directory, List<Cha
      */
     public static NightPlan read(final Path file) {
         final Section plan = Section.read(file, "first-date", "directory", "channels", "settlement", "banks");
-        final LocalDate firstDate = plan.value("first-date", null, NightPlan::date, Plan.DATE);
+        final LocalDate firstDate = plan.value("first-date", null, NightPlan::date, SettlementPlan.DATE);
         final Section allChannels = plan.section("channels");
         final List<Channel> channels = allChannels.names().stream().map(name -> channel(allChannels, name, firstDate)).toList();
         final Section settlement = plan.section("settlement", "plans", "answers", "unlisted");
-        final List<Plan> plans = settlement.paths("plans").stream().map(Plan::read).toList();
+        final List<SettlementPlan> plans = settlement.paths("plans").stream().map(SettlementPlan::read).toList();
         settlement.require(!plans.isEmpty() || !plan.has("settlement"), "plans", "needs at least one file, such as [plan.conf]");
-        settlement.require(plans.stream().map(Plan::controlAccount).distinct().count() == plans.size(), "plans",
+        settlement.require(plans.stream().map(SettlementPlan::controlAccount).distinct().count() == plans.size(), "plans",
             "has two plans with the same control-account");
-        for (final Plan each : plans) {
+        for (final SettlementPlan each : plans) {
             settlement.require(
                 !each.paysWithoutBills() || channels.stream().noneMatch(channel -> channel.money().ledger() == each.ledger()),
                 "plans", each.file() + " has missing-bill = pay, but a channel has bills of its currency. Remove that setting");
@@ -63,18 +63,19 @@ public record NightPlan(Path file, LocalDate firstDate, Path directory, List<Cha
 
     /** Reads a book date; null = the text is none. */
     public static LocalDate date(final String text) {
-        final LocalDate date = Plan.date(text);
+        final LocalDate date = SettlementPlan.date(text);
         return date != null && date.isAfter(LocalDate.EPOCH) ? date : null;
     }
 
     /** Settlement plans of a currency. */
-    List<Plan> plans(final int ledger) {
+    List<SettlementPlan> plans(final int ledger) {
         return plans.stream().filter(each -> each.ledger() == ledger).toList();
     }
 
     /** Currencies of the channels and the settlement plans. */
     List<Integer> ledgers() {
-        return Stream.concat(channels.stream().map(each -> each.money().ledger()), plans.stream().map(Plan::ledger)).distinct().toList();
+        return Stream.concat(channels.stream().map(each -> each.money().ledger()), plans.stream().map(SettlementPlan::ledger)).distinct()
+            .toList();
     }
 
     private static Channel channel(final Section all, final String name, final LocalDate firstDate) {
@@ -98,7 +99,7 @@ public record NightPlan(Path file, LocalDate firstDate, Path directory, List<Cha
         given.require(!codes.contains(correctionCode), "codes", "has the code of corrections");
         final long suspense = given.accountOrNone("suspense");
         given.require(suspense != account, "suspense", "must differ from the channel's account");
-        final LocalDate first = given.value("first-date", firstDate.toString(), NightPlan::date, Plan.DATE);
+        final LocalDate first = given.value("first-date", firstDate.toString(), NightPlan::date, SettlementPlan.DATE);
         given.require(!first.isBefore(firstDate), "first-date", "must not be before the first-date of the plan");
         final long stopAbove = given.number("stop-above", "0", 0, Long.MAX_VALUE);
         return new Channel(name, first, account, money, given.oneOrMore("bill", text -> DatedPath.parse(all.file(), text), DatedPath.RULE),
@@ -127,7 +128,8 @@ public record NightPlan(Path file, LocalDate firstDate, Path directory, List<Cha
                 given.require(kinds.containsValue(kind), name, "needs the code that is booked");
             }
         }
-        return new BillRules(book.has("from") || !accounts.isEmpty() ? book.value("from", null, NightPlan::date, Plan.DATE) : LocalDate.MAX,
+        return new BillRules(
+            book.has("from") || !accounts.isEmpty() ? book.value("from", null, NightPlan::date, SettlementPlan.DATE) : LocalDate.MAX,
             accounts, kinds);
     }
 
@@ -139,7 +141,7 @@ public record NightPlan(Path file, LocalDate firstDate, Path directory, List<Cha
         return new ReconcileSettings.Keys(field, form, given.is("by", "merchant", "channel"), given.flag("add-legs"), null);
     }
 
-    private static Bank bank(final Section all, final String ledger, final List<Plan> plans, final List<Channel> channels) {
+    private static Bank bank(final Section all, final String ledger, final List<SettlementPlan> plans, final List<Channel> channels) {
         all.require(Money.parse(ledger) != null, ledger, Money.RULE);
         final Section given = all.section(ledger, "statements", "map", "accounts", "code", "customer-codes", "receivable-codes",
             "transit-days", "book");
@@ -158,14 +160,16 @@ public record NightPlan(Path file, LocalDate firstDate, Path directory, List<Cha
         return bank;
     }
 
-    private static BankRules bankRules(final Section bank, final Money money, final List<Plan> plans, final List<Channel> channels) {
+    private static BankRules bankRules(final Section bank, final Money money, final List<SettlementPlan> plans,
+        final List<Channel> channels) {
         final Section book = bank.section("book", "from", "charges", "interest", "remittances", "mirror", "code");
-        final List<Long> mirrors = plans.stream().filter(each -> each.ledger() == money.ledger()).map(Plan::bankAccount).distinct()
+        final List<Long> mirrors = plans.stream().filter(each -> each.ledger() == money.ledger()).map(SettlementPlan::bankAccount)
+            .distinct()
             .toList();
         final Map<String, Channel> remitting = channels.stream().filter(each -> each.money().equals(money)
             && each.rules().kinds().containsValue(Kind.REMITTANCE) && !each.rules().accounts().containsKey(Kind.REMITTANCE))
             .collect(Collectors.toMap(Channel::name, each -> each));
-        final BankRules rules = new BankRules(book.value("from", null, NightPlan::date, Plan.DATE), book.accountOrNone("charges"),
+        final BankRules rules = new BankRules(book.value("from", null, NightPlan::date, SettlementPlan.DATE), book.accountOrNone("charges"),
             book.accountOrNone("interest"),
             book.list("remittances", List.<String>of(), name -> remitting.containsKey(name) ? name : null,
                 "must be channels of this currency, with remittance-codes and without book.remittances").stream().map(remitting::get)

@@ -4,7 +4,7 @@ import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.engine.acts.NightNote;
 import io.suanpan.engine.acts.NightNote.State;
-import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.acts.NightStep;
 import io.suanpan.text.JsonBytes;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -37,8 +37,8 @@ public final class NightReport {
 
     private final LocalDate today;
     private final List<LocalDate> dates;
-    private final NavigableMap<LocalDate, Map<Step, NightNote>> notes = new TreeMap<>();
-    private final Set<Step> unknown = EnumSet.noneOf(Step.class);
+    private final NavigableMap<LocalDate, Map<NightStep, NightNote>> notes = new TreeMap<>();
+    private final Set<NightStep> unknown = EnumSet.noneOf(NightStep.class);
     private final List<Message> messages = new ArrayList<>();
     private final List<Task> tasks = new ArrayList<>();
     /** Plan and options by which the commands of the tasks reach the node. */
@@ -81,7 +81,7 @@ public final class NightReport {
         this.today = today;
         this.plan = plan.file();
         dates = plan.firstDate().isBefore(today) ? plan.firstDate().datesUntil(today).toList() : List.of();
-        dates.forEach(date -> notes.put(date, new EnumMap<>(Step.class)));
+        dates.forEach(date -> notes.put(date, new EnumMap<>(NightStep.class)));
     }
 
     /** The worst that has happened. */
@@ -91,7 +91,7 @@ public final class NightReport {
     }
 
     /** State of a step; {@code NONE} = this run could not find out. Dates outside the plan are {@code OFF}. */
-    public NightNote note(final LocalDate date, final Step step) {
+    public NightNote note(final LocalDate date, final NightStep step) {
         final NightNote note = notes.getOrDefault(date, Map.of()).get(step);
         if (unknown.contains(step) && (note == null || note.state() != State.STOPPED)) {
             return new NightNote((int) date.toEpochDay(), step, State.NONE, 0);
@@ -111,10 +111,10 @@ public final class NightReport {
         out.printf(Locale.ROOT, "%n" + COLUMNS, "book date", "reconciled", "settled", "payouts", "paid out", "bank", "breaks",
             "carried");
         for (final LocalDate date : shown()) {
-            out.printf(Locale.ROOT, COLUMNS, date, state(date, Step.RECONCILED), state(date, Step.SETTLED),
-                note(date, Step.SETTLED).count(),
-                state(date, Step.PAID_OUT), state(date, Step.PROVED), note(date, Step.DIFFERENCES).count(),
-                note(date, Step.CARRIED).count());
+            out.printf(Locale.ROOT, COLUMNS, date, state(date, NightStep.RECONCILED), state(date, NightStep.SETTLED),
+                note(date, NightStep.SETTLED).count(),
+                state(date, NightStep.PAID_OUT), state(date, NightStep.PROVED), note(date, NightStep.DIFFERENCES).count(),
+                note(date, NightStep.CARRIED).count());
         }
         messages.stream().filter(message -> message.outcome() != Outcome.DONE)
             .forEach(message -> out.printf(Locale.ROOT, "%n%s: %s%n", message.outcome().name().replace('_', ' '), message.text()));
@@ -136,7 +136,7 @@ public final class NightReport {
         json.endArray().name("nights").startArray();
         for (final LocalDate date : shown()) {
             json.startObject().name("book_date").text(date.toString());
-            for (final Step step : Step.values()) {
+            for (final NightStep step : NightStep.values()) {
                 json.name(step.text()).text(state(date, step)).name(step.text() + "_count").plain(note(date, step).count());
             }
             json.endObject();
@@ -195,7 +195,7 @@ public final class NightReport {
     }
 
     /** Returns whether some work has succeeded. Otherwise its step has stopped at a date. */
-    boolean attempt(final String subject, final Step step, final Supplier<LocalDate> date, final Work work) {
+    boolean attempt(final String subject, final NightStep step, final Supplier<LocalDate> date, final Work work) {
         try {
             work.run();
             return true;
@@ -210,8 +210,8 @@ public final class NightReport {
     }
 
     /** Adds the state of one channel, plan or bank. */
-    void note(final LocalDate date, final Step step, final State state, final long count) {
-        final Map<Step, NightNote> steps = notes.get(date);
+    void note(final LocalDate date, final NightStep step, final State state, final long count) {
+        final Map<NightStep, NightNote> steps = notes.get(date);
         if (steps != null) {
             steps.merge(step, new NightNote((int) date.toEpochDay(), step, state, count),
                 (one, other) -> new NightNote(one.bookDate(), step,
@@ -220,21 +220,22 @@ public final class NightReport {
         }
     }
 
-    void stop(final Step step, final LocalDate date) {
+    void stop(final NightStep step, final LocalDate date) {
         note(date, step, State.STOPPED, 0);
     }
 
     /** Says that the state of steps could not be read, so that the node keeps their last notes. */
-    void unknown(final Step... steps) {
+    void unknown(final NightStep... steps) {
         unknown.addAll(List.of(steps));
     }
 
     private List<LocalDate> shown() {
         return dates.stream().filter(date -> !date.isBefore(today.minusDays(RECENT_DAYS))
-            || EnumSet.allOf(Step.class).stream().anyMatch(step -> !unknown.contains(step) && note(date, step).state().isOpen())).toList();
+            || EnumSet.allOf(NightStep.class).stream().anyMatch(step -> !unknown.contains(step) && note(date, step).state().isOpen()))
+            .toList();
     }
 
-    private String state(final LocalDate date, final Step step) {
+    private String state(final LocalDate date, final NightStep step) {
         return note(date, step).state().text();
     }
 

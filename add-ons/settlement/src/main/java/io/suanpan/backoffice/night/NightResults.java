@@ -2,7 +2,7 @@ package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.input.CsvTable;
 import io.suanpan.backoffice.input.InputFile;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ public record NightResults(NightPlan plan, LocalDate date, long ledger) {
                     "since", "state", "kind", "scope", "order_number", "number", "outcome", "our_amount", "their_amount"));
             }
         }
-        for (final Plan settlement : plan.plans()) {
+        for (final SettlementPlan settlement : plan.plans()) {
             if (settlement.ledger() == ledger) {
                 lists.add(read("Still unpaid", plan.directory().resolve("unpaid-" + settlement.controlAccount() + ".csv"), mostRows,
                     "since", "account", "state", "reason", "amount"));

@@ -10,7 +10,7 @@ import io.suanpan.backoffice.settle.confirm.Confirmations;
 import io.suanpan.backoffice.settle.confirm.Unreconciled;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.SuanpanClient;
-import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.acts.NightStep;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -85,23 +85,23 @@ public final class NightRun {
     public NightReport run() throws IOException {
         try (NightDirectory directory = NightDirectory.open(plan)) {
             plan.plans().forEach(each -> payouts.add(new PayoutSteps(client, each, directory, report, days, settling)));
-            if (payouts.removeIf(each -> !report.attempt("settlement", Step.SETTLED, report::newest, each::settled))) {
-                report.unknown(Step.SETTLED, Step.PAID_OUT);
+            if (payouts.removeIf(each -> !report.attempt("settlement", NightStep.SETTLED, report::newest, each::settled))) {
+                report.unknown(NightStep.SETTLED, NightStep.PAID_OUT);
             }
             channels = new Channels(books, plan, directory, report);
-            payouts.forEach(each -> report.attempt("settlement", Step.PAID_OUT, report::newest, each::setAsideReturnedFiles));
+            payouts.forEach(each -> report.attempt("settlement", NightStep.PAID_OUT, report::newest, each::setAsideReturnedFiles));
             channels.reconcile(last, days, progress);
             channels.review(true);
-            report.attempt("breaks", Step.DIFFERENCES, report::newest, channels::list);
+            report.attempt("breaks", NightStep.DIFFERENCES, report::newest, channels::list);
             channels.publish(new BankSteps(books, accounts, plan, directory, report, channels.all, payouts).run(last)::containsKey);
             payouts.forEach(this::settle);
             plan.ledgers()
-                .forEach(ledger -> report.attempt("confirmations", Step.SETTLED, report::newest, () -> confirm(ledger, directory)));
+                .forEach(ledger -> report.attempt("confirmations", NightStep.SETTLED, report::newest, () -> confirm(ledger, directory)));
             payouts.stream().filter(_ -> plan.searchesUnlisted()).map(each -> each.plan().ledger()).distinct()
-                .forEach(ledger -> report.attempt("merchants", Step.SETTLED, report::newest,
+                .forEach(ledger -> report.attempt("merchants", NightStep.SETTLED, report::newest,
                     () -> new UnlistedAccounts(books, plan.plans(ledger)).search(accounts)));
             payouts.forEach(this::note);
-            report.attempt("postings", Step.SETTLED, report::newest, () -> days.forgetBefore(books, this::firstNeeded));
+            report.attempt("postings", NightStep.SETTLED, report::newest, () -> days.forgetBefore(books, this::firstNeeded));
         }
         return report;
     }
@@ -116,7 +116,7 @@ public final class NightRun {
 
     private void settle(final PayoutSteps each) {
         final LocalDate[] date = {report.newest()};
-        report.attempt("settlement", Step.SETTLED, () -> date[0], () -> {
+        report.attempt("settlement", NightStep.SETTLED, () -> date[0], () -> {
             final LocalDate settled = each.settled();
             if (settled.isAfter(LocalDate.EPOCH)) {
                 each.settle(settled);
@@ -137,16 +137,16 @@ public final class NightRun {
             return true;
         });
         for (final Unreconciled each : confirmations.unreconciled()) {
-            report.stop(Step.SETTLED, Collections.max(List.of(plan.firstDate(), each.since())));
+            report.stop(NightStep.SETTLED, Collections.max(List.of(plan.firstDate(), each.since())));
             report.task(each.text(Money.parse(Integer.toString(ledger)).text(each.amount())),
                 report.settleCommand(null) + each.options());
         }
     }
 
     private void note(final PayoutSteps each) {
-        report.attempt("settlement", Step.PAID_OUT, report::newest, () -> each.listUnpaid(plan.plans(each.plan().ledger())));
-        if (!report.attempt("settlement", Step.SETTLED, report::newest, each::note)) {
-            report.unknown(Step.SETTLED, Step.PAID_OUT);
+        report.attempt("settlement", NightStep.PAID_OUT, report::newest, () -> each.listUnpaid(plan.plans(each.plan().ledger())));
+        if (!report.attempt("settlement", NightStep.SETTLED, report::newest, each::note)) {
+            report.unknown(NightStep.SETTLED, NightStep.PAID_OUT);
         }
     }
 }

@@ -14,7 +14,7 @@ import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.bank.StatementLines;
 import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.MerchantList;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.PlanPublisher;
 import io.suanpan.backoffice.settle.stored.Run;
@@ -22,7 +22,7 @@ import io.suanpan.backoffice.settle.stored.RunAttribute;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.acts.NightNote.State;
-import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.file.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 final class PayoutSteps {
     private final SuanpanClient client;
     private final Books books;
-    private final Plan plan;
+    private final SettlementPlan plan;
     private final NightDirectory directory;
     private final NightReport report;
     private final DayPostings days;
@@ -44,7 +44,7 @@ final class PayoutSteps {
     /** True if this run has left a merchant out, or has found that the cause of an earlier one lasts. */
     private boolean hasProblems;
 
-    PayoutSteps(final SuanpanClient client, final Plan plan, final NightDirectory directory, final NightReport report,
+    PayoutSteps(final SuanpanClient client, final SettlementPlan plan, final NightDirectory directory, final NightReport report,
         final DayPostings days, final SettleProgress progress) {
         this.days = days;
         this.client = client;
@@ -100,19 +100,19 @@ final class PayoutSteps {
         tellNews(bank().confirm(agreed));
     }
 
-    Plan plan() {
+    SettlementPlan plan() {
         return plan;
     }
 
     /** Tells the console the plan, once for each book date. See {@link PlanPublisher#publish}. */
-    void publish(final List<Plan> all) throws IOException {
+    void publish(final List<SettlementPlan> all) throws IOException {
         once("notices/", report.today().toString(),
             () -> new PlanPublisher(books, plan).publish(all.indexOf(plan) + 1, all.size(),
                 report.today(), directory.file(".notices-" + plan.controlAccount())));
     }
 
     /** Lists what is unpaid, given all plans of the currency. */
-    void listUnpaid(final List<Plan> all) throws IOException {
+    void listUnpaid(final List<SettlementPlan> all) throws IOException {
         hasProblems |= new UnpaidList(plan, report).write(books, directory.file("unpaid-" + plan.controlAccount() + ".csv"),
             new Merchants(books, all)::has);
     }
@@ -120,7 +120,7 @@ final class PayoutSteps {
     void setAsideReturnedFiles() throws IOException {
         for (final String returned : new Settlement(client, plan, progress).setAsideReturnedFiles()) {
             report.add(Outcome.STOPPED, returned);
-            report.stop(Step.PAID_OUT, report.newest());
+            report.stop(NightStep.PAID_OUT, report.newest());
         }
     }
 
@@ -152,33 +152,33 @@ final class PayoutSteps {
         final LocalDate unexplained = unexplained();
         if (unexplained.isBefore(report.today())) {
             directory.forgetProofs(plan.ledger(), unexplained, report.today());
-            report.dates().stream().filter(date -> !date.isBefore(unexplained)).forEach(date -> report.stop(Step.PROVED, date));
+            report.dates().stream().filter(date -> !date.isBefore(unexplained)).forEach(date -> report.stop(NightStep.PROVED, date));
             report.audit(unexplained + ": the control totals of merchants have failed");
         }
         final Runs runs = runs();
         if (runs.awaitsComparison()) {
-            report.stop(Step.PAID_OUT, runs.sentBeforeRestore());
+            report.stop(NightStep.PAID_OUT, runs.sentBeforeRestore());
             report.task(LostPayouts.TASK, report.settleCommand(plan.file()) + LostPayouts.OPTIONS);
         }
         for (final LocalDate date : report.dates()) {
             final Run run = runs.covering(date);
             if (run == null || run.state() == Run.State.BEGUN) {
-                report.note(date, Step.SETTLED, State.WAITING, 0);
-                report.note(date, Step.PAID_OUT, State.WAITING, 0);
+                report.note(date, NightStep.SETTLED, State.WAITING, 0);
+                report.note(date, NightStep.PAID_OUT, State.WAITING, 0);
                 continue;
             }
             final boolean isOwn = run.bookDate().equals(date);
             final State done = isOwn ? State.DONE : State.COVERED;
-            report.note(date, Step.SETTLED, done, isOwn ? run.payouts() : 0);
-            report.note(date, Step.PAID_OUT, run.state() == Run.State.PAID_OUT ? done : State.WAITING, isOwn ? run.payouts() : 0);
+            report.note(date, NightStep.SETTLED, done, isOwn ? run.payouts() : 0);
+            report.note(date, NightStep.PAID_OUT, run.state() == Run.State.PAID_OUT ? done : State.WAITING, isOwn ? run.payouts() : 0);
             if (isOwn && runs.isUnheard(plan, run, report.today())) {
-                report.stop(Step.PAID_OUT, date);
+                report.stop(NightStep.PAID_OUT, date);
                 report.add(Outcome.STOPPED, date + ": the bank has not answered its file");
                 report.task(date + ": if the bank file is still in " + plan.output() + ", send it. Otherwise ask the bank whether it has "
                     + "arrived, and do not send it again before that", report.settleCommand(plan.file()) + " --answers FILE");
             }
             if (isOwn && run.problems() > 0 && runs.covering(date.plusDays(1)) == null && (hasProblems || hasUnnamedProblems(runs))) {
-                report.stop(Step.SETTLED, date);
+                report.stop(NightStep.SETTLED, date);
                 report.add(Outcome.STOPPED,
                     date + ": merchants that could not be settled: " + run.problems() + ". Their list is in " + plan.output()
                         + "; the next date tries them again");
@@ -209,7 +209,7 @@ final class PayoutSteps {
     private void tell(final AnswerReport answer) {
         report.add(answer.problems() == 0 ? Outcome.DONE : Outcome.STOPPED, answer::print);
         if (answer.problems() > 0) {
-            report.stop(Step.PAID_OUT, report.newest());
+            report.stop(NightStep.PAID_OUT, report.newest());
         }
     }
 

@@ -1,11 +1,11 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.settle.UnpaidItems;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.sheet.Sheet;
-import io.suanpan.engine.acts.NightNote;
+import io.suanpan.engine.acts.NightStep;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
@@ -22,13 +22,13 @@ final class UnpaidList {
     static final List<String> COLUMNS = List.of("account", "payout_id", "amount", "since", "age_days", "state", "reason");
     private static final int SHOWN = 10;
 
-    private final Plan plan;
+    private final SettlementPlan plan;
     private final NightReport report;
     private final Map<String, LongSummaryStatistics> states = new TreeMap<>();
     private long urgentCount;
     private boolean holdsBack;
 
-    UnpaidList(final Plan plan, final NightReport report) {
+    UnpaidList(final SettlementPlan plan, final NightReport report) {
         this.plan = plan;
         this.report = report;
     }
@@ -56,7 +56,7 @@ final class UnpaidList {
         states.computeIfAbsent(item.state(), state -> new LongSummaryStatistics()).accept(item.amount());
         if (item.needsPerson()) {
             holdsBack |= item.payout() == null;
-            report.stop(item.payout() == null ? NightNote.Step.SETTLED : NightNote.Step.PAID_OUT, item.since());
+            report.stop(item.payout() == null ? NightStep.SETTLED : NightStep.PAID_OUT, item.since());
             if (urgentCount++ < SHOWN) {
                 addTask(item);
             }

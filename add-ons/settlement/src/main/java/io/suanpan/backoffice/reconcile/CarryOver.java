@@ -189,13 +189,13 @@ public final class CarryOver implements Match.Listener {
                 pass(next);
             }
         }
-        final Set<Row.Step> steps = new LinkedHashSet<>();
+        final Set<Row.StepKey> steps = new LinkedHashSet<>();
         Stream.concat(own.stream().map(OpenItem::match), found.stream()).filter(match -> match.theirs() != null)
             .forEach(match -> steps.add(match.theirs().step()));
-        steps.add(Row.Step.NONE);
-        final Map<Row.Step, List<OpenItem>> itemsOf = own.stream().collect(Collectors.groupingBy(item -> item.match().step(steps)));
-        final Map<Row.Step, List<Match>> matchesOf = found.stream().collect(Collectors.groupingBy(match -> match.step(steps)));
-        for (final Row.Step step : steps) {
+        steps.add(Row.StepKey.NONE);
+        final Map<Row.StepKey, List<OpenItem>> itemsOf = own.stream().collect(Collectors.groupingBy(item -> item.match().step(steps)));
+        final Map<Row.StepKey, List<Match>> matchesOf = found.stream().collect(Collectors.groupingBy(match -> match.step(steps)));
+        for (final Row.StepKey step : steps) {
             items.addAll(itemsOf.getOrDefault(step, List.of()));
             matches.addAll(matchesOf.getOrDefault(step, List.of()));
             endNamedRows();

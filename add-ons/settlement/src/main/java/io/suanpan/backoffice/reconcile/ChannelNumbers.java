@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Translates the rows of a bill that has only the channel's numbers. A row whose own number the books know becomes a row of that one
- * {@linkplain Row.Step step}. If they know only the number of its sale, it gets that order and keeps its own number. Any other row stays as
- * it is. For one book date.
+ * {@linkplain Row.StepKey step}. If they know only the number of its sale, it gets that order and keeps its own number. Any other row stays
+ * as it is. For one book date.
  */
 public final class ChannelNumbers {
     private static final int BATCH = 2_048;

@@ -54,7 +54,7 @@ record Match(MatchOutcome outcome, Row ours, Row theirs, boolean duplicate, int 
     }
 
     /** Step that its row of the bill names. Without such a row, that of our side among some that other rows name. */
-    Row.Step step(final Set<Row.Step> named) {
+    Row.StepKey step(final Set<Row.StepKey> named) {
         return theirs == null ? ours.stepAmong(named) : theirs.step();
     }
 

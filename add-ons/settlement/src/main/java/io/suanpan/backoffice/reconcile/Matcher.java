@@ -175,7 +175,7 @@ final class Matcher {
 
     /** Takes the rows that name their steps out of a group, and compares each step alone. */
     private void matchSteps(final Group all, final boolean isDoubtful) throws IOException {
-        final Map<Row.Step, Group> named = new LinkedHashMap<>();
+        final Map<Row.StepKey, Group> named = new LinkedHashMap<>();
         all.theirs.removeIf(row -> row.isOfCall() && named.computeIfAbsent(row.step(), _ -> new Group()).theirs.add(row));
         all.ours.removeIf(row -> {
             final Group step = named.get(row.stepAmong(named.keySet()));

@@ -35,8 +35,8 @@ record Row(String key, Status status, long amount, String number, String referen
     private static final char FOREIGN = '~';
 
     /** Step among those with one key. A row of the bill that names one is compared with the postings of that step alone. */
-    record Step(KeyParts parts, long call) {
-        static final Step NONE = new Step(KeyParts.NONE, 0);
+    record StepKey(KeyParts parts, long call) {
+        static final StepKey NONE = new StepKey(KeyParts.NONE, 0);
     }
 
     /** Creates a row of which only the number is known. */
@@ -93,16 +93,16 @@ record Row(String key, Status status, long amount, String number, String referen
     }
 
     /** Step that a row of the bill names. */
-    Step step() {
-        return isOfCall() ? new Step(parts, call) : Step.NONE;
+    StepKey step() {
+        return isOfCall() ? new StepKey(parts, call) : StepKey.NONE;
     }
 
     /** Step of one of our rows, among those that rows of the bill name. */
-    Step stepAmong(final Set<Step> named) {
+    StepKey stepAmong(final Set<StepKey> named) {
         if (named.contains(step())) {
             return step();
         }
-        return named.contains(new Step(parts, ANY_CALL)) ? new Step(parts, ANY_CALL) : Step.NONE;
+        return named.contains(new StepKey(parts, ANY_CALL)) ? new StepKey(parts, ANY_CALL) : StepKey.NONE;
     }
 
     /** Returns false if it is our failure of another capture than that of a row. */

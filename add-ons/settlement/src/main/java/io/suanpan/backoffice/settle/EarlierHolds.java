@@ -6,7 +6,7 @@ import io.suanpan.backoffice.settle.calculation.Line;
 import io.suanpan.backoffice.settle.stored.BilledSteps;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Payees;
-import io.suanpan.backoffice.settle.stored.Step;
+import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.client.Statement;
 import java.util.List;
 
@@ -34,7 +34,7 @@ record EarlierHolds(Books books, Schedule schedule) {
 
     /** Available money that the merchant has refunded since its hold. Without the interruption, that would have followed the bank file. */
     private long laterRefunds(final MerchantSettlement each) {
-        final long heldNs = books.record(Step.PAYOUT.id(schedule.date, each.id())).timestampNs();
+        final long heldNs = books.record(SettlementStep.PAYOUT.id(schedule.date, each.id())).timestampNs();
         return books.read(Statement.of(each.id()).debitsOnly().fromNs(heldNs).limit(Books.ROWS)).rows().stream()
             .filter(row -> row.kind().equals("refund") && schedule.plan.codes().line(row, -row.amount()) == Line.REFUNDS)
             .filter(row -> BilledSteps.rowDate(books, row.id()) == null)

@@ -9,7 +9,7 @@ import io.suanpan.backoffice.settle.stored.PayoutRecord;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.RunAttribute;
 import io.suanpan.backoffice.settle.stored.Runs;
-import io.suanpan.backoffice.settle.stored.Step;
+import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.backoffice.settle.stored.UnpaidReason;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Statement;
@@ -89,7 +89,7 @@ final class EarlierPayouts {
     }
 
     private Stream<Transfer> records(final Stream<LocalDate> dates, final long merchant) {
-        return books.records(dates.map(date -> Step.PAYOUT.id(date, merchant)).toList()).stream()
+        return books.records(dates.map(date -> SettlementStep.PAYOUT.id(date, merchant)).toList()).stream()
             .filter(record -> record.result() == Reason.OK);
     }
 }

@@ -5,13 +5,13 @@ import io.suanpan.backoffice.settle.bank.PayoutReview;
 import io.suanpan.backoffice.settle.confirm.MerchantRows;
 import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.MerchantList;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Payees;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
+import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.backoffice.settle.stored.Sources;
-import io.suanpan.backoffice.settle.stored.Step;
 import io.suanpan.backoffice.settle.stored.UnpaidReason;
 import io.suanpan.client.Account;
 import io.suanpan.client.Flag;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  */
 public final class HeldBackMerchants {
     private final Books books;
-    private final Plan plan;
+    private final SettlementPlan plan;
     private final Runs runs;
     private final Run run;
     private final LongPredicate isListed;
@@ -48,7 +48,7 @@ public final class HeldBackMerchants {
      *
      * @param isListed true for an account that any plan has in its list
      */
-    public HeldBackMerchants(final Books books, final Plan plan, final Runs runs, final LongPredicate isListed) {
+    public HeldBackMerchants(final Books books, final SettlementPlan plan, final Runs runs, final LongPredicate isListed) {
         this.books = books;
         this.plan = plan;
         this.runs = runs;
@@ -61,8 +61,9 @@ public final class HeldBackMerchants {
         final Map<Long, Transfer> notes = new LinkedHashMap<>();
         if (run != null && runs.hasUnpaidMerchants(run)) {
             books.forEach(Statement.of(plan.controlAccount()).debitsOnly().fromNs(run.begunNs()), row -> {
-                if (row.id().equals(Step.ARREARS.id(run.bookDate(), Step.account(row.id()))) && isWanted.test(UnpaidReason.of(row))) {
-                    notes.put(Step.account(row.id()), row);
+                if (row.id().equals(SettlementStep.ARREARS.id(run.bookDate(), SettlementStep.account(row.id())))
+                    && isWanted.test(UnpaidReason.of(row))) {
+                    notes.put(SettlementStep.account(row.id()), row);
                 }
             });
         }
@@ -112,7 +113,8 @@ public final class HeldBackMerchants {
     /** Other declines, such as a velocity limit, leave no sign of their end. */
     private boolean isUnfrozen(final Account account) {
         return Stream.of(Flag.DEBIT_FROZEN, Flag.CLOSED).noneMatch(account::has)
-            && books.records(Stream.of(Step.KEEP, Step.PAYOUT).map(step -> step.id(run.bookDate(), account.id())).toList()).stream()
+            && books.records(Stream.of(SettlementStep.KEEP, SettlementStep.PAYOUT)
+                .map(step -> step.id(run.bookDate(), account.id())).toList()).stream()
                 .anyMatch(record -> record.result() == Reason.DECLINED && record.reason() == Reason.DEBIT_ACCOUNT_FROZEN);
     }
 

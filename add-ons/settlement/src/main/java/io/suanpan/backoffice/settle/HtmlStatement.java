@@ -4,7 +4,7 @@ import io.suanpan.backoffice.settle.calculation.Line;
 import io.suanpan.backoffice.settle.confirm.MerchantRows;
 import io.suanpan.backoffice.settle.plan.Codes;
 import io.suanpan.backoffice.settle.plan.Party;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.OrderSteps;
 import io.suanpan.backoffice.settle.stored.PastBalances;
@@ -55,7 +55,7 @@ final class HtmlStatement implements MerchantRows.Reader {
         """;
 
     private final Books books;
-    private final Plan plan;
+    private final SettlementPlan plan;
     private final Run run;
     private final MerchantSettlement settlement;
     private final Html html;
@@ -74,7 +74,7 @@ final class HtmlStatement implements MerchantRows.Reader {
     private long amounts;
     private long fees;
 
-    HtmlStatement(final Books books, final Plan plan, final Run run, final MerchantSettlement settlement, final Path file) {
+    HtmlStatement(final Books books, final SettlementPlan plan, final Run run, final MerchantSettlement settlement, final Path file) {
         this.file = file;
         this.books = books;
         this.plan = plan;

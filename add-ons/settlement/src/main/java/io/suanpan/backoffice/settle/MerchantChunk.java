@@ -7,15 +7,15 @@ import io.suanpan.backoffice.settle.calculation.Cycle;
 import io.suanpan.backoffice.settle.confirm.Confirmer;
 import io.suanpan.backoffice.settle.confirm.MerchantRows;
 import io.suanpan.backoffice.settle.plan.Merchant;
-import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.plan.Sepa;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Breakdown;
 import io.suanpan.backoffice.settle.stored.Payees;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.PayoutRecord;
 import io.suanpan.backoffice.settle.stored.Run;
-import io.suanpan.backoffice.settle.stored.Step;
+import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.backoffice.settle.stored.UnpaidReason;
 import io.suanpan.client.Command;
 import io.suanpan.client.Flag;
@@ -57,7 +57,7 @@ final class MerchantChunk {
 
     private final Books books;
     private final Schedule schedule;
-    private final Plan plan;
+    private final SettlementPlan plan;
     private final Mode mode;
     private final boolean isBooking;
     private final Confirmer confirmer;
@@ -123,11 +123,12 @@ final class MerchantChunk {
             .toList();
         open.stream().filter(each -> schedule.cutoff(each.merchant.terms()) != null).forEach(this::onPayday);
         final Run previous = schedule.withUnpaidMerchants();
-        for (final Step step : previous == null ? List.<Step>of() : List.of(Step.ARREARS, Step.PAYOUT)) {
+        for (final SettlementStep step : previous == null ? List.<SettlementStep>of()
+            : List.of(SettlementStep.ARREARS, SettlementStep.PAYOUT)) {
             ask(open.stream().filter(each -> each.proceeds == null && each.merchant.terms().cycle().kind() != Cycle.Kind.PAUSED).toList(),
                 each -> step.id(previous.bookDate(), each.id()), books::records, (each, record) -> {
                     // Release 0.3 has left only the declined payout.
-                    if (step == Step.ARREARS ? record.result() != Reason.NOT_FOUND : record.result() == Reason.DECLINED) {
+                    if (step == SettlementStep.ARREARS ? record.result() != Reason.NOT_FOUND : record.result() == Reason.DECLINED) {
                         onPayday(each);
                     }
                 });
@@ -144,9 +145,9 @@ final class MerchantChunk {
     private void readRecords(final List<MerchantSettlement> some) {
         final List<Command> releases = new ArrayList<>();
         final Map<UUID, Long> moves = new HashMap<>();
-        final List<Transfer> records = books.records(some.stream().map(each -> id(Step.PAYOUT, each)).toList());
+        final List<Transfer> records = books.records(some.stream().map(each -> id(SettlementStep.PAYOUT, each)).toList());
         books.records(IntStream.range(0, some.size()).filter(i -> mayMoveReserve(some.get(i), records.get(i))).mapToObj(some::get)
-            .flatMap(each -> Stream.of(id(Step.RELEASE, each), id(Step.KEEP, each))).toList()).stream()
+            .flatMap(each -> Stream.of(id(SettlementStep.RELEASE, each), id(SettlementStep.KEEP, each))).toList()).stream()
             .filter(move -> move.result() == Reason.OK).forEach(move -> moves.put(move.id(), move.amount()));
         for (int i = 0; i < some.size(); i++) {
             final MerchantSettlement each = some.get(i);
@@ -157,11 +158,12 @@ final class MerchantChunk {
                 each.fail(UnpaidReason.BAD_ACCOUNT,
                     "the plan with control-account " + PayoutRecord.of(record).controlAccount() + " has settled it for this date");
             } else if (record.result() == Reason.OK) {
-                each.onRecord(record, moves.getOrDefault(id(Step.RELEASE, each), 0L), moves.getOrDefault(id(Step.KEEP, each), 0L));
+                each.onRecord(record, moves.getOrDefault(id(SettlementStep.RELEASE, each), 0L),
+                    moves.getOrDefault(id(SettlementStep.KEEP, each), 0L));
                 each.proceeds = Objects.requireNonNullElseGet(each.proceeds,
                     () -> Proceeds.of(schedule, each.id(), PayoutRecord.of(record)));
                 if (isBooking && record.isOpen() && record.amount() == 0) { // refunds have taken all the money
-                    releases.add(Command.release(record.id()).id(id(Step.GIVE_BACK, each)));
+                    releases.add(Command.release(record.id()).id(id(SettlementStep.GIVE_BACK, each)));
                 }
             }
         }
@@ -254,7 +256,7 @@ final class MerchantChunk {
         return new PayoutNumber(schedule.date, each.id(), false);
     }
 
-    private UUID id(final Step step, final MerchantSettlement each) {
+    private UUID id(final SettlementStep step, final MerchantSettlement each) {
         return step.id(schedule.date, each.id());
     }
 }

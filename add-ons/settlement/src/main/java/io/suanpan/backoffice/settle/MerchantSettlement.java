@@ -6,14 +6,14 @@ import io.suanpan.backoffice.settle.calculation.Line;
 import io.suanpan.backoffice.settle.confirm.Confirmation;
 import io.suanpan.backoffice.settle.confirm.Gains;
 import io.suanpan.backoffice.settle.plan.Merchant;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Breakdown;
 import io.suanpan.backoffice.settle.stored.NoteAccount;
 import io.suanpan.backoffice.settle.stored.OwnCredits;
 import io.suanpan.backoffice.settle.stored.Payees;
 import io.suanpan.backoffice.settle.stored.PayoutRecord;
-import io.suanpan.backoffice.settle.stored.Step;
+import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.backoffice.settle.stored.UnpaidReason;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
@@ -214,7 +214,7 @@ final class MerchantSettlement {
     }
 
     /** Holds the merchant back if its bank account is closed, or is new and not confirmed. */
-    void checkPayee(final Payees.Status status, final boolean isNew, final Plan plan) {
+    void checkPayee(final Payees.Status status, final boolean isNew, final SettlementPlan plan) {
         if (status == Payees.Status.CLOSED || (status == Payees.Status.UNKNOWN && isNew)) {
             final UnpaidReason why = status == Payees.Status.CLOSED ? UnpaidReason.CLOSED_BANK_ACCOUNT : UnpaidReason.NEW_BANK_ACCOUNT;
             fail(why, plan.money(payout()) + " wait, because " + why.meaning);
@@ -236,13 +236,13 @@ final class MerchantSettlement {
      * held back has nothing confirmed. Each debit takes at most what is available at that moment: a refund that comes first makes the
      * payout smaller. Only the amounts of a run that a restore has lost can need unconfirmed money.
      */
-    List<Command> commands(final Plan plan, final LocalDate date) {
+    List<Command> commands(final SettlementPlan plan, final LocalDate date) {
         final List<Command> chain = new ArrayList<>(confirmation == null ? List.of() : confirmation.commands);
         if (!needsRecord()) {
             return chain;
         }
         if (figures.released() > 0) {
-            final UUID release = Step.RELEASE.id(date, id());
+            final UUID release = SettlementStep.RELEASE.id(date, id());
             chain.add(Command.transfer().id(release).debitAccountId(merchant.reserveAccount()).creditAccountId(id())
                 .amount(figures.released()).ledger(plan.ledger()).code(plan.codes().reserve()));
             chain.add(OwnCredits.confirm(account, release, merchant.reserveAccount(), figures.released()));
@@ -250,13 +250,14 @@ final class MerchantSettlement {
         final List<Command> debits = new ArrayList<>();
         if (figures.kept() > 0 || figures.deferred() != 0) {
             debits.add(PayoutRecord.withDeferred(debit(Command.transfer(), merchant.reserveAccount(), figures.kept()), figures.deferred())
-                .id(Step.KEEP.id(date, id())).ledger(plan.ledger()).code(plan.codes().reserve()));
+                .id(SettlementStep.KEEP.id(date, id())).ledger(plan.ledger()).code(plan.codes().reserve()));
         }
-        debits.add(record(plan).id(Step.PAYOUT.id(date, id())).ledger(plan.ledger()).code(plan.codes().payout()));
+        debits.add(record(plan).id(SettlementStep.PAYOUT.id(date, id())).ledger(plan.ledger()).code(plan.codes().payout()));
         final long taken = figures.kept() + payout();
         final long loan = Math.clamp(taken - (available() + figures.released()), 0, unconfirmed());
         chain.addAll(
-            OwnCredits.lend(account, Step.PAYOUT.id(date, id()), NoteAccount.account(plan.ledger()), taken == 0 ? 0 : loan, debits));
+            OwnCredits.lend(account, SettlementStep.PAYOUT.id(date, id()), NoteAccount.account(plan.ledger()), taken == 0 ? 0 : loan,
+                debits));
         return chain;
     }
 
@@ -274,7 +275,7 @@ final class MerchantSettlement {
     }
 
     /** A record of 0 passes on the last bank account, so that it cannot hide a change. */
-    private Command record(final Plan plan) {
+    private Command record(final SettlementPlan plan) {
         final int payee = payout() == 0 && proceeds.lastPayee != 0 ? proceeds.lastPayee : merchant.party().fingerprint();
         return new PayoutRecord(plan.controlAccount(), proceeds.cursorNs, figures.due(), payee, merchant.terms().setsLimit())
             .writeTo(payout() > 0 ? debit(Command.hold(), plan.bankAccount(), payout())

@@ -1,7 +1,7 @@
 package io.suanpan.backoffice.settle;
 
 import io.suanpan.backoffice.settle.plan.MerchantList;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.Balances;
 import java.io.IOException;
@@ -23,7 +23,8 @@ public final class NegativeBalances {
     private final Map<Long, Long> reserves = new HashMap<>();
 
     /** Finds the accounts of some codes that are below zero now, and the reserves that the plans give them. */
-    public NegativeBalances(final Books books, final AccountLists lists, final int ledger, final Set<Integer> codes, final List<Plan> plans)
+    public NegativeBalances(final Books books, final AccountLists lists, final int ledger, final Set<Integer> codes,
+        final List<SettlementPlan> plans)
         throws IOException {
         this.books = books;
         for (final int code : codes) {
@@ -31,7 +32,7 @@ public final class NegativeBalances {
                 ids -> books.accounts(ids).stream().filter(account -> account.debitsPosted() > account.creditsPosted())
                     .forEach(account -> debtors.add(account.id())));
         }
-        for (final Plan plan : debtors.isEmpty() ? List.<Plan>of() : plans) {
+        for (final SettlementPlan plan : debtors.isEmpty() ? List.<SettlementPlan>of() : plans) {
             MerchantList.forEach(plan, rows -> rows.stream().filter(row -> debtors.contains(row.account()) && row.reserveAccount() != 0)
                 .forEach(row -> reserves.put(row.account(), row.reserveAccount())));
         }

@@ -7,7 +7,7 @@ import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.OwnCredits;
 import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.backoffice.settle.stored.PayoutRecord;
-import io.suanpan.backoffice.settle.stored.Step;
+import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.client.Account;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
@@ -137,14 +137,14 @@ final class Proceeds {
             return;
         }
         newest = Objects.requireNonNullElse(newest, row);
-        final Step step = Step.of(row.id(), account);
+        final SettlementStep step = SettlementStep.of(row.id(), account);
         if (row.timestampNs() < floorNs) {
             isDone = true;
-        } else if (step == Step.PAYOUT) {
+        } else if (step == SettlementStep.PAYOUT) {
             onRecord(row);
-        } else if (step == Step.KEEP || step == Step.RELEASE) {
+        } else if (step == SettlementStep.KEEP || step == SettlementStep.RELEASE) {
             onReserve(row, step);
-        } else if (step != null || isPayout(Step.of(row.otherId(), account))) {
+        } else if (step != null || isPayout(SettlementStep.of(row.otherId(), account))) {
             onAnswer(row);
         } else if (PastBalances.isPosting(row)) {
             onPosting(row);
@@ -236,7 +236,8 @@ final class Proceeds {
     /** Returns true if a row is one of the postings that are due. */
     boolean counts(final StatementRow row) {
         return firstDue != null && row.timestampNs() >= firstDue.timestampNs() && row.timestampNs() <= lastDue.timestampNs()
-            && Step.of(row.id(), account) == null && !isPayout(Step.of(row.otherId(), account)) && PastBalances.isPosting(row);
+            && SettlementStep.of(row.id(), account) == null && !isPayout(SettlementStep.of(row.otherId(), account))
+            && PastBalances.isPosting(row);
     }
 
     /** Input of the calculation. The account is as for {@link #held}. */
@@ -295,11 +296,11 @@ final class Proceeds {
         return now.creditsPosted() == newest.creditsPosted() && now.debitsPosted() == newest.debitsPosted();
     }
 
-    private void onReserve(final StatementRow row, final Step step) {
+    private void onReserve(final StatementRow row, final SettlementStep step) {
         if (formerReserve == 0) {
-            formerReserve = step == Step.KEEP ? row.creditAccountId() : row.debitAccountId();
+            formerReserve = step == SettlementStep.KEEP ? row.creditAccountId() : row.debitAccountId();
         }
-        if (previous != null && Step.date(row.id()).equals(Step.date(previous.id()))) {
+        if (previous != null && SettlementStep.date(row.id()).equals(SettlementStep.date(previous.id()))) {
             add(Line.BROUGHT_FORWARD, change(row));
             deferred += PayoutRecord.deferredOf(row);
         }
@@ -320,12 +321,12 @@ final class Proceeds {
     private void onAnswer(final StatementRow row) {
         if (row.timestampNs() >= previousBegunNs) {
             final long back = row.kind().equals("capture") ? 0 : PastBalances.isPosting(row) ? change(row) : row.amount();
-            final boolean isFee = Step.of(row.id(), account) == Step.RETURN_FEE;
+            final boolean isFee = SettlementStep.of(row.id(), account) == SettlementStep.RETURN_FEE;
             returnFees += isFee ? back : 0;
             add(isFee ? Line.FEES : Line.PAYOUTS_RETURNED, back);
             hasPostings |= back != 0;
             if (back > 0) {
-                cameBack.add(Step.date(Step.of(row.id(), account) != null ? row.id() : row.otherId()));
+                cameBack.add(SettlementStep.date(SettlementStep.of(row.id(), account) != null ? row.id() : row.otherId()));
             }
         }
     }
@@ -397,7 +398,7 @@ final class Proceeds {
         return row.creditAccountId() == account ? row.amount() : -row.amount();
     }
 
-    private static boolean isPayout(final Step step) {
-        return step == Step.PAYOUT || step == Step.CAPTURE || step == Step.LATE;
+    private static boolean isPayout(final SettlementStep step) {
+        return step == SettlementStep.PAYOUT || step == SettlementStep.CAPTURE || step == SettlementStep.LATE;
     }
 }

@@ -6,7 +6,7 @@ import static io.suanpan.backoffice.settle.MerchantSettlement.select;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.backoffice.settle.stored.Run;
-import io.suanpan.backoffice.settle.stored.Step;
+import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.backoffice.settle.stored.UnpaidReason;
 import io.suanpan.client.Account;
 import io.suanpan.client.Flag;
@@ -62,7 +62,8 @@ record ReserveReader(Books books, Schedule schedule) {
     /** No list shows the rows of other plans, so the account's own credits tell whose reserve it has. */
     private static void requireOwn(final MerchantSettlement each, final StatementRow credit) {
         final long owner = credit.debitAccountId();
-        if (owner != each.id() && Step.of(credit.id(), owner) == Step.KEEP && credit.creditsPosted() > each.reserve.debitsPosted()) {
+        if (owner != each.id() && SettlementStep.of(credit.id(), owner) == SettlementStep.KEEP
+            && credit.creditsPosted() > each.reserve.debitsPosted()) {
             each.fail(UnpaidReason.BAD_ACCOUNT, "reserve_account " + each.reserve.id() + " has the reserve of account " + owner
                 + ". Give each merchant a reserve_account of its own, and move its part there");
         }
@@ -112,8 +113,8 @@ record ReserveReader(Books books, Schedule schedule) {
         while (!rows.isEmpty()) {
             for (final StatementRow row : rows) {
                 requireOwn(each, row);
-                final boolean isKept = Step.of(row.id(), each.id()) == Step.KEEP;
-                if (isKept && Step.date(row.id()).isBefore(firstKept)) {
+                final boolean isKept = SettlementStep.of(row.id(), each.id()) == SettlementStep.KEEP;
+                if (isKept && SettlementStep.date(row.id()).isBefore(firstKept)) {
                     return isAfterRun ? matured : row.creditsPosted();
                 }
                 if (isKept || (PastBalances.isPosting(row) && row.bookDate() != null && row.bookDate().isAfter(firstKept))) {

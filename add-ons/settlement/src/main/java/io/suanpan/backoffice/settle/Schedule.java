@@ -2,14 +2,14 @@ package io.suanpan.backoffice.settle;
 
 import io.suanpan.backoffice.settle.calculation.Terms;
 import io.suanpan.backoffice.settle.confirm.Confirmer;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Payout;
 import io.suanpan.backoffice.settle.stored.PayoutRecord;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.RunAttribute;
 import io.suanpan.backoffice.settle.stored.Runs;
+import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.backoffice.settle.stored.Sources;
-import io.suanpan.backoffice.settle.stored.Step;
 import io.suanpan.client.StatementRow;
 import java.time.LocalDate;
 import java.util.Collections;
@@ -22,7 +22,7 @@ final class Schedule {
     /** Dates before its cutoff that the first run of a plan expects to settle. */
     private static final int FIRST_RUN_DAYS = 31;
 
-    final Plan plan;
+    final SettlementPlan plan;
     final LocalDate date;
     /** Postings from this time on do not count. */
     final long untilNs;
@@ -39,7 +39,8 @@ final class Schedule {
     private final Map<String, Long> settledNs = new HashMap<>();
     private final Map<String, LocalDate> unsettled = new HashMap<>();
 
-    Schedule(final Plan plan, final Runs runs, final LocalDate date, final Sources sources, final Map<Long, List<Payout>> unclear) {
+    Schedule(final SettlementPlan plan, final Runs runs, final LocalDate date, final Sources sources,
+        final Map<Long, List<Payout>> unclear) {
         rules = Confirmer.Rules.of(plan, sources, date);
         unbilledSales = new UnbilledSales(sources.claims());
         this.unclear = unclear;
@@ -74,7 +75,7 @@ final class Schedule {
     }
 
     /** The same for the first run of a plan. */
-    static LocalDate firstOfFirstRun(final Plan plan, final LocalDate cutoff) {
+    static LocalDate firstOfFirstRun(final SettlementPlan plan, final LocalDate cutoff) {
         return Collections.max(List.of(plan.start().minusDays(1), cutoff.minusDays(FIRST_RUN_DAYS)));
     }
 
@@ -107,7 +108,8 @@ final class Schedule {
 
     /** Beginning of the run that has made a record; that of the record itself, if the run is unknown. */
     long begunNs(final StatementRow record) {
-        final Run run = PayoutRecord.of(record).controlAccount() == plan.controlAccount() ? runs.of(Step.date(record.id())) : null;
+        final Run run = PayoutRecord.of(record).controlAccount() == plan.controlAccount() ? runs.of(SettlementStep.date(record.id()))
+            : null;
         return run == null ? record.timestampNs() : run.begunNs();
     }
 

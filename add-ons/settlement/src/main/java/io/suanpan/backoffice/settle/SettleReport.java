@@ -2,7 +2,7 @@ package io.suanpan.backoffice.settle;
 
 import io.suanpan.backoffice.settle.bank.Outbox;
 import io.suanpan.backoffice.settle.calculation.Line;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.text.JsonBytes;
 import java.io.PrintWriter;
@@ -19,7 +19,7 @@ import java.util.Map;
  * @param pass  null = this call has read no merchant
  * @param files files that this call has put into the output directory
  */
-public record SettleReport(Outcome outcome, Plan plan, LocalDate date, Run run, SettlementPass pass, List<Path> files) {
+public record SettleReport(Outcome outcome, SettlementPlan plan, LocalDate date, Run run, SettlementPass pass, List<Path> files) {
     /** Kind of result. */
     public enum Outcome {
         /** This call has ended the run. */
@@ -38,7 +38,7 @@ public record SettleReport(Outcome outcome, Plan plan, LocalDate date, Run run, 
         WAITS_FOR_COMPARISON
     }
 
-    static SettleReport ofEarlier(final Plan plan, final LocalDate date, final Run run, final List<Path> files) {
+    static SettleReport ofEarlier(final SettlementPlan plan, final LocalDate date, final Run run, final List<Path> files) {
         return new SettleReport(run.bookDate().equals(date) ? Outcome.ALREADY_SETTLED : Outcome.COVERED, plan, date, run, null, files);
     }
 

@@ -9,15 +9,15 @@ import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.confirm.Confirmations;
 import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.MerchantList;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Payees;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.RunAttribute;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.SettleException;
+import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.backoffice.settle.stored.Sources;
-import io.suanpan.backoffice.settle.stored.Step;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Flag;
@@ -44,14 +44,14 @@ public final class Settlement {
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final Books books;
-    private final Plan plan;
+    private final SettlementPlan plan;
     private final SettleProgress progress;
     private final Outbox outbox;
     private DayPostings days = new DayPostings(null, ReconcileProgress.NONE);
     private boolean takesChangedPlan;
 
     /** Creates a settlement. The client stays open. */
-    public Settlement(final SuanpanClient client, final Plan plan, final SettleProgress progress) {
+    public Settlement(final SuanpanClient client, final SettlementPlan plan, final SettleProgress progress) {
         this.books = new Books(client);
         this.plan = plan;
         this.progress = progress;
@@ -412,7 +412,7 @@ public final class Settlement {
         if (run != null) {
             runs.strays(run, hold -> {
                 if (hold.isOpen()) {
-                    books.send(Command.release(hold.id()).id(Step.GIVE_BACK.id(run.bookDate(), hold.debitAccountId())));
+                    books.send(Command.release(hold.id()).id(SettlementStep.GIVE_BACK.id(run.bookDate(), hold.debitAccountId())));
                 }
             });
         }

@@ -14,7 +14,7 @@ import io.suanpan.backoffice.settle.confirm.Confirmations;
 import io.suanpan.backoffice.settle.confirm.MerchantRows;
 import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.MerchantList;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
@@ -52,7 +52,7 @@ final class SettlementPass {
 
     private final Books books;
     private final DayPostings days;
-    private final Plan plan;
+    private final SettlementPlan plan;
     private final Schedule schedule;
     private final Runs runs;
     private final Run run;
@@ -61,7 +61,7 @@ final class SettlementPass {
     private CompletableFuture<Runs.Answers> held;
     private long done;
 
-    SettlementPass(final Books books, final DayPostings days, final Plan plan, final Runs runs, final LocalDate date,
+    SettlementPass(final Books books, final DayPostings days, final SettlementPlan plan, final Runs runs, final LocalDate date,
         final MerchantChunk.Mode mode, final Sources sources) throws IOException {
         this.books = books;
         this.days = days;

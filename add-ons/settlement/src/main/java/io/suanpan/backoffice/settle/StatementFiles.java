@@ -4,7 +4,7 @@ import io.suanpan.backoffice.export.WholeFile;
 import io.suanpan.backoffice.settle.bank.Outbox;
 import io.suanpan.backoffice.settle.calculation.Line;
 import io.suanpan.backoffice.settle.confirm.MerchantRows;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Run;
@@ -31,7 +31,7 @@ final class StatementFiles implements Closeable {
 
     private final Books books;
     private final Run run;
-    private final Plan plan;
+    private final SettlementPlan plan;
     private final LocalDate date;
     private final String dateText;
     private final Path own;
@@ -39,7 +39,7 @@ final class StatementFiles implements Closeable {
     private final OutputStream out;
     private final Sheet table;
 
-    StatementFiles(final Books books, final Plan plan, final Run run, final Path directory) throws IOException {
+    StatementFiles(final Books books, final SettlementPlan plan, final Run run, final Path directory) throws IOException {
         this.plan = plan;
         this.books = books;
         this.run = run;

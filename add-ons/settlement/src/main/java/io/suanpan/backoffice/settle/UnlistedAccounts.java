@@ -2,12 +2,12 @@ package io.suanpan.backoffice.settle;
 
 import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.MerchantList;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.RunAttribute;
 import io.suanpan.backoffice.settle.stored.Runs;
-import io.suanpan.backoffice.settle.stored.Step;
+import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.backoffice.settle.stored.UnpaidReason;
 import io.suanpan.client.Account;
 import io.suanpan.client.Statement;
@@ -24,27 +24,27 @@ import org.agrona.collections.LongHashSet;
 /** Search for money that no settlement plan would pay: merchant and reserve accounts that are in no list of merchants. One thread. */
 public final class UnlistedAccounts {
     private final Books books;
-    private final List<Plan> plans;
+    private final List<SettlementPlan> plans;
     private final LongHashSet known = new LongHashSet();
     private final Set<Integer> merchantCodes = new TreeSet<>();
     private final Set<Integer> codes = new TreeSet<>();
     private long found;
 
     /** Prepares one search, for all plans of one ledger. */
-    public UnlistedAccounts(final Books books, final List<Plan> plans) {
+    public UnlistedAccounts(final Books books, final List<SettlementPlan> plans) {
         this.books = books;
         this.plans = plans;
     }
 
     /** Notes such accounts as unpaid in the first plan's newest run, once for each run. */
     public void search(final AccountLists lists) throws IOException {
-        final Plan first = plans.get(0);
+        final SettlementPlan first = plans.get(0);
         final Runs runs = new Runs(books, first.controlAccount());
         final Run run = runs.last();
         if (run == null || run.state() == Run.State.BEGUN || runs.attribute(run, RunAttribute.UNLISTED) >= 0) {
             return;
         }
-        for (final Plan plan : plans) {
+        for (final SettlementPlan plan : plans) {
             readList(plan);
         }
         codes.addAll(merchantCodes);
@@ -65,7 +65,7 @@ public final class UnlistedAccounts {
         }
     }
 
-    private void readList(final Plan plan) throws IOException {
+    private void readList(final SettlementPlan plan) throws IOException {
         known.add(plan.bankAccount());
         merchantCodes.addAll(plan.kinds().merchants());
         codes.addAll(plan.kinds().usualReserves());
@@ -88,6 +88,6 @@ public final class UnlistedAccounts {
                 .allMatch(row -> row.bookDate() == null || !row.bookDate().isAfter(run.bookDate()));
         }
         return books.read(credits.newestFirst().limit(Proceeds.FIRST_ROWS)).rows().stream()
-            .anyMatch(row -> Step.of(row.id(), row.debitAccountId()) == Step.KEEP);
+            .anyMatch(row -> SettlementStep.of(row.id(), row.debitAccountId()) == SettlementStep.KEEP);
     }
 }

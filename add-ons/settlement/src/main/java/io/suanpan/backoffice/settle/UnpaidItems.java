@@ -5,7 +5,7 @@ import io.suanpan.backoffice.settle.calculation.Cycle;
 import io.suanpan.backoffice.settle.calculation.Terms;
 import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.MerchantList;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.settle.stored.Payout;
@@ -15,7 +15,7 @@ import io.suanpan.backoffice.settle.stored.PayoutState;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.RunAttribute;
 import io.suanpan.backoffice.settle.stored.Runs;
-import io.suanpan.backoffice.settle.stored.Step;
+import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.backoffice.settle.stored.UnpaidReason;
 import io.suanpan.client.Account;
 import io.suanpan.client.Reason;
@@ -29,7 +29,7 @@ import java.util.stream.LongStream;
 /** Amounts that a plan owes and has not paid, read from the ledger: payouts in transit, and merchants that were skipped. For one use. */
 public final class UnpaidItems {
     private final Books books;
-    private final Plan plan;
+    private final SettlementPlan plan;
     private final Runs runs;
     private final LocalDate today;
     private final Receiver<Item> listener;
@@ -52,7 +52,7 @@ public final class UnpaidItems {
      *
      * @param today current book date
      */
-    public UnpaidItems(final Books books, final Plan plan, final LocalDate today, final Receiver<Item> listener) {
+    public UnpaidItems(final Books books, final SettlementPlan plan, final LocalDate today, final Receiver<Item> listener) {
         this.today = today;
         this.books = books;
         this.plan = plan;
@@ -118,11 +118,13 @@ public final class UnpaidItems {
     /** Returns true if a later run has settled the merchant since the money came back, or the money has gone another way. */
     private boolean isSettledAgain(final Payout payout) {
         final long account = payout.number.account();
-        final Transfer back = books.attempt(payout.isCaptured() ? Step.RETURN : Step.GIVE_BACK, payout.number.bookDate(), account, 0)
+        final Transfer back = books
+            .attempt(payout.isCaptured() ? SettlementStep.RETURN : SettlementStep.GIVE_BACK, payout.number.bookDate(), account, 0)
             .record();
         final long backNs = (back == null ? payout.hold : back).timestampNs();
         return Books.free(books.accounts(account).get(0)) <= 0 || books.records(runs.all().stream().filter(run -> run.begunNs() > backNs)
-            .map(run -> Step.PAYOUT.id(run.bookDate(), account)).toList()).stream().anyMatch(record -> record.result() == Reason.OK);
+            .map(run -> SettlementStep.PAYOUT.id(run.bookDate(), account)).toList()).stream()
+            .anyMatch(record -> record.result() == Reason.OK);
     }
 
     private void listPaused(final List<Merchant> rows) throws IOException {

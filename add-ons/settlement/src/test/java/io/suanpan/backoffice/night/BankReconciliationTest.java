@@ -8,7 +8,7 @@ import io.suanpan.backoffice.night.NightReport.Outcome;
 import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.client.Command;
 import io.suanpan.client.OrderCommand;
-import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.file.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,7 +92,7 @@ class BankReconciliationTest {
         shop.decide(Shop.payout(0), Decision.PAID);
         shop.end();
         shop.statement(3);
-        assertEquals("done", expect(Outcome.DONE, "bank of ledger 156: reconciled").note(Shop.day(3), Step.PROVED).state().text());
+        assertEquals("done", expect(Outcome.DONE, "bank of ledger 156: reconciled").note(Shop.day(3), NightStep.PROVED).state().text());
         assertEquals(List.of(0L, 0L), List.of(shop.held(), shop.ledger.balance(Shop.MERCHANT)));
     }
 
@@ -335,10 +335,10 @@ class BankReconciliationTest {
     }
 
     private static String newest(final NightReport report) {
-        return report.note(report.newest(), Step.PROVED).state().text();
+        return report.note(report.newest(), NightStep.PROVED).state().text();
     }
 
     private static String proved(final NightReport report) {
-        return Shop.states(report, Step.PROVED);
+        return Shop.states(report, NightStep.PROVED);
     }
 }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.settle.confirm.Confirmations;
 import io.suanpan.backoffice.settle.confirm.Confirmer;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.NoteAccount;
 import io.suanpan.client.Account;
@@ -186,7 +186,7 @@ class ChainsTest {
         shop.end("S1,500");
         final Books books = new Books(shop.client);
         if (readsStatements) {
-            final Plan plan = Plan.read(shop.home.resolve("plan.conf"));
+            final SettlementPlan plan = SettlementPlan.read(shop.home.resolve("plan.conf"));
             final Confirmations confirmations = new Confirmations(books, 156, List.of(plan), Shop.day(1));
             confirmations.report(Shop.CHANNEL, Shop.FIRST, Shop.day(1), List.of(), _ -> false);
             final Confirmer confirmer = new Confirmer(books, Confirmer.Rules.of(plan, confirmations.sources(), Shop.FIRST));

@@ -9,7 +9,7 @@ import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.Payment;
-import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.file.FileTree;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -200,7 +200,7 @@ class ChannelExceptionsTest {
     }
 
     private String differences() throws IOException {
-        return Shop.states(shop.night(), Step.DIFFERENCES);
+        return Shop.states(shop.night(), NightStep.DIFFERENCES);
     }
 
     private List<String> repeats() throws IOException {

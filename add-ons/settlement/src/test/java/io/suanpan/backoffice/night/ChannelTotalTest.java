@@ -7,7 +7,7 @@ import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
-import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.acts.NightStep;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -135,7 +135,7 @@ class ChannelTotalTest {
                 final NightReport report = shop.night();
 
                 assertEquals(NightReport.Outcome.STOPPED, report.outcome(), report::json);
-                assertTrue(Shop.states(report, Step.RECONCILED).startsWith("stopped"), report::json);
+                assertTrue(Shop.states(report, NightStep.RECONCILED).startsWith("stopped"), report::json);
                 assertEquals(90 * (day + 1) + " " + 10 * (day + 1), paid(shop), report::json);
             }
             final Path statements = home.resolve("out/statements-" + Shop.day(1) + ".csv");
@@ -167,7 +167,8 @@ class ChannelTotalTest {
             shop.statement(0);
             shop.end("1,600");
             final NightReport first = shop.night();
-            return List.of(first.note(Shop.FIRST, Step.PROVED).state().text(), shop.night().note(Shop.FIRST, Step.PROVED).state().text(),
+            return List.of(first.note(Shop.FIRST, NightStep.PROVED).state().text(),
+                shop.night().note(Shop.FIRST, NightStep.PROVED).state().text(),
                 shop.held(), first.json().contains("\"command\":\"suanpan audit"));
         }
     }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.input.InputFile;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.PlanPublisher;
 import io.suanpan.client.Command;
@@ -13,7 +13,7 @@ import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.client.Statement;
 import io.suanpan.client.Transfer;
-import io.suanpan.engine.acts.NightNote;
+import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.file.FileTree;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -326,7 +326,7 @@ class EveryRowTest {
 
     @Test
     void shouldPublishEveryChangeOfANoticeApartFromTheBankAccount() throws IOException {
-        final PlanPublisher notices = new PlanPublisher(new Books(shop.client), Plan.read(shop.home.resolve("plan.conf")));
+        final PlanPublisher notices = new PlanPublisher(new Books(shop.client), SettlementPlan.read(shop.home.resolve("plan.conf")));
         for (int version = 0; version < 600; version++) {
             shop.send(shop.posting(Command.transfer(), 2909, Shop.COSTS, 0, 1).id(planNotice(version)));
         }
@@ -359,6 +359,6 @@ class EveryRowTest {
     }
 
     private static String proved(final NightReport report) {
-        return Shop.states(report, NightNote.Step.PROVED);
+        return Shop.states(report, NightStep.PROVED);
     }
 }

@@ -14,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.night.NightReport.Outcome;
 import io.suanpan.client.Command;
-import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
 import java.io.IOException;
@@ -55,12 +55,12 @@ class NightRunTest {
         shop.refund(shop.pay(2, 200), 3, 30);
         shop.pay(5, 50);
         shop.end("2,200", "4,400", "5,50,later", "6,60,no");
-        assertEquals("waiting:4", states(night(Outcome.DONE, "carried over: 4"), Step.CARRIED));
+        assertEquals("waiting:4", states(night(Outcome.DONE, "carried over: 4"), NightStep.CARRIED));
         assertEquals(List.of(), shop.correct());
         shop.pay(4, 400);
         final Path leftByAKill = shop.write("nights/work/sorted.txt", "");
         shop.end("1,100", "3,-30", "5,50");
-        assertEquals("done done", states(night(Outcome.DONE, "arrived for earlier dates: 4"), Step.CARRIED));
+        assertEquals("done done", states(night(Outcome.DONE, "arrived for earlier dates: 4"), NightStep.CARRIED));
         assertEquals(List.of(), shop.items());
         assertEquals(List.of(), shop.correct());
         assertFalse(Files.exists(leftByAKill));
@@ -75,7 +75,7 @@ class NightRunTest {
             "difference 1 amount_differs 0.30/0.33"), shop.items());
         shop.end("2,25");
         shop.end();
-        assertEquals("stopped:4 done done", states(night(Outcome.STOPPED, "--as CHOICE"), Step.DIFFERENCES));
+        assertEquals("stopped:4 done done", states(night(Outcome.STOPPED, "--as CHOICE"), NightStep.DIFFERENCES));
         assertEquals(
             List.of("difference 3 amount_differs 0.20/0.25", "difference 3 amount_differs 0.30/0.33", "difference 3 only_ours 0.10/",
                 "difference 3 only_ours 0.40/"),
@@ -83,10 +83,10 @@ class NightRunTest {
         assertRefused("is not the id of an open break", () -> shop.breaks().decide("7", Breaks.Choice.US));
         shop.decideAll(Breaks.Choice.WAIT);
         shop.write("night.conf", '\uFEFF' + Files.readString(shop.home.resolve("night.conf")).replace("\n", " \r\n\r\n")); // as on Windows
-        assertEquals("waiting:4 done done", states(night(Outcome.DONE, "open breaks: 4"), Step.DIFFERENCES));
+        assertEquals("waiting:4 done done", states(night(Outcome.DONE, "open breaks: 4"), NightStep.DIFFERENCES));
         assertEquals(List.of(-40L, -10L, 3L, 5L), shop.correct());
         shop.end();
-        assertEquals("done done done done", states(shop.night(), Step.DIFFERENCES));
+        assertEquals("done done done done", states(shop.night(), NightStep.DIFFERENCES));
     }
 
     @Test
@@ -169,16 +169,16 @@ class NightRunTest {
         shop.end("2,20");
         night(Outcome.WAITING, "waits for");
         shop.bill(0, "1,100");
-        assertEquals("done waiting:1 waiting:1", states(night(Outcome.WAITING, "bill-2020-01-07.csv.none"), Step.RECONCILED));
+        assertEquals("done waiting:1 waiting:1", states(night(Outcome.WAITING, "bill-2020-01-07.csv.none"), NightStep.RECONCILED));
         assertEquals(0, shop.held(), "the newest date waits for its first bill");
         shop.write("bill-2020-01-07.csv.none", "");
-        assertEquals("done done waiting", states(shop.night(run -> run.until(day(1))), Step.SETTLED));
+        assertEquals("done done waiting", states(shop.night(run -> run.until(day(1))), NightStep.SETTLED));
         shop.night();
-        assertEquals("done done waiting:1", states(shop.night(), Step.PAID_OUT));
+        assertEquals("done done waiting:1", states(shop.night(), NightStep.PAID_OUT));
         assertEquals(120, shop.held());
         shop.answer(2, "rejected");
         shop.end();
-        assertEquals("done done done:1 waiting:1", states(shop.night(), Step.PAID_OUT));
+        assertEquals("done done done:1 waiting:1", states(shop.night(), NightStep.PAID_OUT));
         assertEquals(120, shop.held());
     }
 
@@ -261,7 +261,7 @@ class NightRunTest {
         shop.plan(SETTLES + "channels.pay.key = transfer_id");
         shop.pay(7, 5_000);
         shop.end("7,5x00");
-        assertEquals("stopped:1", states(night(Outcome.BAD_INPUT, "bill-2020-01-06.csv: line 2"), Step.RECONCILED));
+        assertEquals("stopped:1", states(night(Outcome.BAD_INPUT, "bill-2020-01-06.csv: line 2"), NightStep.RECONCILED));
         shop.bill(0, "7,5000");
         night(Outcome.DONE, "carried over: 2");
         shop.plan(SETTLES);
@@ -269,7 +269,7 @@ class NightRunTest {
         Files.delete(shop.bill(0));
         assertEquals(0, shop.held());
         shop.end();
-        assertEquals("done done", states(shop.night(), Step.RECONCILED));
+        assertEquals("done done", states(shop.night(), NightStep.RECONCILED));
         assertEquals(5_000, shop.held());
     }
 
@@ -282,7 +282,7 @@ class NightRunTest {
         final Path file = shop.home.resolve("nights/2020-01-06/pay.items.gz");
         final byte[] bytes = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(bytes, bytes.length - 12));
-        assertEquals("none", states(night(Outcome.BAD_INPUT, "is damaged"), Step.CARRIED));
+        assertEquals("none", states(night(Outcome.BAD_INPUT, "is damaged"), NightStep.CARRIED));
         assertEquals(0, shop.held());
     }
 
@@ -293,7 +293,7 @@ class NightRunTest {
         shop.end("1,100");
         shop.write("answers/download.part", "<");
         shop.answer(9, "paid");
-        assertEquals("stopped:1", states(night(Outcome.STOPPED, "no such payout"), Step.PAID_OUT));
+        assertEquals("stopped:1", states(night(Outcome.STOPPED, "no such payout"), NightStep.PAID_OUT));
         shop.write("answers/9.csv", "something else");
         night(Outcome.BAD_INPUT, "9.csv");
         assertEquals(100, shop.held());

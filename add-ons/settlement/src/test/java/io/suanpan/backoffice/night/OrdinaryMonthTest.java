@@ -8,7 +8,7 @@ import io.suanpan.client.Fee;
 import io.suanpan.client.Flag;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderRecord;
-import io.suanpan.engine.acts.NightNote;
+import io.suanpan.engine.acts.NightStep;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -209,6 +209,6 @@ class OrdinaryMonthTest {
     }
 
     private static String proved(final NightReport report) {
-        return Shop.states(report, NightNote.Step.PROVED);
+        return Shop.states(report, NightStep.PROVED);
     }
 }

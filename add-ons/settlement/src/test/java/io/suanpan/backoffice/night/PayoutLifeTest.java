@@ -9,7 +9,7 @@ import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.client.Command;
-import io.suanpan.engine.acts.NightNote;
+import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.file.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,7 +101,7 @@ class PayoutLifeTest {
         Confirmations.confirmSource(new Books(shop.client), Shop.BANK, Shop.day(2));
         final NightReport later = day("0");
         assertEquals(900 + amount, shop.held());
-        assertTrue(later.json().contains("\"tasks\":[]") && Shop.states(later, NightNote.Step.PROVED).endsWith("done"), later::json);
+        assertTrue(later.json().contains("\"tasks\":[]") && Shop.states(later, NightStep.PROVED).endsWith("done"), later::json);
     }
 
     @ParameterizedTest
@@ -134,7 +134,7 @@ class PayoutLifeTest {
         day("-900 " + FILE);
         day("0");
         assertThrows(SettleException.class, () -> shop.decide(Shop.payout(0), Decision.REJECTED));
-        assertEquals("done done done done", Shop.states(day("880 " + Shop.payout(0)), NightNote.Step.PROVED));
+        assertEquals("done done done done", Shop.states(day("880 " + Shop.payout(0)), NightStep.PROVED));
         final List<String> statement = shop.rows("out/statements-" + Shop.day(3) + ".csv").get(0);
         assertEquals(List.of("-0.20", "9.00", "8.80"), List.of(statement.get(7), statement.get(10), statement.get(15)));
     }
@@ -171,7 +171,7 @@ class PayoutLifeTest {
         day("-900 " + FILE);
         final NightReport report = day("0");
         assertEquals(NightReport.Outcome.STOPPED, report.outcome());
-        assertEquals("done:1 stopped done", Shop.states(report, NightNote.Step.SETTLED));
+        assertEquals("done:1 stopped done", Shop.states(report, NightStep.SETTLED));
         assertEquals(List.of("12001", "", "0.70", "2020-01-07", "2", "held back"), shop.unpaid().get(0).subList(0, 6));
         shop.terms(WITHOUT_BILLS + "terms.monthly.cycle = \"monthly 8\"");
         shop.merchants("12001,New,002,monthly,");

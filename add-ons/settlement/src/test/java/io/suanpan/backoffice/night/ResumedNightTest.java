@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.settle.PayoutBooks;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Runs;
@@ -110,7 +110,7 @@ class ResumedNightTest {
     @Test
     void shouldReleaseNoPayoutThatABankFileHas() throws IOException {
         final Books books = new Books(shop.client);
-        final Plan plan = Plan.read(shop.home.resolve("plan.conf"));
+        final SettlementPlan plan = SettlementPlan.read(shop.home.resolve("plan.conf"));
         final Runs slow = new Runs(books, plan.controlAccount());
         shop.night();
         final Runs later = slow.withdraw(plan, slow.last(), new long[] {OTHER});

@@ -9,7 +9,7 @@ import io.suanpan.backoffice.settle.Settlement;
 import io.suanpan.backoffice.settle.bank.AnswerReport;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Runs;
@@ -20,7 +20,7 @@ import io.suanpan.client.Flag;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Request;
 import io.suanpan.client.SuanpanClient;
-import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.ledger.MapHistory;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
@@ -116,7 +116,7 @@ final class Shop implements AutoCloseable {
     }
 
     AnswerReport decide(final String number, final Decision decision) throws IOException {
-        return new BankAnswers(client, Plan.read(home.resolve("plan.conf"))).decide(PayoutNumber.parse(number), decision);
+        return new BankAnswers(client, SettlementPlan.read(home.resolve("plan.conf"))).decide(PayoutNumber.parse(number), decision);
     }
 
     /** Opens an account whose last four digits are its code. */
@@ -298,7 +298,7 @@ final class Shop implements AutoCloseable {
 
     /** Settlement as the command line makes it. */
     Settlement settlement() {
-        final Plan plan = Plan.read(home.resolve("plan.conf"));
+        final SettlementPlan plan = SettlementPlan.read(home.resolve("plan.conf"));
         final DayPostings days = new DayPostings(home.resolve("cache"), ReconcileProgress.NONE);
         return new Settlement(client, plan, SettleProgress.NONE).reading(days);
     }
@@ -313,7 +313,7 @@ final class Shop implements AutoCloseable {
     }
 
     /** States of a step for all dates, each with its count unless that is 0. */
-    static String states(final NightReport report, final Step step) {
+    static String states(final NightReport report, final NightStep step) {
         return report.dates().stream().map(date -> report.note(date, step))
             .map(note -> note.state().text() + (note.count() == 0 ? "" : ":" + note.count())).collect(Collectors.joining(" "));
     }

@@ -45,7 +45,7 @@ final class SimulatedBank {
         void run() throws IOException;
     }
 
-    private record Order(String id, long amount, boolean isRefused, String text) {
+    private record BankOrder(String id, long amount, boolean isRefused, String text) {
         long merchant() {
             return Long.parseLong(id.substring(id.indexOf('-') + 1));
         }
@@ -96,12 +96,13 @@ final class SimulatedBank {
 
     private void receive(final List<String> rows) {
         final boolean refusesAll = oneIn(9);
-        final List<Order> orders = rows.stream().skip(1).map(row -> row.split(",", -1))
-            .map(row -> new Order(row[0], Long.parseLong(row[5].replace(".", "")), refusesAll || oneIn(7), oneIn(2) ? "" : ' ' + row[7]))
+        final List<BankOrder> orders = rows.stream().skip(1).map(row -> row.split(",", -1))
+            .map(row -> new BankOrder(row[0], Long.parseLong(row[5].replace(".", "")), refusesAll || oneIn(7),
+                oneIn(2) ? "" : ' ' + row[7]))
             .toList();
         final String file = orders.get(0).id().substring(0, 8) + "-C2909";
         assertTrue(files.add(file), file + " is written once");
-        orders.stream().filter(Order::isRefused).forEach(order -> fates.put(order.id(), Decision.REJECTED));
+        orders.stream().filter(BankOrder::isRefused).forEach(order -> fates.put(order.id(), Decision.REJECTED));
         if (refusesAll || oneIn(2)) { // the second copy of a file gets the same answer as a bad file
             rejectAll(file, orders);
         }
@@ -111,7 +112,7 @@ final class SimulatedBank {
         }
     }
 
-    private void rejectAll(final String file, final List<Order> orders) {
+    private void rejectAll(final String file, final List<BankOrder> orders) {
         switch (random.nextInt(4)) {
             case 0 -> answer(report(file, "RJCT"));
             case 1 -> answer(table(orders, order -> oneIn(20) ? "abgelehnt" : "failed"));
@@ -119,14 +120,14 @@ final class SimulatedBank {
         }
     }
 
-    private void execute(final String file, final List<Order> orders) {
+    private void execute(final String file, final List<BankOrder> orders) {
         final boolean isBatch = oneIn(4);
         final String good = oneIn(2) ? "accepted" : "paid";
-        final List<Order> skipped = orders.stream().filter(order -> !isBatch && !order.isRefused() && oneIn(12)).toList();
+        final List<BankOrder> skipped = orders.stream().filter(order -> !isBatch && !order.isRefused() && oneIn(12)).toList();
         skipped.forEach(order -> fates.put(order.id(), Decision.REJECTED));
         answer(table(orders, order -> order.isRefused() ? "rejected" : skipped.contains(order) ? "accepted" : good));
         long sum = 0;
-        for (final Order order : orders.stream().filter(each -> !each.isRefused() && !skipped.contains(each)).toList()) {
+        for (final BankOrder order : orders.stream().filter(each -> !each.isRefused() && !skipped.contains(each)).toList()) {
             paid.merge(order.merchant(), order.amount(), Long::sum);
             sum += order.amount();
             if (!isBatch) {
@@ -146,7 +147,7 @@ final class SimulatedBank {
         }
     }
 
-    private void sendBack(final Order order) {
+    private void sendBack(final BankOrder order) {
         final long back = order.amount() - (oneIn(2) ? order.amount() / 20 : 0);
         paid.merge(order.merchant(), -back, Long::sum);
         entries.add(back + " " + order.id() + order.text());
@@ -164,7 +165,7 @@ final class SimulatedBank {
         }
     }
 
-    private String table(final List<Order> orders, final Function<Order, String> status) {
+    private String table(final List<BankOrder> orders, final Function<BankOrder, String> status) {
         final String reason = WORDS.get(random.nextInt(WORDS.size()));
         return orders.stream().map(order -> order.id() + ',' + status.apply(order) + ',' + reason + '\n')
             .collect(Collectors.joining("", "payout_id,status,reason\n", ""));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.backoffice.settle.Tap;
 import io.suanpan.client.Flag;
 import io.suanpan.engine.acts.NightNote;
+import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
@@ -82,7 +83,7 @@ class SimulatedBankTest {
             assertEquals(owed, bank.paid, last::json);
             assertEquals(List.of(), shop.unpaid());
             assertEquals(List.of(NightReport.Outcome.DONE, NightNote.State.DONE),
-                List.of(last.outcome(), last.note(last.newest(), NightNote.Step.PROVED).state()), last::json);
+                List.of(last.outcome(), last.note(last.newest(), NightStep.PROVED).state()), last::json);
             MERCHANTS.forEach(merchant -> shop.ledger.assertAvailable(merchant, 0));
         }
     }

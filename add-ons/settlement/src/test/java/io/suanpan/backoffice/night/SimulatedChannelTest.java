@@ -9,7 +9,7 @@ import io.suanpan.backoffice.night.SimulatedChannel.Sale;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.engine.acts.NightNote.State;
-import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
 import java.io.IOException;
@@ -79,7 +79,7 @@ class SimulatedChannelTest {
             }
             final NightReport last = night();
             assertEquals(List.of(), shop.items());
-            assertEquals(State.DONE, last.note(last.newest(), Step.PROVED).state(), last::json);
+            assertEquals(State.DONE, last.note(last.newest(), NightStep.PROVED).state(), last::json);
             assertEquals(channel.books, ours());
             assertEquals(owed(), bank.paid);
         }

@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.suanpan.backoffice.input.AmountForm;
 import io.suanpan.backoffice.night.Breaks.Choice;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.settle.stored.SettleException;
-import io.suanpan.backoffice.settle.stored.Step;
+import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.client.Command;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.engine.file.FileTree;
@@ -257,7 +257,7 @@ class SimulatedRestoreTest {
     }
 
     private long reserved(final int day, final long merchant) {
-        return new Books(shop.client).record(Step.PAYOUT.id(Shop.day(day), merchant)).amount();
+        return new Books(shop.client).record(SettlementStep.PAYOUT.id(Shop.day(day), merchant)).amount();
     }
 
     private long real(final int day, final long merchant) {
@@ -370,8 +370,8 @@ class SimulatedRestoreTest {
         }
     }
 
-    private Plan plan() {
-        return Plan.read(shop.home.resolve("plan.conf"));
+    private SettlementPlan plan() {
+        return SettlementPlan.read(shop.home.resolve("plan.conf"));
     }
 
     private Path bankFile(final int day) {

@@ -7,7 +7,7 @@ import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.OrderRecord;
 import io.suanpan.engine.acts.NightNote.State;
-import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.stream.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -59,7 +59,7 @@ class WholeKeyTest {
         final PayoutNumber number = new PayoutNumber(Shop.FIRST, FIRST, false);
         final NightReport report = night(line.replace("?", number.toString()).replace("!", number.shortText()));
         assertEquals(open, shop.unpaid().size(), report::json);
-        assertEquals(isProved, report.note(report.newest(), Step.PROVED).state() == State.DONE, report::json);
+        assertEquals(isProved, report.note(report.newest(), NightStep.PROVED).state() == State.DONE, report::json);
         assertEquals(isProved ? List.of(List.of(number.toString(), "9.00")) : List.of(),
             shop.rows("nights/" + Shop.day(1) + "/in-transit-156.csv"));
         assertEquals(isProved ? 0 : 1, shop.rows("nights/" + Shop.day(1) + "/open-lines-156.csv").size());
@@ -68,19 +68,19 @@ class WholeKeyTest {
     @Test
     void shouldRaiseAnAlarmForAFileThatIsNeverSent() throws IOException {
         settle(800);
-        assertEquals(State.WAITING, night().note(Shop.FIRST, Step.PAID_OUT).state());
+        assertEquals(State.WAITING, night().note(Shop.FIRST, NightStep.PAID_OUT).state());
         night();
         night();
-        assertEquals(State.STOPPED, night().note(Shop.FIRST, Step.PAID_OUT).state());
+        assertEquals(State.STOPPED, night().note(Shop.FIRST, NightStep.PAID_OUT).state());
     }
 
     @Test
     void shouldRaiseAnAlarmForADateThatStaysUnproved() throws IOException {
-        assertEquals(State.WAITING, night("5").note(Shop.FIRST, Step.PROVED).state());
+        assertEquals(State.WAITING, night("5").note(Shop.FIRST, NightStep.PROVED).state());
         for (int i = 0; i < 4; i++) {
-            assertEquals(State.WAITING, night().note(Shop.FIRST, Step.PROVED).state());
+            assertEquals(State.WAITING, night().note(Shop.FIRST, NightStep.PROVED).state());
         }
-        assertEquals(State.STOPPED, night().note(Shop.FIRST, Step.PROVED).state());
+        assertEquals(State.STOPPED, night().note(Shop.FIRST, NightStep.PROVED).state());
     }
 
     @Test

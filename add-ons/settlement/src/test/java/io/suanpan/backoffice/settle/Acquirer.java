@@ -7,7 +7,7 @@ import io.suanpan.backoffice.settle.bank.AnswerReport;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.calculation.Line;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.OrderCommand;
@@ -79,8 +79,8 @@ final class Acquirer {
         plan(settings + ", output = moved, control-account = " + (control + 1));
     }
 
-    Plan plan() {
-        return Plan.read(home.resolve("plan.conf"));
+    SettlementPlan plan() {
+        return SettlementPlan.read(home.resolve("plan.conf"));
     }
 
     long account(final int merchant) {

@@ -13,7 +13,7 @@ import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
-import io.suanpan.backoffice.settle.stored.Step;
+import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import java.io.IOException;
@@ -205,7 +205,7 @@ class BankAnswersTest extends OnLedger {
         assertThrows(CancellationException.class, () -> new Settlement(books.client, books.plan(), (done, all) -> {
             throw new CancellationException();
         }).run(date));
-        books.send(Acquirer.identified(Command.release(Step.PAYOUT.id(date, books.account(3)))));
+        books.send(Acquirer.identified(Command.release(SettlementStep.PAYOUT.id(date, books.account(3)))));
         assertEquals(2, books.settlement().run(date).payouts());
         assertEquals(1, books.answer(report("ACSC", 2, null)).problems());
         assertEquals(150, books.free(books.account(3)));

@@ -15,8 +15,8 @@ import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.SettleException;
+import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.backoffice.settle.stored.Sources;
-import io.suanpan.backoffice.settle.stored.Step;
 import io.suanpan.client.Transfer;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
@@ -152,7 +152,7 @@ class InterruptedSettlementTest extends OnLedger {
         atEachRequest(tap -> books.client.execute(books.refund(payment, 500)), () -> {
             final boolean isRefunded = books.client.execute(Transfer.read(payment)).refunded() > 0;
             assertPaidOnce(isRefunded ? Map.of(2, 1_900L, 3, 100L) : PAYOUTS);
-            assertFalse(books.client.execute(Transfer.read(Step.PAYOUT.id(date, books.account(1)))).isOpen() && isRefunded);
+            assertFalse(books.client.execute(Transfer.read(SettlementStep.PAYOUT.id(date, books.account(1)))).isOpen() && isRefunded);
         });
     }
 

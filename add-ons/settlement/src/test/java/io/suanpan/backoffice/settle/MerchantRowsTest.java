@@ -8,7 +8,7 @@ import io.suanpan.access.Keys;
 import io.suanpan.access.Role;
 import io.suanpan.backoffice.day.DayPostings;
 import io.suanpan.backoffice.settle.confirm.MerchantRows;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.Sources;
@@ -133,7 +133,7 @@ class MerchantRowsTest extends OnLedger {
     @ParameterizedTest
     @ValueSource(ints = {156, 392, 414})
     void shouldWriteAmountsAsTheFormatterDoes(final int currency) throws IOException {
-        final Plan plan = acquirer(Acquirer.DAILY + ", ledger = " + currency).plan();
+        final SettlementPlan plan = acquirer(Acquirer.DAILY + ", ledger = " + currency).plan();
         LongStream.of(0, 5, -5, 999, -1_000, 99_999, 100_000, Long.MAX_VALUE, Long.MIN_VALUE).forEach(amount -> assertEquals(
             String.format(Locale.ROOT, "%,." + plan.decimals() + "f", BigDecimal.valueOf(amount, plan.decimals())), plan.amount(amount)));
     }

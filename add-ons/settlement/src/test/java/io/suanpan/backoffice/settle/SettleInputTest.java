@@ -13,9 +13,9 @@ import io.suanpan.backoffice.settle.plan.Address;
 import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.MerchantList;
 import io.suanpan.backoffice.settle.plan.Party;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
-import io.suanpan.backoffice.settle.stored.Step;
+import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
 import java.io.IOException;
@@ -125,7 +125,7 @@ class SettleInputTest {
         assertTrue(faults.stream().noneMatch(fault -> fault.contains(right)));
     }
 
-    private static List<String> faults(final Plan plan) throws IOException {
+    private static List<String> faults(final SettlementPlan plan) throws IOException {
         try (MerchantList list = MerchantList.read(plan)) {
             list.rewind();
             return list.next((int) list.count()).stream().map(Merchant::fault).filter(Objects::nonNull).toList();
@@ -150,7 +150,7 @@ class SettleInputTest {
     @Test
     void shouldReadEveryMerchantAndFindAnyDuplicate() throws IOException {
         final SplittableRandom random = new SplittableRandom(Seeds.next(getClass()));
-        final Plan plan = plan(PLAN);
+        final SettlementPlan plan = plan(PLAN);
         for (int round = 0; round < Campaign.size(5, 100); round++) {
             final int most = round == 0 ? 20_000 : 200; // more than a buffer takes
             final List<Merchant> merchants = random.longs(3, Long.MAX_VALUE).distinct().limit(random.nextInt(most / 4, most))
@@ -180,11 +180,11 @@ class SettleInputTest {
             final PayoutNumber number = new PayoutNumber(LocalDate.ofEpochDay(random.nextInt(1, 2_932_897)),
                 Math.max(1, random.nextLong(Long.MAX_VALUE) >>> random.nextInt(3)), random.nextBoolean());
             assertEquals(number, PayoutNumber.parse(number.toString()));
-            for (final Step step : Step.values()) {
-                final UUID id = step.id(number.bookDate(), number.account(), i % Step.ATTEMPTS);
+            for (final SettlementStep step : SettlementStep.values()) {
+                final UUID id = step.id(number.bookDate(), number.account(), i % SettlementStep.ATTEMPTS);
                 assertEquals(List.of(step, number.bookDate(), 8, true),
-                    List.of(Step.of(id, number.account()), Step.date(id), id.version(), ids.add(id)));
-                assertNull(Step.of(id, number.account() ^ 1L << random.nextInt(63)));
+                    List.of(SettlementStep.of(id, number.account()), SettlementStep.date(id), id.version(), ids.add(id)));
+                assertNull(SettlementStep.of(id, number.account() ^ 1L << random.nextInt(63)));
             }
         }
         assertEquals("5e771e00-512d-8000-8000-000001315411", PayoutNumber.parse("20261124-20010001").holdId().toString());
@@ -194,7 +194,7 @@ class SettleInputTest {
     @Test
     void shouldSurviveDamagedFiles() throws IOException {
         final SplittableRandom random = new SplittableRandom(Seeds.next(getClass()));
-        final Plan plan = plan(PLAN);
+        final SettlementPlan plan = plan(PLAN);
         int read = 0;
         for (int round = 0; round < Campaign.size(100, 2_000); round++) {
             final String settings = damage(PLAN, random);
@@ -217,7 +217,7 @@ class SettleInputTest {
         assertTrue(read > 10, "some damage is harmless");
     }
 
-    private long rows(final Plan plan, final String answer) throws IOException {
+    private long rows(final SettlementPlan plan, final String answer) throws IOException {
         try (Problems problems = new Problems(null);
             AnswerFile file = AnswerFile.read(Files.writeString(home.resolve("answer"), answer), plan, problems)) {
             return file.count() + problems.count();
@@ -252,8 +252,8 @@ class SettleInputTest {
         }
     }
 
-    private Plan plan(final String text) throws IOException {
-        return Plan.read(Files.writeString(home.resolve("plan.conf"), text));
+    private SettlementPlan plan(final String text) throws IOException {
+        return SettlementPlan.read(Files.writeString(home.resolve("plan.conf"), text));
     }
 
     private static void assertBad(final String complaint, final Executable reading) {

@@ -11,7 +11,7 @@ import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Payees;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.SettleException;
-import io.suanpan.backoffice.settle.stored.Step;
+import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Reason;
@@ -509,7 +509,7 @@ class SettlementTest extends OnLedger {
         books.settlement().confirmPayee(books.account(1), "001");
         books.pay(1, 100);
         books.night();
-        final Transfer hold = node.record(Step.PAYOUT.id(books.today.minusDays(1), books.account(1)));
+        final Transfer hold = node.record(SettlementStep.PAYOUT.id(books.today.minusDays(1), books.account(1)));
         Payees.close(node, hold);
         books.pay(1, 5);
 
@@ -527,7 +527,7 @@ class SettlementTest extends OnLedger {
         books.settlement().confirmPayee(books.account(2), "001");
         books.pay(1, 100);
         books.night();
-        Payees.close(node, node.record(Step.PAYOUT.id(books.today.minusDays(1), books.account(1))));
+        Payees.close(node, node.record(SettlementStep.PAYOUT.id(books.today.minusDays(1), books.account(1))));
         Stream.of(1, 2, 3).forEach(merchant -> books.pay(merchant, 5));
 
         assertEquals(List.of(Map.of(3, 5L), 2), List.of(books.night(), tasks(books).size()));

@@ -3,7 +3,7 @@ package io.suanpan.engine.ledger.books;
 import io.suanpan.engine.acts.Night;
 import io.suanpan.engine.acts.NightNote;
 import io.suanpan.engine.acts.NightNote.State;
-import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.state.StateException;
 import io.suanpan.engine.state.StateScalars;
 import io.suanpan.engine.state.StateTable;
@@ -121,11 +121,11 @@ public final class NightBooks {
 
     private Night night(final int at) {
         final int date = (int) words[at];
-        final List<NightNote> notes = Stream.of(Step.values()).map(step -> {
+        final List<NightNote> notes = Stream.of(NightStep.values()).map(step -> {
             final long value = words[at + 1 + step.ordinal()] & WITHOUT_TIME;
             return new NightNote(date, step, State.values()[(int) (value >>> STATE_SHIFT)], value & NightNote.MOST_COUNT);
         }).toList();
-        return new Night(date, notes, Stream.of(Step.values()).map(step -> words[at + 1 + step.ordinal()] >>> TIME_SHIFT).toList());
+        return new Night(date, notes, Stream.of(NightStep.values()).map(step -> words[at + 1 + step.ordinal()] >>> TIME_SHIFT).toList());
     }
 
     /** Hash of a row; 0 = it is empty. */

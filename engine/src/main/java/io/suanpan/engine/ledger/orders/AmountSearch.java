@@ -9,12 +9,12 @@ import java.util.function.Supplier;
 /** Search for an amount that a declined call could have had. Fees make it differ from what the declining account allows. */
 final class AmountSearch {
     private final Call call;
-    private final Plan plan;
+    private final PostingPlan plan;
     private final Evaluation evaluation;
     private final Supplier<ResultCode> rules;
 
     /** The rules evaluate the call, and fill the plan. */
-    AmountSearch(final Call call, final Plan plan, final Evaluation evaluation, final Supplier<ResultCode> rules) {
+    AmountSearch(final Call call, final PostingPlan plan, final Evaluation evaluation, final Supplier<ResultCode> rules) {
         this.call = call;
         this.plan = plan;
         this.evaluation = evaluation;
@@ -26,7 +26,7 @@ final class AmountSearch {
      * usually the answer, so the bisection tries it first.
      */
     void correct(final ResultCode decline) {
-        final Step step = call.step;
+        final OrderStep step = call.step;
         final boolean isByAccount = decline == ResultCode.EXCEEDS_CREDITS || decline == ResultCode.EXCEEDS_DEBITS
             || decline == ResultCode.EXCEEDS_VELOCITY_AMOUNT;
         if (!isByAccount || step.amount == 0 || step.isOutcome() || step.kind == OrderEvent.Kind.CANCELLATION

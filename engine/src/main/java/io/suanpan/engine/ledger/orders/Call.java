@@ -28,7 +28,7 @@ final class Call {
     /** Scope of a payment. */
     final long[] scope = new long[OrderMarks.SCOPE_WORDS];
     /** The event that the call asks for. The rules complete it. */
-    final Step step = new Step();
+    final OrderStep step = new OrderStep();
 
     Operation operation;
     /** Offset of its frame. */
@@ -108,7 +108,7 @@ final class Call {
     }
 
     /** Returns true if it is a {@code cancel_order} that names another amount than a cancellation has. */
-    boolean cancelsOtherThan(final Step cancellation) {
+    boolean cancelsOtherThan(final OrderStep cancellation) {
         final long named = operation == Operation.CANCEL_ORDER ? CommandFrame.amount(source.buffer(), offset) : 0;
         return named != 0 && named != cancellation.amount;
     }

@@ -21,14 +21,14 @@ final class CaptureFees implements SharedFees {
     private final Books books;
     private final Idempotency idempotency;
     private final Call call;
-    private final Order order;
-    private final Plan plan;
+    private final StoredOrder order;
+    private final PostingPlan plan;
     private final OrderReader reader;
     private final StepRules steps;
 
     private boolean hasYoungNote;
 
-    CaptureFees(final Books books, final Idempotency idempotency, final Call call, final Order order, final Plan plan,
+    CaptureFees(final Books books, final Idempotency idempotency, final Call call, final StoredOrder order, final PostingPlan plan,
         final OrderReader reader, final StepRules steps) {
         this.books = books;
         this.idempotency = idempotency;

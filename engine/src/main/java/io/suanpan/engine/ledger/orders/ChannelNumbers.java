@@ -44,7 +44,7 @@ final class ChannelNumbers {
     private final Confinement confinement;
     private final LegWalk finder;
     private final Call call;
-    private final Order order;
+    private final StoredOrder order;
     private final OrderWriter writer;
     private final ChannelIds ids = new ChannelIds();
     /** Number of the order, a line feed, and its scope. */
@@ -57,7 +57,7 @@ final class ChannelNumbers {
 
     ChannelNumbers(
         final Books books, final Idempotency idempotency, final Recalls recalls, final Confinement confinement, final Call call,
-        final Order order, final OrderWriter writer) {
+        final StoredOrder order, final OrderWriter writer) {
         this.books = books;
         this.idempotency = idempotency;
         this.recalls = recalls;
@@ -73,7 +73,7 @@ final class ChannelNumbers {
         return call.step.channel == 0 ? ResultCode.OK : check(call.step);
     }
 
-    private ResultCode check(final Step event) {
+    private ResultCode check(final OrderStep event) {
         takeIds();
         notes = 0;
         final boolean isBooked = isKnown(0);
@@ -99,7 +99,7 @@ final class ChannelNumbers {
     }
 
     /** Checks the number of a call that is a repeat in all else. Ok = its event has none yet, and can get it. */
-    ResultCode checkRepeat(final Step event) {
+    ResultCode checkRepeat(final OrderStep event) {
         if (call.step.channel == 0 || event.hasChannelNumberOf(call.step)) {
             return ResultCode.EXISTS;
         }
@@ -112,9 +112,9 @@ final class ChannelNumbers {
     /**
      * Writes the number that was checked last, if the call has one, after all other records of the call.
      *
-     * @param place {@linkplain Step#note place} of the event's note
+     * @param place {@linkplain OrderStep#note place} of the event's note
      */
-    void write(final Step event, final int place) {
+    void write(final OrderStep event, final int place) {
         if (call.step.channel == 0) {
             return;
         }
@@ -215,8 +215,8 @@ final class ChannelNumbers {
     }
 
     /** Returns true if an event is an authorization or its first capture, and the other one has the call's number. */
-    private boolean isOfSameMovement(final Step event) {
-        Step first = null;
+    private boolean isOfSameMovement(final OrderStep event) {
+        OrderStep first = null;
         for (int i = order.stepCount - 1; i >= 0; i--) {
             if (order.steps[i].kind == OrderEvent.Kind.CAPTURE && order.steps[i].isDone()) {
                 first = order.steps[i];

@@ -5,9 +5,9 @@ import io.suanpan.engine.ledger.rules.FeeAmounts;
 
 /** Amounts that the disputes of an order have taken from its payees, in the order of their postings. Reused. */
 final class DisputedParts {
-    private static final int ROOM = Order.MOST_DISPUTES * Payment.MAX_LEGS;
+    private static final int ROOM = StoredOrder.MOST_DISPUTES * Payment.MAX_LEGS;
 
-    private final Step[] disputes = new Step[ROOM];
+    private final OrderStep[] disputes = new OrderStep[ROOM];
     private final long[] payees = new long[ROOM];
     private final long[] amounts = new long[ROOM];
     private int count;
@@ -16,7 +16,7 @@ final class DisputedParts {
         count = 0;
     }
 
-    void add(final Step dispute, final long payee, final long amount) {
+    void add(final OrderStep dispute, final long payee, final long amount) {
         disputes[count] = dispute;
         payees[count] = payee;
         amounts[count++] = amount;
@@ -27,7 +27,7 @@ final class DisputedParts {
         long won = 0;
         long whole = 0;
         for (int i = 0; i < count; i++) {
-            final Step dispute = disputes[i];
+            final OrderStep dispute = disputes[i];
             if (i == 0 || !dispute.equals(disputes[i - 1])) {
                 won = dispute.end == null ? 0 : dispute.end.won();
                 whole = dispute.amount;

@@ -25,9 +25,9 @@ final class FactRules {
     private final Books books;
     private final Evaluation evaluation;
     private final Call call;
-    private final Step step;
-    private final Order order;
-    private final Plan plan;
+    private final OrderStep step;
+    private final StoredOrder order;
+    private final PostingPlan plan;
     private final FeePlanner fees;
     private final Surcharges surcharges;
     private final NamedParts parts;
@@ -37,8 +37,9 @@ final class FactRules {
     /** Payees that share the fee of a dispute, by the rows of their accounts, with what it takes from each. */
     private final Side sharers = new Side();
 
-    FactRules(final Books books, final LegWalk walk, final Evaluation evaluation, final Call call, final Order order, final Plan plan,
-        final FeePlanner fees, final Surcharges surcharges) {
+    FactRules(
+        final Books books, final LegWalk walk, final Evaluation evaluation, final Call call, final StoredOrder order,
+        final PostingPlan plan, final FeePlanner fees, final Surcharges surcharges) {
         this.surcharges = surcharges;
         this.books = books;
         this.evaluation = evaluation;
@@ -53,14 +54,14 @@ final class FactRules {
     }
 
     /** Dispute that an outcome names, or the attempt that a failure names; null = none was made. */
-    Step subject() {
-        final Step made = order.findMade(subjectKind(), step.number, step.isOutcome() ? 0 : call.namedAttempt, false);
+    OrderStep subject() {
+        final OrderStep made = order.findMade(subjectKind(), step.number, step.isOutcome() ? 0 : call.namedAttempt, false);
         return made != null ? made : order.findUsing(subjectKind(), step.number, call.namedAttempt);
     }
 
     /** Returns true if a failure names no attempt although several were made, or one that a cancellation has had too. */
     boolean isAmbiguous() {
-        final Step first = subject();
+        final OrderStep first = subject();
         if (first == null || call.namedAttempt == 0) {
             return first != null && !first.equals(order.findMade(subjectKind(), step.number, 0, true));
         }
@@ -96,7 +97,7 @@ final class FactRules {
         if (step.amount - most > onTop || step.amount == 0) {
             return evaluation.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, most + onTop, 0);
         }
-        if (order.count(OrderEvent.Kind.DISPUTE) == Order.MOST_DISPUTES || order.legs.isFull()) {
+        if (order.count(OrderEvent.Kind.DISPUTE) == StoredOrder.MOST_DISPUTES || order.legs.isFull()) {
             return ResultCode.STEPS_EXHAUSTED;
         }
         parts.weighLeft(order.legs);
@@ -116,7 +117,7 @@ final class FactRules {
 
     /** An outcome says how the dispute stands, so it moves only the difference to the outcome before. */
     ResultCode close(final boolean mayOverdraw) {
-        final Step dispute = subject();
+        final OrderStep dispute = subject();
         if (dispute == null) {
             return ResultCode.DISPUTE_NOT_FOUND;
         }
@@ -124,7 +125,7 @@ final class FactRules {
         if (step.amount > dispute.amount) {
             return evaluation.declined(ResultCode.EXCEEDS_ORIGINAL_AMOUNT, step.amount, dispute.amount, 0);
         }
-        if (dispute.end != null && order.changes == Order.MOST_CHANGES) {
+        if (dispute.end != null && order.changes == StoredOrder.MOST_CHANGES) {
             return ResultCode.STEPS_EXHAUSTED;
         }
         deductions.read(dispute);
@@ -145,7 +146,7 @@ final class FactRules {
     }
 
     ResultCode failRefund() {
-        final Step refund = subject();
+        final OrderStep refund = subject();
         if (refund == null) {
             return ResultCode.REFUND_NOT_FOUND;
         }
@@ -165,7 +166,7 @@ final class FactRules {
                 || (order.countStanding(OrderEvent.Kind.CAPTURE, 0) > 1 && fees.areByPayee()))
             && order.countStanding(OrderEvent.Kind.CANCELLATION, 0) == 0) {
             fees.failRefund(step.amount);
-            if (order.holds.count() + order.legs.count() + plan.count() > Order.MOST_LEGS) { // the fact counts more than its fees
+            if (order.holds.count() + order.legs.count() + plan.count() > StoredOrder.MOST_LEGS) { // the fact counts more than its fees
                 undo();
             }
         }
@@ -186,7 +187,7 @@ final class FactRules {
     }
 
     /** Fees on top that a capture has taken, or a refund has returned. Only its postings tell that under all rules. */
-    long movedOnTop(final Step event) {
+    long movedOnTop(final OrderStep event) {
         deductions.read(event);
         long sum = 0;
         for (int i = 0; i < taken.count(); i++) {
@@ -225,7 +226,7 @@ final class FactRules {
 
     /** An attempt that has expired has nothing to free, and its failure is only noted. */
     ResultCode failOrder() {
-        final Step authorization = subject();
+        final OrderStep authorization = subject();
         final boolean isLast = authorization != null && authorization.equals(order.opening);
         if (authorization == null || (isLast && !order.hasOpenHold && !order.isVoid())) {
             return ResultCode.ORDER_NOT_AUTHORIZED;
@@ -350,7 +351,7 @@ final class FactRules {
             }
         }
         final boolean hasRoom = sharers.count == 1 || books.rules().has(RuleChange.CARTS)
-            || order.holds.count() + order.legs.count() + sharers.count <= Order.MOST_LEGS;
+            || order.holds.count() + order.legs.count() + sharers.count <= StoredOrder.MOST_LEGS;
         return hasRoom && books.rules().has(RuleChange.PAYEES_SHARE_DISPUTE_FEE) ? sum : 0;
     }
 

@@ -9,14 +9,14 @@ import io.suanpan.engine.ledger.books.Roles;
 import io.suanpan.engine.ledger.rules.FeeAmounts;
 import io.suanpan.engine.ledger.rules.Leg;
 
-/** Adds the fees of an order to a {@link Plan} that has the moves of the sale itself. A fee of 0, or to its own payer, has no posting. */
+/** Adds an order's fees to a {@link PostingPlan} that has the moves of the sale. A fee of 0, or to its own payer, has no posting. */
 final class FeePlanner {
     /** In place of an amount for the fees on top: the channel has named none. */
     static final long BY_RULE = -1;
 
     private final Books books;
-    private final Order order;
-    private final Plan plan;
+    private final StoredOrder order;
+    private final PostingPlan plan;
     private final FeeAmounts fees;
     private final PayeeFees ofPayees;
     private final OwnFees own;
@@ -39,7 +39,7 @@ final class FeePlanner {
     /** True if {@link #ofPayees} has the dues of the fees that payees pay, in place of {@link #dues}. */
     private boolean isByPayee;
 
-    FeePlanner(final Books books, final Order order, final Plan plan, final FeeAmounts fees, final PayeeFees ofPayees,
+    FeePlanner(final Books books, final StoredOrder order, final PostingPlan plan, final FeeAmounts fees, final PayeeFees ofPayees,
         final OwnFees own, final Surcharges surcharges) {
         this.own = own;
         this.surcharges = surcharges;
@@ -368,7 +368,8 @@ final class FeePlanner {
 
     private void chargeArrear(final int payer, final int fee, final long due) {
         final boolean isClosed = plan.isShutOut(payer) || plan.isShutOut(receivers[fee]);
-        if (due > 0 && payer != receivers[fee] && !isClosed && order.holds.count() + order.legs.count() + plan.count() < Order.MOST_LEGS) {
+        if (due > 0 && payer != receivers[fee] && !isClosed
+            && order.holds.count() + order.legs.count() + plan.count() < StoredOrder.MOST_LEGS) {
             add(Move.Kind.TRANSFER, payer, fee, due);
             plan.allowDebit(payer, due);
         }

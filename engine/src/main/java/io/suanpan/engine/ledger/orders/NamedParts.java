@@ -11,10 +11,10 @@ import io.suanpan.engine.ledger.rules.Legs;
 /** Parts of a sale that a step concerns: those of the payer and the payee that it names, or else all. */
 final class NamedParts {
     private final AccountTable accounts;
-    private final Step step;
-    private final Order order;
+    private final OrderStep step;
+    private final StoredOrder order;
 
-    NamedParts(final AccountTable accounts, final Step step, final Order order) {
+    NamedParts(final AccountTable accounts, final OrderStep step, final StoredOrder order) {
         this.accounts = accounts;
         this.step = step;
         this.order = order;
@@ -55,7 +55,7 @@ final class NamedParts {
         return isNamed ? terms | 1 : 0;
     }
 
-    private boolean isOf(final Step event, final Leg leg) {
+    private boolean isOf(final OrderStep event, final Leg leg) {
         return leg.role == Roles.SALE && (event.payer == 0 || accounts.rows[leg.debit] == event.payer)
             && (event.payee == 0 || accounts.rows[leg.credit] == event.payee);
     }
@@ -121,7 +121,7 @@ final class NamedParts {
     }
 
     /** Returns true if a capture concerns a hold of the first payer. */
-    boolean chargeFirstPayer(final Step capture) {
+    boolean chargeFirstPayer(final OrderStep capture) {
         for (int i = 0; i < order.holds.count(); i++) {
             if (isOf(capture, order.holds.get(i)) && order.holds.get(i).debit == order.holds.get(0).debit) {
                 return true;
@@ -142,7 +142,7 @@ final class NamedParts {
     }
 
     /** Plans to give back what is due of the parts of one payee. */
-    void giveBack(final long payee, final Plan plan) {
+    void giveBack(final long payee, final PostingPlan plan) {
         for (int i = 0; i < order.legs.count(); i++) {
             final Leg leg = order.legs.get(i);
             if (has(leg) && accounts.rows[leg.credit] == payee && leg.due > 0) {

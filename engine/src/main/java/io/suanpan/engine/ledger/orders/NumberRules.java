@@ -35,8 +35,8 @@ public final class NumberRules {
     private final OpenBatch batch;
     private final Recalls recalls;
     private final Call call;
-    private final Order order;
-    private final Plan plan;
+    private final StoredOrder order;
+    private final PostingPlan plan;
     private final OrderReader reader;
     private final OrderWriter writer;
 
@@ -44,8 +44,8 @@ public final class NumberRules {
     private boolean cancels;
 
     NumberRules(
-        final Books books, final Idempotency idempotency, final OpenBatch batch, final Recalls recalls, final Call call, final Order order,
-        final Plan plan, final OrderReader reader, final OrderWriter writer) {
+        final Books books, final Idempotency idempotency, final OpenBatch batch, final Recalls recalls, final Call call,
+        final StoredOrder order, final PostingPlan plan, final OrderReader reader, final OrderWriter writer) {
         this.books = books;
         this.records = books.records;
         this.idempotency = idempotency;

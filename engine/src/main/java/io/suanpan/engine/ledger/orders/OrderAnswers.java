@@ -35,7 +35,7 @@ final class OrderAnswers {
 
     private final Books books;
     private final Call call;
-    private final Order order;
+    private final StoredOrder order;
     private final PayeeRows payees;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final OrderResultEncoder answer = new OrderResultEncoder();
@@ -47,11 +47,11 @@ final class OrderAnswers {
 
     private final OrderChannelRowEncoder channel = new OrderChannelRowEncoder();
     /** Channels know the refund of a cancellation by the number of its order. */
-    private final long[] orderNumber = new long[Step.NUMBER_WORDS];
+    private final long[] orderNumber = new long[OrderStep.NUMBER_WORDS];
     private int rowCount;
     private long otherFees;
 
-    OrderAnswers(final Books books, final Call call, final Order order) {
+    OrderAnswers(final Books books, final Call call, final StoredOrder order) {
         this.books = books;
         this.call = call;
         this.order = order;
@@ -64,7 +64,7 @@ final class OrderAnswers {
      * @param step event that the answer is about
      * @return the answer, for its marks and the number of its postings
      */
-    OrderResultEncoder write(final UnsafeBuffer results, final int result, final ResultCode code, final Step step) {
+    OrderResultEncoder write(final UnsafeBuffer results, final int result, final ResultCode code, final OrderStep step) {
         final OrderState state = order.state();
         Zeros.put(results, result, ResultFrame.BYTES);
         answer.wrapAndApplyHeader(results, result, header).operation((short) call.operation.number()).resultCode(code.number())
@@ -149,7 +149,7 @@ final class OrderAnswers {
             ofOutcomes -= isOfDispute(order.steps[i]) ? 0 : rowsOf(order.steps[i]);
         }
         for (int i = 0; i < order.stepCount; i++) {
-            final Step step = order.steps[i];
+            final OrderStep step = order.steps[i];
             while (expiries < order.expiryCount && step.timestamp >= order.expiries[expiries].timestamp) {
                 addEvent(order.expiries[expiries++], rows);
             }
@@ -197,7 +197,7 @@ final class OrderAnswers {
     }
 
     /** These are few, and only their numbers let a caller close a dispute. */
-    private static boolean isOfDispute(final Step step) {
+    private static boolean isOfDispute(final OrderStep step) {
         return step.kind == OrderEvent.Kind.DISPUTE || step.isOutcome();
     }
 
@@ -233,11 +233,11 @@ final class OrderAnswers {
         return rows;
     }
 
-    private static int rowsOf(final Step step) {
+    private static int rowsOf(final OrderStep step) {
         return 1 + furtherRows(step) + (step.channel == 0 ? 0 : 1);
     }
 
-    private static int furtherRows(final Step step) {
+    private static int furtherRows(final OrderStep step) {
         int parts = 0;
         while (parts * PART < OrderFrames.METADATA_BYTES && byteAt(step.metadata, parts * PART) != 0) {
             parts++;
@@ -254,7 +254,7 @@ final class OrderAnswers {
         return sum;
     }
 
-    private void addEvent(final Step step, final RowMemory rows) {
+    private void addEvent(final OrderStep step, final RowMemory rows) {
         event.wrapAndApplyHeader(rows.buffer(), nextRow(rows), header).kind((short) step.kind.number()).resultCode(step.result.number())
             .attempt(step.isOutcome() ? 1 : step.attempt).timestamp(step.timestamp).amount(step.amount).fee(step.fee).idLo(step.idLo)
             .idHi(step.idHi).bookDate(step.bookDate).byChannel((short) (step.isDone() && step.isTakenByChannel() ? 1 : 0));

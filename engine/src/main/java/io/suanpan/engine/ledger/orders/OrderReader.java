@@ -32,7 +32,7 @@ import io.suanpan.engine.log.RecordHistory;
 import io.suanpan.engine.wire.OrderFrames;
 import java.util.Arrays;
 
-/** Reads the records of an order into an {@link Order}, also those that {@code pay}, {@code entry} and {@code transfer} have made. */
+/** Reads the records of an order into an {@link StoredOrder}, also those that {@code pay}, {@code entry} and {@code transfer} have made. */
 final class OrderReader implements NamedRecords.Visitor {
     private static final int HOLD = Operation.HOLD.number();
 
@@ -41,7 +41,7 @@ final class OrderReader implements NamedRecords.Visitor {
     private final Recalls recalls;
     private final Confinement confinement;
     private final Call call;
-    private final Order order;
+    private final StoredOrder order;
     private final NamedParts parts;
     private final OrderWalk walk;
     private final FeeAmounts fees;
@@ -56,7 +56,7 @@ final class OrderReader implements NamedRecords.Visitor {
     /** Time of the last event. An older note belongs to an order of this number that the ledger has forgotten. */
     private long lastNs;
     /** Event of the last note; null = there was none. */
-    private Step event;
+    private OrderStep event;
     /** Text that the next notes continue, and its words so far. */
     private long[] text;
     private int textWords;
@@ -73,7 +73,7 @@ final class OrderReader implements NamedRecords.Visitor {
     private long onlyCaptureFrom;
     private long capturedOfOpenHolds;
 
-    OrderReader(final Books books, final LegWalk finder, final Confinement confinement, final Call call, final Order order,
+    OrderReader(final Books books, final LegWalk finder, final Confinement confinement, final Call call, final StoredOrder order,
         final FeeAmounts fees, final Recalls recalls) {
         this.recalls = recalls;
         this.books = books;
@@ -139,8 +139,8 @@ final class OrderReader implements NamedRecords.Visitor {
     }
 
     /** Only the last event of older rules can get a number afterwards, because later ones have counted their attempts without it. */
-    private Step oldCancellationOfFees() {
-        final Step last = books.rules().has(RuleChange.REFUND_HAS_CHANNELS_AMOUNT) ? order.lastOldStep() : null;
+    private OrderStep oldCancellationOfFees() {
+        final OrderStep last = books.rules().has(RuleChange.REFUND_HAS_CHANNELS_AMOUNT) ? order.lastOldStep() : null;
         if (last == null || last.kind != OrderEvent.Kind.CANCELLATION || order.rule == FeeRules.NONE) {
             return null;
         }
@@ -328,7 +328,7 @@ final class OrderReader implements NamedRecords.Visitor {
         return records.isHoldOfOrder(at) ? (int) records.words[at + RecordTable.HELD_RULE] : RecordRows.rule(records.words, at);
     }
 
-    private Step open() {
+    private OrderStep open() {
         order.opening = order.steps[order.stepCount++]
             .readPosting(records.kind(at) == HOLD ? OrderEvent.Kind.AUTHORIZATION : OrderEvent.Kind.PAYMENT, records, at);
         order.opening.attempt = walk.attempt();
@@ -452,7 +452,7 @@ final class OrderReader implements NamedRecords.Visitor {
         for (int i = 0; isFound && !records.isBare(at) && walk.leg() == 1 && i < order.legs.count(); i++) {
             if (order.legs.get(i).idLo == records.words[at + RecordTable.REFERENCE_LO]
                 && order.legs.get(i).idHi == records.words[at + RecordTable.REFERENCE_HI]) {
-                final Step refund = order.plainRefund.readPosting(OrderEvent.Kind.REFUND, records, at);
+                final OrderStep refund = order.plainRefund.readPosting(OrderEvent.Kind.REFUND, records, at);
                 refund.asked = (records.marks(at) & RecordTable.TOOK_ALL) != 0 ? CommandFrame.ALL : refund.amount;
                 refund.flags = call.step.flags;
                 order.hasPlainRefund = true;
@@ -539,7 +539,7 @@ final class OrderReader implements NamedRecords.Visitor {
 
     private void onChannelNumber() {
         for (int i = 0; i < order.stepCount; i++) {
-            final Step step = order.steps[i];
+            final OrderStep step = order.steps[i];
             if (step.note == records.ledger(at) && step.isDone()) {
                 step.channel = records.words[at + OrderNotes.CHANNEL];
                 System.arraycopy(records.words, at + OrderNotes.SHORT_TEXT_AT, step.channelNumber, 0, OrderNotes.SHORT_TEXT_WORDS);

@@ -39,15 +39,15 @@ final class OrderWriter {
     private final Releases releases;
     private final VelocityRules velocities;
     private final Call call;
-    private final Order order;
-    private final Plan plan;
+    private final StoredOrder order;
+    private final PostingPlan plan;
 
     /** True if, after the step that is written, more than its amount has gone back of a part. */
     private boolean hasExcess;
 
     OrderWriter(
         final Books books, final Idempotency idempotency, final Releases releases, final VelocityRules velocities, final Call call,
-        final Order order, final Plan plan) {
+        final StoredOrder order, final PostingPlan plan) {
         this.books = books;
         this.records = books.records;
         this.idempotency = idempotency;
@@ -74,12 +74,12 @@ final class OrderWriter {
 
     /** The same for the notes that the call would write. */
     boolean areNotesFree() {
-        final Step step = call.step;
+        final OrderStep step = call.step;
         final boolean mayHaveTerms = step.isAttemptToPay() || step.hasTerms() || step.kind == OrderEvent.Kind.RAISE;
-        final int ofEvent = (order.isFirstAttempt(step) ? 0 : 1 + Step.NUMBER_WORDS / OrderNotes.TEXT_WORDS + (mayHaveTerms ? 1 : 0))
+        final int ofEvent = (order.isFirstAttempt(step) ? 0 : 1 + OrderStep.NUMBER_WORDS / OrderNotes.TEXT_WORDS + (mayHaveTerms ? 1 : 0))
             + (step.channel == 0 ? 0 : 1);
         boolean areFree = true;
-        for (int note = order.notes + ofEvent + (step.metadata[0] == 0 ? 0 : Step.METADATA_WORDS / OrderNotes.TEXT_WORDS); note
+        for (int note = order.notes + ofEvent + (step.metadata[0] == 0 ? 0 : OrderStep.METADATA_WORDS / OrderNotes.TEXT_WORDS); note
             > order.notes; note--) {
             areFree &= isFree(call.ids.noteLo(note), call.ids.noteHi(note));
         }
@@ -106,7 +106,7 @@ final class OrderWriter {
 
     /** Records the decline of an attempt. That uses up its id, as for a {@code pay}. */
     void decline(final Evaluation figures) {
-        final Step step = call.step;
+        final OrderStep step = call.step;
         follow(order.openPayments);
         final int kind = (step.kind == OrderEvent.Kind.PAYMENT ? Operation.TRANSFER : Operation.HOLD).number();
         final int marks = RecordTable.DECLINED | (step.kind == OrderEvent.Kind.PAYMENT ? 0 : RecordTable.OF_ORDER);
@@ -129,7 +129,7 @@ final class OrderWriter {
 
     /** Writes a later event, with its postings if it was done. */
     void step() {
-        final Step step = call.step;
+        final OrderStep step = call.step;
         final long firstNs = call.now - Math.max(0, plan.count() - 1);
         final boolean notesKeys = step.kind == OrderEvent.Kind.CAPTURE && tiesFeesToOrder()
             && books.rules().has(RuleChange.CAPTURE_CAN_BE_UNDONE);
@@ -166,7 +166,7 @@ final class OrderWriter {
     }
 
     /** Notes that a repeat of an event has used up a higher attempt. */
-    void repeat(final Step event, final int attempt) {
+    void repeat(final OrderStep event, final int attempt) {
         final int at = beginNote(call.now);
         records.words[at + OrderNotes.REPEATED_NS] = event.timestamp;
         records.words[at + RecordTable.TERMS] = RecordTable.terms(attempt, OrderNotes.REPEAT, 0);
@@ -174,13 +174,13 @@ final class OrderWriter {
     }
 
     /** Lets the id of a capture lead to its order. */
-    private void noteKey(final Step capture, final long timestamp) {
+    private void noteKey(final OrderStep capture, final long timestamp) {
         final long lo = OrderIds.keyNoteLo(capture.idHi, capture.idLo);
         final long hi = OrderIds.keyNoteHi(capture.idHi, capture.idLo);
         if (!isFree(lo, hi)) {
             return;
         }
-        final Step made = order.firstMade();
+        final OrderStep made = order.firstMade();
         final int at = beginNote(lo, hi, timestamp);
         records.words[at + OrderNotes.KEY_LO] = call.ids.lo(OrderIds.Form.ORDER, 1);
         records.words[at + OrderNotes.KEY_HI] = call.ids.hi(OrderIds.Form.ORDER, 1);
@@ -280,11 +280,11 @@ final class OrderWriter {
 
     /** Amount by which the call changes what disputes have taken. */
     private long takenByCall() {
-        final Step step = call.step;
+        final OrderStep step = call.step;
         if (!step.isOutcome()) {
             return step.isDone() && step.kind == OrderEvent.Kind.DISPUTE ? step.amount : 0;
         }
-        final Step before = order.find(OrderEvent.Kind.DISPUTE, step.number).end;
+        final OrderStep before = order.find(OrderEvent.Kind.DISPUTE, step.number).end;
         return (before == null ? 0 : before.won()) - step.won();
     }
 

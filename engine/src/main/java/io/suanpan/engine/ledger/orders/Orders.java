@@ -48,8 +48,8 @@ public final class Orders {
     private final Lookahead lookahead;
     private final Evaluation evaluation;
     private final Call call = new Call();
-    private final Order order = new Order();
-    private final Plan plan;
+    private final StoredOrder order = new StoredOrder();
+    private final PostingPlan plan;
     private final OrderReader reader;
     private final PaymentRules payments;
     private final StepRules steps;
@@ -65,7 +65,7 @@ public final class Orders {
     private final NewOrders newOrders;
 
     /** Event that the call repeats; null = none. */
-    private Step repeated;
+    private OrderStep repeated;
     /** True if the call is refused because it can be a late copy. */
     private boolean mayBeCopy;
     /** True if the call is a repeat that gives its event a number of the channel. */
@@ -85,7 +85,7 @@ public final class Orders {
         this.confinement = confinement;
         final FeeAmounts fees = new FeeAmounts(books.feeRules);
         final LegWalk walk = new LegWalk(books, idempotency);
-        plan = new Plan(books, checks, velocities, confinement);
+        plan = new PostingPlan(books, checks, velocities, confinement);
         final Surcharges surcharges = new Surcharges(books, order, plan, fees);
         final PayeeFees payeeFees = new PayeeFees(books, walk, call, order, plan, fees);
         final OwnFees ownFees = new OwnFees(books, order, plan, fees, payeeFees);
@@ -245,7 +245,7 @@ public final class Orders {
         if (!answers.fits(rows)) {
             return ResultCode.PAGES_EXHAUSTED;
         }
-        final Step opening = order.opening == null ? call.step : order.opening;
+        final OrderStep opening = order.opening == null ? call.step : order.opening;
         answers.write(results, result, ResultCode.OK, opening).nextAttempt(nextAttempt(ResultCode.OK))
             .available(confinement.hasNoNumbers() ? ResultFrame.NONE : opening.available); // it can be that of any party or fee
         answers.addRows(rows);
@@ -308,7 +308,7 @@ public final class Orders {
             : call.operation == Operation.REVERSE_ORDER && call.namedAttempt == 0 && order.attempt() > 1) {
             return ResultCode.ATTEMPT_MUST_BE_NAMED;
         }
-        final Step last = last();
+        final OrderStep last = last();
         if (last != null && isRepeat(last) && !(isPayment && (state == OrderState.CANCELLED || order.needsIds))) {
             return isOtherAttempt(last) ? refuseOtherAttempt(last) : checkRepeat(last);
         }
@@ -332,7 +332,7 @@ public final class Orders {
     }
 
     /** Returns true if an attempt stands, and the call is another one. Older rules can have given a first cancellation a higher one. */
-    private boolean isOtherAttempt(final Step last) {
+    private boolean isOtherAttempt(final OrderStep last) {
         if (hasEnded(last) || !books.rules().has(RuleChange.ATTEMPT_FOLLOWS_END)) {
             return false;
         }
@@ -342,7 +342,7 @@ public final class Orders {
         return (hasAttempts() || call.step.kind == OrderEvent.Kind.CANCELLATION) && call.attempt() != last.attempt;
     }
 
-    private ResultCode refuseOtherAttempt(final Step last) {
+    private ResultCode refuseOtherAttempt(final OrderStep last) {
         return call.attempt() > last.attempt ? ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED : ResultCode.ATTEMPT_REPLACED;
     }
 
@@ -362,7 +362,7 @@ public final class Orders {
 
     /** A fact of the channel can open a cancelled order again. Then only the next attempt cancels it, and no late copy does. */
     private ResultCode checkCancellation(final int attempt) {
-        final Step last = order.lastCancellation();
+        final OrderStep last = order.lastCancellation();
         if (last == null || !books.rules().has(RuleChange.CANCELLATION_HAS_ATTEMPTS)) {
             return checkAttempt(order.failedCancellation(), attempt);
         }
@@ -381,7 +381,7 @@ public final class Orders {
     }
 
     /** Null = an attempt follows the last one, which has ended or is null. */
-    private ResultCode checkAttempt(final Step last, final int attempt) {
+    private ResultCode checkAttempt(final OrderStep last, final int attempt) {
         final int ended = last == null ? 0 : last.lastAttempt();
         if (attempt <= ended) {
             repeated = last;
@@ -395,16 +395,16 @@ public final class Orders {
     }
 
     /** Last event that the call asks for again; null = there is none. */
-    private Step last() {
+    private OrderStep last() {
         return switch (call.step.kind) {
             case PAYMENT, AUTHORIZATION -> order.opening;
             case CANCELLATION -> order.cancellation();
             case DISPUTE_WON, DISPUTE_LOST, REFUND_FAILED, AUTHORIZATION_FAILED, CAPTURE_FAILED -> {
-                final Step subject = facts.subject();
+                final OrderStep subject = facts.subject();
                 yield subject == null ? null : subject.end;
             }
             case REFUND -> {
-                final Step own = order.findRefund(call.step.number);
+                final OrderStep own = order.findRefund(call.step.number);
                 final boolean isMade = own != null && own.isDone() && own.kind == OrderEvent.Kind.REFUND;
                 yield order.hasPlainRefund && !isMade ? order.plainRefund : own;
             }
@@ -413,7 +413,7 @@ public final class Orders {
     }
 
     /** Returns true if an event was done, and the call is no later attempt or round that replaces it. */
-    private boolean isRepeat(final Step last) {
+    private boolean isRepeat(final OrderStep last) {
         if (last.isOutcome()) {
             return call.step.attempt <= last.attempt;
         }
@@ -422,7 +422,7 @@ public final class Orders {
     }
 
     /** Returns true if an attempt was declined, has failed or has expired. */
-    private boolean hasEnded(final Step attempt) {
+    private boolean hasEnded(final OrderStep attempt) {
         if (!attempt.isDone()) {
             return true;
         }
@@ -434,7 +434,7 @@ public final class Orders {
         };
     }
 
-    private ResultCode checkRepeat(final Step last) {
+    private ResultCode checkRepeat(final OrderStep last) {
         if (last.isOutcome() && call.step.attempt < last.attempt) {
             return ResultCode.OUTCOME_CHANGED;
         }
@@ -452,7 +452,7 @@ public final class Orders {
 
     /** An event that has failed, expired or was cancelled has happened all the same. So its repeat can still add the channel's number. */
     private void numberUndoneEvent() {
-        final Step event = last();
+        final OrderStep event = last();
         if (event != null && event.isDone() && event.attempt == call.attempt() && !order.needsIds && compare(event) == ResultCode.EXISTS
             && channelNumbers.checkRepeat(event) == ResultCode.OK) {
             repeated = event;
@@ -460,7 +460,7 @@ public final class Orders {
         }
     }
 
-    private ResultCode compare(final Step event) {
+    private ResultCode compare(final OrderStep event) {
         return event.isAttemptToPay() ? payments.compare() : steps.compare(event);
     }
 
@@ -475,7 +475,7 @@ public final class Orders {
     }
 
     /** Returns true if the call is a higher attempt of an event whose money is no longer all in place. Its sender would act on a yes. */
-    private boolean asksForReturnedMoney(final Step done) {
+    private boolean asksForReturnedMoney(final OrderStep done) {
         if (call.step.attempt <= done.attempt || !books.rules().has(RuleChange.SUCCESS_HAS_MONEY)) {
             return false;
         }
@@ -507,7 +507,7 @@ public final class Orders {
     }
 
     /** Reason why an event that was done holds no longer; null = it holds. */
-    private ResultCode lapse(final Step done) {
+    private ResultCode lapse(final OrderStep done) {
         final boolean isCancelled = order.state() == OrderState.CANCELLED;
         final boolean hasTaken = done.kind == OrderEvent.Kind.CAPTURE
             || ((done.isAttemptToPay() || done.kind == OrderEvent.Kind.RAISE) && !order.hasOpenHold);
@@ -525,7 +525,7 @@ public final class Orders {
         };
     }
 
-    private ResultCode lapseOfRaise(final Step raise) {
+    private ResultCode lapseOfRaise(final OrderStep raise) {
         return raise.payee != 0 && books.rules().has(RuleChange.CARTS) ? order.lapse(raise, books.accounts.find(raise.payee))
             : order.lapse(raise.opening);
     }
@@ -559,7 +559,7 @@ public final class Orders {
     }
 
     private boolean isDecidedByOperator() {
-        final Step dispute = call.step.isOutcome() ? facts.subject() : null;
+        final OrderStep dispute = call.step.isOutcome() ? facts.subject() : null;
         return dispute != null && (dispute.isOfOperator || (dispute.end != null && dispute.end.isOfOperator));
     }
 
@@ -579,7 +579,7 @@ public final class Orders {
         if (isOfCancellation && books.rules().has(RuleChange.CANCELLATION_HAS_ATTEMPTS)) {
             return order.nextCancellation() <= OrderFrames.MOST_ATTEMPTS && !order.hasOldCancellation() ? order.nextCancellation() : 0;
         }
-        final Step last = switch (call.step.kind) {
+        final OrderStep last = switch (call.step.kind) {
             case AUTHORIZATION_FAILED -> order.opening;
             case CANCELLATION -> isOfCancellation ? order.failedCancellation() : order.opening; // a read counts as a cancellation
             case REFUND_FAILED -> order.findRefund(call.step.number);
@@ -594,7 +594,7 @@ public final class Orders {
 
     /** A decline for a reason that can pass is written too, if the call has attempts and is in no chain. So its repeat moves no money. */
     private ResultCode applyNew(final boolean endsChain) {
-        final Step step = call.step;
+        final OrderStep step = call.step;
         final boolean isFirstAttempt = order.isFirstAttempt(step);
         final boolean isCancelled = order.state() == OrderState.CANCELLED;
         if (isCaptureByChannel() && order.hidesAuthorization()) {
@@ -655,7 +655,7 @@ public final class Orders {
     }
 
     /** The note of a declined attempt has the terms that no posting shows. */
-    private void dropPlan(final Step step) {
+    private void dropPlan(final OrderStep step) {
         plan.clear();
         step.dueNs = 0;
         if (step.kind != OrderEvent.Kind.DISPUTE) {
@@ -672,7 +672,7 @@ public final class Orders {
         }
     }
 
-    private ResultCode checkRoom(final Step step) {
+    private ResultCode checkRoom(final OrderStep step) {
         if (plan.count() > Payment.MAX_LEGS && books.rules().has(RuleChange.CARTS)) {
             return ResultCode.STEPS_EXHAUSTED;
         }
@@ -682,7 +682,7 @@ public final class Orders {
         return batch.take(call.offset, plan.count() - 1) ? ResultCode.OK : ResultCode.LEGS_EXHAUSTED;
     }
 
-    private void giveId(final Step step, final boolean isFirstAttempt) {
+    private void giveId(final OrderStep step, final boolean isFirstAttempt) {
         final OrderIds ids = call.ids;
         if (isFirstAttempt) {
             step.idLo = ids.lo(OrderIds.Form.ORDER, step.attempt);

@@ -10,13 +10,13 @@ import io.suanpan.engine.ledger.rules.FeeAmounts;
 import io.suanpan.engine.ledger.rules.Leg;
 
 /**
- * Adds the fees to the {@link Plan} of an order whose payees have their own rules. The fees of each payee follow from its own two sums,
- * and nothing is divided. Only the payees whose sale the call changes are concerned. Payees count from 1. Reused.
+ * Adds the fees to the {@link PostingPlan} of an order whose payees have their own rules. The fees of each payee follow from its own two
+ * sums, and nothing is divided. Only the payees whose sale the call changes are concerned. Payees count from 1. Reused.
  */
 final class OwnFees {
     private final Books books;
-    private final Order order;
-    private final Plan plan;
+    private final StoredOrder order;
+    private final PostingPlan plan;
     private final FeeAmounts fees;
     private final PayeeFees sums;
     /** Of each fee of the current payee, what the call must add; negative = the fee falls. */
@@ -27,7 +27,7 @@ final class OwnFees {
     private final int[] rows = new int[Fee.MAX_FEES + 1];
     private int count;
 
-    OwnFees(final Books books, final Order order, final Plan plan, final FeeAmounts fees, final PayeeFees sums) {
+    OwnFees(final Books books, final StoredOrder order, final PostingPlan plan, final FeeAmounts fees, final PayeeFees sums) {
         this.books = books;
         this.order = order;
         this.plan = plan;

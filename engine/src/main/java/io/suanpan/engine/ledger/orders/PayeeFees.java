@@ -14,12 +14,12 @@ import io.suanpan.engine.wire.OrderFrames;
 
 /**
  * Fees that each payee must have paid after a call, for an order with several payees whose sale changes. They follow from
- * two sums of each payee, so the order of the steps does not matter. Payees count as in {@link Order#payees}. Reused.
+ * two sums of each payee, so the order of the steps does not matter. Payees count as in {@link StoredOrder#payees}. Reused.
  */
 final class PayeeFees {
     private final Books books;
-    private final Order order;
-    private final Plan plan;
+    private final StoredOrder order;
+    private final PostingPlan plan;
     private final FeeAmounts fees;
     private final SaleDeductions deductions;
     private final int[] rows = new int[OrderFrames.MOST_PAYEES];
@@ -32,7 +32,8 @@ final class PayeeFees {
     /** For each fee and payee, what the call must add; negative = the fee falls. */
     private final long[][] dues = new long[Fee.MAX_FEES + 1][OrderFrames.MOST_PAYEES];
 
-    PayeeFees(final Books books, final LegWalk walk, final Call call, final Order order, final Plan plan, final FeeAmounts fees) {
+    PayeeFees(
+        final Books books, final LegWalk walk, final Call call, final StoredOrder order, final PostingPlan plan, final FeeAmounts fees) {
         this.books = books;
         this.order = order;
         this.plan = plan;
@@ -57,7 +58,7 @@ final class PayeeFees {
         }
         int followed = 0;
         for (int i = 0; i < order.stepCount; i++) {
-            final Step step = order.steps[i];
+            final OrderStep step = order.steps[i];
             final boolean isFollowed = step.isDone() && OrderWalk.isRefundToFollow(step.kind.number(), step.flags) && !step.leadsToPostings;
             if (isFollowed && ++followed > OrderWalk.MOST_FOLLOWED_REFUNDS && isWithoutFees(step) && step.payee == 0) {
                 return false;
@@ -75,7 +76,7 @@ final class PayeeFees {
         }
         deductions.subtractDisputes();
         for (int i = 0; i < order.stepCount; i++) {
-            final Step step = order.steps[i];
+            final OrderStep step = order.steps[i];
             if (isWithoutFees(step) && step.payee == 0) {
                 deductions.subtract(step);
             } else if (isWithoutFees(step)) {
@@ -214,7 +215,7 @@ final class PayeeFees {
         return order.payees.indexOf(books.accounts.rows[row]);
     }
 
-    private static boolean isWithoutFees(final Step step) {
+    private static boolean isWithoutFees(final OrderStep step) {
         return step.isStandingRefund() && (step.flags & OrderFrames.KEEP_FEES) != 0;
     }
 }

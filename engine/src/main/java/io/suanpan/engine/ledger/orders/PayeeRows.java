@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Figures of each payee of an order, for the rows of its answers. Reused. */
 final class PayeeRows {
     private final Books books;
-    private final Order order;
+    private final StoredOrder order;
     private final long[] raised = new long[Payment.MAX_LEGS];
     private final long[] reserved = new long[Payment.MAX_LEGS];
     private final long[] captured = new long[Payment.MAX_LEGS];
@@ -26,7 +26,7 @@ final class PayeeRows {
     private final long[] chargedBack = new long[Payment.MAX_LEGS];
     private final long[][] sums = {raised, reserved, captured, left, fee, feeLeft, disputeFees, disputed, chargedBack};
 
-    PayeeRows(final Books books, final Order order) {
+    PayeeRows(final Books books, final StoredOrder order) {
         this.books = books;
         this.order = order;
     }

@@ -17,15 +17,15 @@ final class PaymentRules {
     private final Books books;
     private final Confinement confinement;
     private final Call call;
-    private final Order order;
-    private final Plan plan;
+    private final StoredOrder order;
+    private final PostingPlan plan;
     private final FeePlanner fees;
     private final OwnFees ownFees;
     private final FactRules facts;
     private final int[] payers = new int[OrderFrames.MOST_PAYERS];
     private final int[] payees = new int[OrderFrames.MOST_PAYEES];
 
-    PaymentRules(final Books books, final Confinement confinement, final Call call, final Order order, final Plan plan,
+    PaymentRules(final Books books, final Confinement confinement, final Call call, final StoredOrder order, final PostingPlan plan,
         final FeePlanner fees, final OwnFees ownFees, final FactRules facts) {
         this.ownFees = ownFees;
         this.facts = facts;
@@ -99,7 +99,7 @@ final class PaymentRules {
         if (terms != ResultCode.OK) {
             return terms;
         }
-        if (Order.dueNs(call.now, call.timeoutS) < 0) {
+        if (StoredOrder.dueNs(call.now, call.timeoutS) < 0) {
             return ResultCode.OVERFLOWS_TIMEOUT;
         }
         final ResultCode meaning = facts.checkMeaning();
@@ -117,7 +117,7 @@ final class PaymentRules {
             fees.reserve();
         }
         final int feePostings = order.hasOwnRules ? ownFees.mostPostings(call.payees.count) : fees.mostPostings(call.payees.count);
-        if ((isPaid ? 0 : plan.count()) + parts + feePostings > Order.MOST_LEGS) { // no capture of all would fit
+        if ((isPaid ? 0 : plan.count()) + parts + feePostings > StoredOrder.MOST_LEGS) { // no capture of all would fit
             return ResultCode.STEPS_EXHAUSTED;
         }
         if (isPaid && order.hasOwnRules) {

@@ -20,16 +20,17 @@ final class ReversalRules {
     private final RecordTable records;
     private final Evaluation evaluation;
     private final Call call;
-    private final Step step;
-    private final Order order;
-    private final Plan plan;
+    private final OrderStep step;
+    private final StoredOrder order;
+    private final PostingPlan plan;
     private final FeePlanner fees;
     private final Surcharges surcharges;
     private final NamedParts parts;
     private final SaleDeductions deductions;
 
-    ReversalRules(final Books books, final LegWalk walk, final Evaluation evaluation, final Call call, final Order order, final Plan plan,
-        final FeePlanner fees, final Surcharges surcharges) {
+    ReversalRules(
+        final Books books, final LegWalk walk, final Evaluation evaluation, final Call call, final StoredOrder order,
+        final PostingPlan plan, final FeePlanner fees, final Surcharges surcharges) {
         this.records = books.records;
         this.evaluation = evaluation;
         this.call = call;
@@ -43,7 +44,7 @@ final class ReversalRules {
     }
 
     /** Gives the payers exactly what a capture has taken. A later reversal for its payees may have taken an unknown part of it. */
-    ResultCode failCapture(final Step capture) {
+    ResultCode failCapture(final OrderStep capture) {
         if (capture == null) {
             return ResultCode.CAPTURE_NOT_FOUND;
         }
@@ -205,7 +206,7 @@ final class ReversalRules {
 
     private ResultCode checkRoom(final boolean isFull) {
         final int newFees = plan.count(Move.Kind.TRANSFER);
-        return isFull || (newFees > 0 && order.holds.count() + order.legs.count() + newFees > Order.MOST_LEGS)
+        return isFull || (newFees > 0 && order.holds.count() + order.legs.count() + newFees > StoredOrder.MOST_LEGS)
             ? ResultCode.STEPS_EXHAUSTED : ResultCode.OK;
     }
 }

@@ -15,16 +15,16 @@ final class SaleDeductions {
     private final Books books;
     private final LegWalk walk;
     private final Call call;
-    private final Order order;
+    private final StoredOrder order;
 
-    SaleDeductions(final Books books, final LegWalk walk, final Call call, final Order order) {
+    SaleDeductions(final Books books, final LegWalk walk, final Call call, final StoredOrder order) {
         this.books = books;
         this.walk = walk;
         this.call = call;
         this.order = order;
     }
 
-    void read(final Step event) {
+    void read(final OrderStep event) {
         postings.clear();
         for (boolean isLeg = walk.start(event.idLo, event.idHi, call.now, null); isLeg; isLeg = walk.next()) {
             postings.add(books.records, walk.record(), books.records.role(walk.at()));
@@ -59,7 +59,7 @@ final class SaleDeductions {
     }
 
     /** Lowers the weights of the sale by what a dispute, or a refund that has not failed, has taken. */
-    void subtract(final Step event) {
+    void subtract(final OrderStep event) {
         read(event);
         divide(event.end == null ? 0 : event.end.won(), event.amount, 1);
         for (int i = 0; i < postings.count(); i++) {

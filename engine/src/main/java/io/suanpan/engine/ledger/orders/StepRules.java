@@ -22,20 +22,21 @@ final class StepRules {
     private final Books books;
     private final Evaluation evaluation;
     private final Call call;
-    private final Step step;
-    private final Order order;
-    private final Plan plan;
+    private final OrderStep step;
+    private final StoredOrder order;
+    private final PostingPlan plan;
     private final FeePlanner fees;
     private final OwnFees ownFees;
     private final FactRules facts;
     private final Surcharges surcharges;
     private final NamedParts parts;
-    private final long[] orderNumber = new long[Step.NUMBER_WORDS];
+    private final long[] orderNumber = new long[OrderStep.NUMBER_WORDS];
     /** Part of each share of a refund that its payee does not have. */
     private final long[] missing = new long[OrderFrames.MOST_PAYEES];
 
-    StepRules(final Books books, final Evaluation evaluation, final Call call, final Order order, final Plan plan, final FeePlanner fees,
-        final OwnFees ownFees, final FactRules facts, final Surcharges surcharges) {
+    StepRules(
+        final Books books, final Evaluation evaluation, final Call call, final StoredOrder order, final PostingPlan plan,
+        final FeePlanner fees, final OwnFees ownFees, final FactRules facts, final Surcharges surcharges) {
         this.ownFees = ownFees;
         this.surcharges = surcharges;
         this.books = books;
@@ -50,7 +51,7 @@ final class StepRules {
     }
 
     /** Compares the call with the event that has its number, and was done. A channel reports our own steps too. */
-    ResultCode compare(final Step first) {
+    ResultCode compare(final OrderStep first) {
         final int ignored = (isReported() ? OrderFrames.BY_CHANNEL | OrderFrames.INCLUDES_FEES : 0)
             | (step.isOutcome() ? 0 : OrderFrames.EXCLUDES_FEES);
         if (first.kind != step.kind || (first.flags | ignored) != (step.flags | ignored)
@@ -72,10 +73,10 @@ final class StepRules {
         return Arrays.equals(step.metadata, first.metadata) ? ResultCode.EXISTS : ResultCode.EXISTS_WITH_DIFFERENT_METADATA;
     }
 
-    /** Returns true if the call has the number and the content of an {@linkplain Step#isOld old} step that was done. */
+    /** Returns true if the call has the number and the content of an {@linkplain OrderStep#isOld old} step that was done. */
     boolean repeatsOldStep() {
         for (int i = 0; i < order.stepCount; i++) {
-            final Step other = order.steps[i];
+            final OrderStep other = order.steps[i];
             if (other.isOld && other.isDone() && other.is(step.kind, step.number) && compare(other) == ResultCode.EXISTS) {
                 return true;
             }
@@ -84,12 +85,12 @@ final class StepRules {
     }
 
     /** To name the only payer is to name none. */
-    private long payerOf(final Step event) {
+    private long payerOf(final OrderStep event) {
         final boolean isOnly = order.payers.count == 1 && event.payer == order.payers.accounts[0];
         return isOnly && books.rules().has(RuleChange.FACTS_HAVE_ONE_MEANING) ? 0 : event.payer;
     }
 
-    private boolean hasSameAmount(final Step first) {
+    private boolean hasSameAmount(final OrderStep first) {
         if (step.kind == OrderEvent.Kind.REVERSAL && call.has(OrderFrames.INCLUDES_FEES)) {
             return step.asked == first.asked;
         }
@@ -102,7 +103,7 @@ final class StepRules {
         return isSame && (step.kind != OrderEvent.Kind.DISPUTE || step.fee == first.fee);
     }
 
-    private boolean readsAmountOtherwise(final Step first) {
+    private boolean readsAmountOtherwise(final OrderStep first) {
         return (first.flags & OrderFrames.INCLUDES_FEES) != 0 && isReported() && call.has(OrderFrames.EXCLUDES_FEES);
     }
 
@@ -163,7 +164,7 @@ final class StepRules {
     /** Plans a capture whose dues are set. */
     private ResultCode planCapture(final long reserved) {
         final Move.Kind kind = call.has(TransferFlags.NOT_FINAL) && step.amount < reserved ? Move.Kind.CAPTURE : Move.Kind.LAST_CAPTURE;
-        final int room = Order.MOST_LEGS - order.legs.count() - roomForHolds(kind == Move.Kind.CAPTURE && !step.isTakenByChannel());
+        final int room = StoredOrder.MOST_LEGS - order.legs.count() - roomForHolds(kind == Move.Kind.CAPTURE && !step.isTakenByChannel());
         boolean areOthersOpen = false;
         for (int i = 0; i < order.holds.count(); i++) {
             final Leg hold = order.holds.get(i);
@@ -201,7 +202,7 @@ final class StepRules {
     /** The capture of another payer takes the reserved fees on top, if their payer was charged, and the channel has not set its amount. */
     private boolean followsOurCaptures() {
         for (int i = 0; i < order.stepCount; i++) {
-            final Step other = order.steps[i];
+            final OrderStep other = order.steps[i];
             if (other.kind == OrderEvent.Kind.CAPTURE && other.isDone() && (other.flags & OrderFrames.INCLUDES_FEES) != 0
                 && parts.chargeFirstPayer(other)) {
                 return false;
@@ -237,7 +238,7 @@ final class StepRules {
         }
         final int newHolds = plan.count(Move.Kind.HOLD);
         call.timeoutS = step.timeoutS == 0 && newHolds > 0 ? secondsLeft(raised) : step.timeoutS;
-        step.dueNs = call.timeoutS == 0 ? 0 : Order.dueNs(call.now, call.timeoutS);
+        step.dueNs = call.timeoutS == 0 ? 0 : StoredOrder.dueNs(call.now, call.timeoutS);
         if (step.dueNs < 0) {
             return ResultCode.OVERFLOWS_TIMEOUT;
         }
@@ -246,7 +247,7 @@ final class StepRules {
                 plan.add(Move.Kind.INCREMENT, order.holds.get(i), 0);
             }
         }
-        return order.isFull() || order.holds.count() + order.legs.count() + newHolds > Order.MOST_LEGS ? ResultCode.STEPS_EXHAUSTED
+        return order.isFull() || order.holds.count() + order.legs.count() + newHolds > StoredOrder.MOST_LEGS ? ResultCode.STEPS_EXHAUSTED
             : ResultCode.OK;
     }
 
@@ -394,7 +395,7 @@ final class StepRules {
     /** All holds of an order expire together, and a new one counts whole seconds. So the others wait for it. */
     private int secondsLeft(final Leg hold) {
         final long expiry = books.holds.words[books.holds.at(hold.slot) + HoldTable.EXPIRY];
-        return expiry == 0 ? 0 : (int) Math.max(1, (expiry - call.now + Order.NS_A_SECOND - 1) / Order.NS_A_SECOND);
+        return expiry == 0 ? 0 : (int) Math.max(1, (expiry - call.now + StoredOrder.NS_A_SECOND - 1) / StoredOrder.NS_A_SECOND);
     }
 
     /**

@@ -15,13 +15,13 @@ import io.suanpan.engine.ledger.rules.Legs;
  */
 final class Surcharges {
     private final Books books;
-    private final Order order;
-    private final Plan plan;
+    private final StoredOrder order;
+    private final PostingPlan plan;
     private final FeeAmounts fees;
     /** Of each surcharge, what all captures have taken, with the one that is planned. */
     private final long[] taken = new long[Fee.MAX_FEES + 1];
 
-    Surcharges(final Books books, final Order order, final Plan plan, final FeeAmounts fees) {
+    Surcharges(final Books books, final StoredOrder order, final PostingPlan plan, final FeeAmounts fees) {
         this.books = books;
         this.order = order;
         this.plan = plan;

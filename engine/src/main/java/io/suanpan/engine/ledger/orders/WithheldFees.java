@@ -11,7 +11,7 @@ final class WithheldFees {
     private WithheldFees() {}
 
     /** Adds that amount to the refunds without fees of an order that has a rule. Overwrites the calculated fees. */
-    static void find(final Order order, final FeeAmounts fees) {
+    static void find(final StoredOrder order, final FeeAmounts fees) {
         long byIds = order.refunded();
         for (int i = 0; i < order.stepCount; i++) {
             byIds -= order.steps[i].isStandingRefund() ? order.steps[i].amount : 0;
@@ -39,7 +39,7 @@ final class WithheldFees {
     }
 
     /** Largest fee that refunds return and all payees pay, or else the largest such on top; 0 = there is none. */
-    private static int witness(final Order order, final FeeAmounts fees, final int count) {
+    private static int witness(final StoredOrder order, final FeeAmounts fees, final int count) {
         int best = 0;
         for (int fee = 1; fee <= count; fee++) {
             final boolean tells = fees.amount(fee) > 0 && !fees.isKept(fee) && fees.base(fee) == 0

@@ -1,6 +1,6 @@
 // Names of accounts, ledgers and codes. A page shows those that are known; main.js then loads those that it asked for.
 const MOST_KNOWN = 10000;
-/** Id of a command of settlement: prefix, epoch day, version, step, attempt with the account's top bit, and the account. See Step.java. */
+/** Id of a settlement's command: prefix, epoch day, version, step, attempt with the account's top bit, account. See SettlementStep.java. */
 const SETTLEMENT_ID = /^5e771e(..)-(....)-8(.)(..)-(....)-(.{12})$/;
 /** Steps that belong to a payout: its hold, its reserve, its end, its notes and its return. */
 const PAYOUT_STEPS = '0123456cd';

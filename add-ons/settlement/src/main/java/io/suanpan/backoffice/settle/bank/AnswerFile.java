@@ -10,7 +10,7 @@ import io.suanpan.backoffice.input.TotalRows;
 import io.suanpan.backoffice.input.XmlElement;
 import io.suanpan.backoffice.input.XmlFile;
 import io.suanpan.backoffice.settle.plan.AnswerMap;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Evidence;
 import io.suanpan.backoffice.settle.stored.Payout;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
@@ -42,7 +42,7 @@ public final class AnswerFile implements Closeable {
     /** Part of the name of each column that can say why a payout was rejected. */
     private static final Pattern REASON = Pattern.compile("reason|error|message|code|原因", Pattern.CASE_INSENSITIVE);
 
-    private final Plan plan;
+    private final SettlementPlan plan;
     private final Problems problems;
     private final Spool statuses = new Spool();
     private final Map<LocalDate, Long> rejections = new HashMap<>();
@@ -50,7 +50,7 @@ public final class AnswerFile implements Closeable {
     private final Set<LocalDate> executedFiles = new HashSet<>();
     private long count;
 
-    private AnswerFile(final Plan plan, final Problems problems) throws IOException {
+    private AnswerFile(final SettlementPlan plan, final Problems problems) throws IOException {
         this.plan = plan;
         this.problems = problems;
     }
@@ -60,7 +60,7 @@ public final class AnswerFile implements Closeable {
      *
      * @param problems receives the rows whose number is none of a payout
      */
-    public static AnswerFile read(final Path path, final Plan plan, final Problems problems) throws IOException {
+    public static AnswerFile read(final Path path, final SettlementPlan plan, final Problems problems) throws IOException {
         final AnswerFile answer = new AnswerFile(plan, problems);
         try {
             final boolean isXml = InputFile.start(new InputFile.Part(path, null)).startsWith("<");

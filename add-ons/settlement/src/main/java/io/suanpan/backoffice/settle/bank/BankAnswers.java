@@ -3,7 +3,7 @@ package io.suanpan.backoffice.settle.bank;
 import io.suanpan.backoffice.camt.BankFiles;
 import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.parts.Receiver;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
@@ -19,16 +19,16 @@ import java.time.LocalDate;
  */
 public final class BankAnswers {
     private final Books books;
-    private final Plan plan;
+    private final SettlementPlan plan;
     private final SettleProgress progress;
 
     /** Creates the bookkeeper. The client stays open. */
-    public BankAnswers(final SuanpanClient client, final Plan plan) {
+    public BankAnswers(final SuanpanClient client, final SettlementPlan plan) {
         this(client, plan, SettleProgress.NONE);
     }
 
-    /** As {@link #BankAnswers(SuanpanClient, Plan)}, with a receiver of the progress. */
-    public BankAnswers(final SuanpanClient client, final Plan plan, final SettleProgress progress) {
+    /** As {@link #BankAnswers(SuanpanClient, SettlementPlan)}, with a receiver of the progress. */
+    public BankAnswers(final SuanpanClient client, final SettlementPlan plan, final SettleProgress progress) {
         this.books = new Books(client);
         this.plan = plan;
         this.progress = progress;

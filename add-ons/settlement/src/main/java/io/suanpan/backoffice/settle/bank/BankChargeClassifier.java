@@ -5,7 +5,7 @@ import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
-import io.suanpan.backoffice.settle.stored.Step;
+import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ public final class BankChargeClassifier implements Consumer<BankEntry> {
     }
 
     private long total(final PayoutNumber file) {
-        final boolean isOurs = books.record(Step.TURN.id(file.bookDate(), file.account())).result() != Reason.NOT_FOUND;
+        final boolean isOurs = books.record(SettlementStep.TURN.id(file.bookDate(), file.account())).result() != Reason.NOT_FOUND;
         final Run run = isOurs ? new Runs(books, file.account()).of(file.bookDate()) : null;
         return run == null ? 0 : run.total();
     }

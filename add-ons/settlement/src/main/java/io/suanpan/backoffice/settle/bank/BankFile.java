@@ -6,7 +6,7 @@ import io.suanpan.backoffice.settle.plan.Bank;
 import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.Party;
 import io.suanpan.backoffice.settle.plan.PayoutMap;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.sheet.Sheet;
@@ -36,13 +36,13 @@ public final class BankFile implements Closeable {
     private static final List<String> COLUMNS = List.of("payout_id", "execution_date", "name", "bank_account", "bank", "amount", "currency",
         "remittance");
 
-    private final Plan plan;
+    private final SettlementPlan plan;
     private final Run run;
     private final boolean hasShortIds;
     private final Spool payouts = new Spool();
 
     /** Begins a file. That of an earlier release has no short ids, and is written again as it was. */
-    public BankFile(final Plan plan, final Run run, final boolean hasShortIds) throws IOException {
+    public BankFile(final SettlementPlan plan, final Run run, final boolean hasShortIds) throws IOException {
         this.hasShortIds = hasShortIds;
         this.plan = plan;
         this.run = run;

@@ -5,7 +5,7 @@ import io.suanpan.backoffice.input.Cells;
 import io.suanpan.backoffice.input.CsvTable;
 import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.settle.plan.MerchantList;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Payout;
 import io.suanpan.backoffice.settle.stored.PayoutBook;
@@ -36,12 +36,12 @@ public final class LostPayouts {
     public static final String OPTIONS = " --confirm-restore FILE...";
 
     private final Books books;
-    private final Plan plan;
+    private final SettlementPlan plan;
     private final Runs runs;
     /** Payouts of the files that the ledger does not have under their own numbers. */
     private final Map<PayoutNumber, Long> sent = new HashMap<>();
 
-    public LostPayouts(final Books books, final Plan plan, final Runs runs) {
+    public LostPayouts(final Books books, final SettlementPlan plan, final Runs runs) {
         this.books = books;
         this.plan = plan;
         this.runs = runs;

@@ -1,6 +1,6 @@
 package io.suanpan.backoffice.settle.bank;
 
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.RunAttribute;
 import io.suanpan.backoffice.settle.stored.Runs;
@@ -40,10 +40,10 @@ public final class Outbox {
     private static final Pattern DATED = Pattern.compile("(?:payouts|statements)-([0-9]{4}-[0-9]{2}-[0-9]{2})(?:\\..*)?");
     private static final Pattern HIDDEN = Pattern.compile("\\.([0-9]{4}-[0-9]{2}-[0-9]{2})\\.(-?[0-9]+)");
 
-    private final Plan plan;
+    private final SettlementPlan plan;
     private final Path directory;
 
-    public Outbox(final Plan plan) {
+    public Outbox(final SettlementPlan plan) {
         this.plan = plan;
         this.directory = plan.output();
     }

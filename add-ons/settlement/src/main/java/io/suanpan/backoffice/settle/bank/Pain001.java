@@ -5,8 +5,8 @@ import io.suanpan.backoffice.settle.calculation.Totals;
 import io.suanpan.backoffice.settle.plan.Address;
 import io.suanpan.backoffice.settle.plan.Bank;
 import io.suanpan.backoffice.settle.plan.Party;
-import io.suanpan.backoffice.settle.plan.Plan;
 import io.suanpan.backoffice.settle.plan.Sepa;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Run;
 import java.io.OutputStream;
@@ -21,12 +21,12 @@ import javax.xml.stream.XMLStreamWriter;
 /** Writer of ISO 20022 {@code pain.001}, the customer credit transfer initiation, in version 3 or 9. One block has all payouts. */
 final class Pain001 {
     private final XMLStreamWriter xml;
-    private final Plan plan;
+    private final SettlementPlan plan;
     private final Sepa sepa;
     private final boolean isOld;
 
     /** Writes everything that stands before the payouts. */
-    Pain001(final OutputStream out, final Plan plan, final Run run, final Totals totals) throws XMLStreamException {
+    Pain001(final OutputStream out, final SettlementPlan plan, final Run run, final Totals totals) throws XMLStreamException {
         this.plan = plan;
         sepa = plan.bank().sepa();
         isOld = plan.bank().format() == Bank.Format.PAIN_03;

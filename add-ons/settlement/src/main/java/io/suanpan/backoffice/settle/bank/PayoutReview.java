@@ -1,6 +1,6 @@
 package io.suanpan.backoffice.settle.bank;
 
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Effect;
 import io.suanpan.backoffice.settle.stored.Evidence;
@@ -24,7 +24,7 @@ import java.util.Map;
  */
 public final class PayoutReview {
     private final PayoutBook book;
-    private final Plan plan;
+    private final SettlementPlan plan;
     private final Runs runs;
     private final Run run;
     private boolean isContested;
@@ -32,7 +32,7 @@ public final class PayoutReview {
     private LocalDate executed;
     private long givenBack;
 
-    PayoutReview(final Books books, final Plan plan, final Runs runs, final Run run) {
+    PayoutReview(final Books books, final SettlementPlan plan, final Runs runs, final Run run) {
         this.book = new PayoutBook(books, plan);
         this.plan = plan;
         this.runs = runs;
@@ -44,7 +44,7 @@ public final class PayoutReview {
      *
      * @param mayBook whether money first follows the notes that it has not followed yet
      */
-    public static Map<Long, List<Payout>> unclear(final Books books, final Plan plan, final Runs runs, final boolean mayBook)
+    public static Map<Long, List<Payout>> unclear(final Books books, final SettlementPlan plan, final Runs runs, final boolean mayBook)
         throws IOException {
         final Map<Long, List<Payout>> merchants = new HashMap<>();
         final PayoutBook book = new PayoutBook(books, plan);

@@ -1,6 +1,6 @@
 package io.suanpan.backoffice.settle.bank;
 
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.settle.stored.Effect;
@@ -15,7 +15,7 @@ import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.RunAttribute;
 import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.SettleException;
-import io.suanpan.backoffice.settle.stored.Step;
+import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.client.Command;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
@@ -49,7 +49,7 @@ final class PayoutStatusUpdater implements Closeable {
 
     private final Books books;
     private final PayoutBook book;
-    private final Plan plan;
+    private final SettlementPlan plan;
     private final Path source;
     private final Path list;
     private final SettleProgress progress;
@@ -65,7 +65,7 @@ final class PayoutStatusUpdater implements Closeable {
     private long firstPlace;
     private boolean endsOnlyOpen;
 
-    PayoutStatusUpdater(final Books books, final Plan plan, final Path source, final SettleProgress progress) {
+    PayoutStatusUpdater(final Books books, final SettlementPlan plan, final Path source, final SettleProgress progress) {
         this.books = books;
         this.book = new PayoutBook(books, plan);
         this.plan = plan;
@@ -401,7 +401,8 @@ final class PayoutStatusUpdater implements Closeable {
                 && isPlain(runs.of(payout.number.bookDate())) ? plain : others).add(payout);
         }
         final Iterator<Outcome> outcomes = books
-            .send(plain.stream().map(payout -> Command.capture(payout.number.holdId()).id(payout.id(Step.CAPTURE, 0))).toList()).iterator();
+            .send(plain.stream().map(payout -> Command.capture(payout.number.holdId()).id(payout.id(SettlementStep.CAPTURE, 0))).toList())
+            .iterator();
         for (final Payout payout : plain) {
             if (outcomes.next().reason() == Reason.OK) {
                 count(Effect.PAID);

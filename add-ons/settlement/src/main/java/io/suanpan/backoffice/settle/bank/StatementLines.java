@@ -1,7 +1,7 @@
 package io.suanpan.backoffice.settle.bank;
 
 import io.suanpan.backoffice.camt.BankEntry;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Evidence;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.StatementLineId;
@@ -26,7 +26,7 @@ public final class StatementLines implements Closeable {
     private int hash;
 
     /** Begins the lines of a day; null = those of another file, which the day's statement can repeat. */
-    public StatementLines(final Plan plan, final LocalDate day) throws IOException {
+    public StatementLines(final SettlementPlan plan, final LocalDate day) throws IOException {
         this.control = plan.controlAccount();
         this.day = day;
     }

@@ -6,7 +6,7 @@ import io.suanpan.backoffice.parts.Workers;
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.MerchantList;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Checkpoint;
 import io.suanpan.backoffice.settle.stored.NoteAccount;
@@ -44,7 +44,7 @@ public final class Confirmations {
 
     private final Books books;
     private final int ledger;
-    private final List<Plan> plans;
+    private final List<SettlementPlan> plans;
     private final LocalDate today;
     /** Null = not read yet. */
     private Sources sources;
@@ -62,7 +62,7 @@ public final class Confirmations {
      * @param plans the settlement plans of the currency
      * @param today current book date
      */
-    public Confirmations(final Books books, final int ledger, final List<Plan> plans, final LocalDate today) {
+    public Confirmations(final Books books, final int ledger, final List<SettlementPlan> plans, final LocalDate today) {
         this.books = books;
         this.ledger = ledger;
         this.plans = plans;
@@ -129,19 +129,19 @@ public final class Confirmations {
     public String version() {
         final String evidence = List.of(sources().ranges(),
             sources().claims().stream().filter(claim -> !claim.cause().isOfSource()).toList(),
-            plans.stream().map(Plan::sourcesWithoutBills).toList()).toString();
+            plans.stream().map(SettlementPlan::sourcesWithoutBills).toList()).toString();
         return today + " " + UUID.nameUUIDFromBytes(evidence.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Withholds the claims on all flagged accounts. Confirms the money of those that are in no plan, which is due at once. */
     public void confirm(final Accounts withUnconfirmed, final DayPostings days) throws IOException {
-        final Set<Integer> unbilled = plans.isEmpty() ? Plan.USUAL_SOURCES_WITHOUT_BILLS
+        final Set<Integer> unbilled = plans.isEmpty() ? SettlementPlan.USUAL_SOURCES_WITHOUT_BILLS
             : plans.stream().flatMap(plan -> plan.sourcesWithoutBills().stream()).collect(Collectors.toSet());
         final Confirmer.Rules rules = Confirmer.Rules.of(ledger, change(old -> old), unbilled, 0, today.minusDays(1));
         final LongHashSet others = new LongHashSet();
         withUnconfirmed.read(ids -> LongStream.of(ids).forEach(others::add));
         others.addAll(rules.claims().keySet());
-        for (final Plan plan : plans) {
+        for (final SettlementPlan plan : plans) {
             final LongArrayList claimed = new LongArrayList();
             MerchantList.accounts(plan, account -> {
                 if (others.remove(account) && rules.claims().containsKey(account)) {
@@ -160,7 +160,8 @@ public final class Confirmations {
      *
      * @param since first book date that this is likely to need
      */
-    public void carryOver(final Plan plan, final MerchantList merchants, final DayPostings days, final LocalDate since) throws IOException {
+    public void carryOver(final SettlementPlan plan, final MerchantList merchants, final DayPostings days, final LocalDate since)
+        throws IOException {
         final Confirmer.Rules rules = Confirmer.Rules.of(plan, change(old -> old), today.minusDays(1));
         final LongArrayList flagged = new LongArrayList();
         NoteAccount.open(books, plan);
@@ -211,7 +212,7 @@ public final class Confirmations {
 
     private Sources adopted(final Sources old) {
         Sources next = old;
-        for (final Plan plan : plans) {
+        for (final SettlementPlan plan : plans) {
             if (!next.adopted().contains(plan.controlAccount()) && books.accounts(plan.controlAccount()).getFirst() != null) {
                 next = next.adopting(books, plan, new Runs(books, plan.controlAccount()));
             }

@@ -1,7 +1,7 @@
 package io.suanpan.backoffice.settle.confirm;
 
 import io.suanpan.backoffice.settle.calculation.Claim;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Checkpoint;
 import io.suanpan.backoffice.settle.stored.Sources;
@@ -51,7 +51,7 @@ public final class Confirmer {
                 .collect(Collectors.groupingBy(Claim::account)), unbilled, mirror, closed);
         }
 
-        public static Rules of(final Plan plan, final Sources sources, final LocalDate closed) {
+        public static Rules of(final SettlementPlan plan, final Sources sources, final LocalDate closed) {
             return of(plan.ledger(), sources, plan.paysWithoutBills() ? null : plan.sourcesWithoutBills(), plan.bankAccount(), closed);
         }
     }

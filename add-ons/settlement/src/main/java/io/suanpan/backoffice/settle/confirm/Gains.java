@@ -5,8 +5,8 @@ import io.suanpan.backoffice.settle.stored.Checkpoint;
 import io.suanpan.backoffice.settle.stored.OwnCredits;
 import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.backoffice.settle.stored.PayoutRecord;
+import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.backoffice.settle.stored.Sources;
-import io.suanpan.backoffice.settle.stored.Step;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import java.time.LocalDate;
@@ -114,7 +114,7 @@ public final class Gains {
     boolean needsOrigin(final StatementRow row) {
         return kinds.hasBills() && row.creditAccountId() == account && PastBalances.isPosting(row) && row.amount() > 0
             && !date(row).isBefore(firstOpen) && !kinds.isChannel(row.debitAccountId()) && !Origins.isSale(row)
-            && Step.of(row.id(), account) == null;
+            && SettlementStep.of(row.id(), account) == null;
     }
 
     /** Request for the next page. Pages begin small, because older rows come from the disk. */
@@ -243,7 +243,7 @@ public final class Gains {
     private void onMovement(final StatementRow row, final long source) {
         isCommandFlagged |= chainRow != null || row.unconfirmed() != 0 || row.unconfirmedChange() != 0;
         passedOn += Math.max(0, -row.unconfirmedChange());
-        if (chainRow == null && settledNs == 0 && Step.of(row.id(), account) == Step.PAYOUT) {
+        if (chainRow == null && settledNs == 0 && SettlementStep.of(row.id(), account) == SettlementStep.PAYOUT) {
             settledNs = PayoutRecord.of(row).nextStatementNs();
         }
         if (!PastBalances.isPosting(row)) {
@@ -291,7 +291,7 @@ public final class Gains {
     }
 
     private boolean isCarried(final Credit credit) {
-        if (start == null || Step.of(credit.row.id(), account) != null || OwnCredits.isOfDecision(credit.row)) {
+        if (start == null || SettlementStep.of(credit.row.id(), account) != null || OwnCredits.isOfDecision(credit.row)) {
             return false;
         }
         return isUnsettled(credit.row)

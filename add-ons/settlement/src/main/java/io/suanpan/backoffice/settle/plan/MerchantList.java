@@ -28,7 +28,7 @@ import org.agrona.collections.LongHashSet;
 public final class MerchantList implements Closeable {
     private static final int BATCH = 2_048;
 
-    private final Plan plan;
+    private final SettlementPlan plan;
     private final List<Terms> terms;
     private final Spool rows = new Spool();
     private final LongHashSet accounts = new LongHashSet();
@@ -41,12 +41,12 @@ public final class MerchantList implements Closeable {
     private long fingerprint;
     private long left;
 
-    private MerchantList(final Plan plan) throws IOException {
+    private MerchantList(final SettlementPlan plan) throws IOException {
         this.plan = plan;
         this.terms = plan.terms();
     }
 
-    public static MerchantList read(final Plan plan) throws IOException {
+    public static MerchantList read(final SettlementPlan plan) throws IOException {
         final MerchantList list = new MerchantList(plan);
         final StatedCharset charset = new StatedCharset(plan.charset(), "merchants-charset");
         InputFile.requireOneReading(plan.merchants(), charset); // these names go to the bank
@@ -68,14 +68,14 @@ public final class MerchantList implements Closeable {
     }
 
     /** Reads a list, and passes on its rows, some thousand at a time. */
-    public static void forEach(final Plan plan, final Receiver<List<Merchant>> reader) throws IOException {
+    public static void forEach(final SettlementPlan plan, final Receiver<List<Merchant>> reader) throws IOException {
         try (MerchantList list = read(plan)) {
             list.forEach(reader);
         }
     }
 
     /** Passes on the account of each row that names one. */
-    public static void accounts(final Plan plan, final LongConsumer accounts) throws IOException {
+    public static void accounts(final SettlementPlan plan, final LongConsumer accounts) throws IOException {
         forEach(plan, rows -> rows.stream().mapToLong(Merchant::account).filter(account -> account != 0).forEach(accounts));
     }
 

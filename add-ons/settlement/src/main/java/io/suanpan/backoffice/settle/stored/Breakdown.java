@@ -2,7 +2,7 @@ package io.suanpan.backoffice.settle.stored;
 
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.calculation.Line;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.client.Command;
 import java.nio.LongBuffer;
 import java.time.LocalDate;
@@ -37,7 +37,7 @@ public record Breakdown(Map<Line, Long> lines, long withheld, List<Claim> claims
         Line.PAYOUTS_RETURNED, Line.HOLDS);
 
     /** Notes for all lines of a statement, in their order. */
-    public static List<Command> notes(final Plan plan, final PayoutNumber number, final long[] lines, final long withheld,
+    public static List<Command> notes(final SettlementPlan plan, final PayoutNumber number, final long[] lines, final long withheld,
         final List<Claim> claims) {
         final long[] numbers = LongStream.concat(
             LongStream.concat(STORED.stream().mapToLong(line -> lines[line.ordinal()]), LongStream.of(withheld)),
@@ -83,7 +83,7 @@ public record Breakdown(Map<Line, Long> lines, long withheld, List<Claim> claims
 
     /** Payout whose first note has an id; null = it is another id. */
     static PayoutNumber payoutOf(final UUID id) {
-        final PayoutNumber number = new PayoutNumber(Step.date(id), Step.account(id), false);
+        final PayoutNumber number = new PayoutNumber(SettlementStep.date(id), SettlementStep.account(id), false);
         return id.equals(id(number, 0)) ? number : null;
     }
 

@@ -29,7 +29,7 @@ final class HandTransfers {
         final List<UUID> ids = new ArrayList<>();
         final boolean isWhole = books.walk(Statement.of(merchant).creditsOnly().fromNs(payout.hold.timestampNs()), row -> {
             if (row.debitAccountId() == payout.hold.creditAccountId() && List.of("transfer", "capture").contains(row.kind())
-                && row.amount() > row.refunded() && Step.of(row.id(), merchant) == null) {
+                && row.amount() > row.refunded() && SettlementStep.of(row.id(), merchant) == null) {
                 ids.add(row.id());
             }
         });
@@ -61,7 +61,7 @@ final class HandTransfers {
     }
 
     private static long capturedNs(final Books books, final Payout payout) {
-        return new PayoutReader(books).done(payout, Step.CAPTURE).stream().findFirst().orElse(payout.hold).timestampNs();
+        return new PayoutReader(books).done(payout, SettlementStep.CAPTURE).stream().findFirst().orElse(payout.hold).timestampNs();
     }
 
     private static UUID id(final Payout payout, final int note) {

@@ -1,6 +1,6 @@
 package io.suanpan.backoffice.settle.stored;
 
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Reason;
@@ -41,7 +41,7 @@ public final class NoteAccount {
     }
 
     /** Opens the account if it is missing. If that fails, the ledger refuses the notes. */
-    public static void open(final Books books, final Plan plan) {
+    public static void open(final Books books, final SettlementPlan plan) {
         final List<Account> accounts = books.accounts(plan.controlAccount(), account(plan.ledger()));
         if (accounts.get(0) != null && accounts.get(1) == null) {
             books.send(Command.openAccount(account(plan.ledger())).ledger(plan.ledger()).code(accounts.get(0).code()));
@@ -64,7 +64,7 @@ public final class NoteAccount {
     }
 
     /** Note without data. */
-    static Command note(final Plan plan, final UUID id) {
+    static Command note(final SettlementPlan plan, final UUID id) {
         return note(plan.ledger(), id).debitAccountId(plan.controlAccount()).code(plan.codes().payout());
     }
 

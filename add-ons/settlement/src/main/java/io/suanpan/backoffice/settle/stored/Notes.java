@@ -14,7 +14,7 @@ public final class Notes {
             return false;
         }
         final UUID id = new UUID(posting.id().hi(), posting.id().lo());
-        return Step.of(id) != null || posting.credit().accountId() == NoteAccount.account(posting.ledger())
+        return SettlementStep.of(id) != null || posting.credit().accountId() == NoteAccount.account(posting.ledger())
             || HandTransfers.isNote(id, posting);
     }
 }

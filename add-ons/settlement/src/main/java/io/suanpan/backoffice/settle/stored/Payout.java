@@ -246,15 +246,16 @@ public final class Payout {
 
     /** The next note. Only one of two processes can make it. */
     Command toNote() {
-        if (nextNote == Step.ATTEMPTS) {
-            throw new SettleException("payout " + number + " has used all " + Step.ATTEMPTS + " notes. Book it by hand");
+        if (nextNote == SettlementStep.ATTEMPTS) {
+            throw new SettleException("payout " + number + " has used all " + SettlementStep.ATTEMPTS + " notes. Book it by hand");
         }
-        return Command.transfer().id(id(Step.NOTE, nextNote)).debitAccountId(controlAccount()).creditAccountId(hold.creditAccountId())
+        return Command.transfer().id(id(SettlementStep.NOTE, nextNote)).debitAccountId(controlAccount())
+            .creditAccountId(hold.creditAccountId())
             .amount(0).ledger(hold.ledger()).code(hold.code()).userData64(fee).userData128(new UUID(debitLine, creditLine))
             .userData32((evidence << REACH_BITS | reach.ordinal()) << STATE_BITS | state.ordinal());
     }
 
-    public UUID id(final Step step, final int attempt) {
+    public UUID id(final SettlementStep step, final int attempt) {
         return step.id(number.bookDate(), number.account(), attempt);
     }
 

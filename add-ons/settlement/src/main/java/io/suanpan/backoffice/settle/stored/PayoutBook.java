@@ -1,7 +1,7 @@
 package io.suanpan.backoffice.settle.stored;
 
 import io.suanpan.backoffice.parts.Receiver;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.client.Account;
 import io.suanpan.client.Chain;
 import io.suanpan.client.Command;
@@ -27,10 +27,10 @@ public final class PayoutBook {
     private static final int EARLIER_RUNS = 45;
 
     private final Books books;
-    private final Plan plan;
+    private final SettlementPlan plan;
     private final PayoutReader stored;
 
-    public PayoutBook(final Books books, final Plan plan) {
+    public PayoutBook(final Books books, final SettlementPlan plan) {
         this.books = books;
         this.plan = plan;
         this.stored = new PayoutReader(books);
@@ -105,27 +105,28 @@ public final class PayoutBook {
             .send(payouts.stream().map(payout -> ending(payout).id(payout.id(endStep(payout), 0))).toList()).iterator();
         for (final Payout payout : payouts) {
             if (Books.isDone(outcomes.next())) {
-                payout.money = endStep(payout) == Step.CAPTURE ? Payout.Money.AT_BANK : Payout.Money.WITH_MERCHANT;
+                payout.money = endStep(payout) == SettlementStep.CAPTURE ? Payout.Money.AT_BANK : Payout.Money.WITH_MERCHANT;
             }
         }
     }
 
-    private static Step endStep(final Payout payout) {
-        return payout.state() == PayoutState.GIVEN_BACK ? Step.GIVE_BACK : Step.CAPTURE;
+    private static SettlementStep endStep(final Payout payout) {
+        return payout.state() == PayoutState.GIVEN_BACK ? SettlementStep.GIVE_BACK : SettlementStep.CAPTURE;
     }
 
     private static Command ending(final Payout payout) {
-        return endStep(payout) == Step.CAPTURE ? Command.capture(payout.number.holdId()) : Command.release(payout.number.holdId());
+        return endStep(payout) == SettlementStep.CAPTURE ? Command.capture(payout.number.holdId())
+            : Command.release(payout.number.holdId());
     }
 
     /** Makes one move towards the state. Its id follows the same records that show the need, so two processes make it once. */
     private void moveAlone(final Payout payout) {
         final Transfer hold = books.records(List.of(payout.number.holdId())).get(0);
-        final List<Transfer> late = stored.done(payout, Step.LATE);
-        final List<Transfer> returns = stored.done(payout, Step.RETURN);
+        final List<Transfer> late = stored.done(payout, SettlementStep.LATE);
+        final List<Transfer> returns = stored.done(payout, SettlementStep.RETURN);
         final boolean isAtBank = (hold.status().equals("captured") ? 1 : 0) + late.size() > returns.size();
         payout.money = hold.isOpen() ? Payout.Money.HELD : isAtBank ? Payout.Money.AT_BANK : Payout.Money.WITH_MERCHANT;
-        payout.isFeeBooked = !stored.done(payout, Step.RETURN_FEE).isEmpty();
+        payout.isFeeBooked = !stored.done(payout, SettlementStep.RETURN_FEE).isEmpty();
         stored.readNotes(List.of(payout)); // another process can have moved the money for a newer note
         if (payout.isAheadOfNotes()) {
             payout.catchUp(isAtBank, payout.reach());
@@ -136,11 +137,11 @@ public final class PayoutBook {
         if (hold.isOpen()) {
             send(payout, endStep(payout), List.of(), id -> List.of(ending(payout).id(id)));
         } else if (payout.state().takesMoney()) {
-            send(payout, Step.LATE, late, id -> toBank(id, hold, hold.amount()));
+            send(payout, SettlementStep.LATE, late, id -> toBank(id, hold, hold.amount()));
         } else if (!isAtBank) {
-            send(payout, Step.RETURN_FEE, List.of(), id -> toBank(id, hold, payout.fee()));
+            send(payout, SettlementStep.RETURN_FEE, List.of(), id -> toBank(id, hold, payout.fee()));
         } else {
-            final List<Transfer> postings = late.isEmpty() ? stored.done(payout, Step.CAPTURE) : late;
+            final List<Transfer> postings = late.isEmpty() ? stored.done(payout, SettlementStep.CAPTURE) : late;
             if (postings.isEmpty()) {
                 payout.obstacle = "a command other than settle has captured it. Refund that capture yourself, and decide it as paid";
             } else {
@@ -154,7 +155,7 @@ public final class PayoutBook {
         if (payout.isReturnedByHand()) {
             payout.obstacle = "a transfer may have given it back already";
         } else {
-            send(payout, Step.RETURN, returns, id -> Stream.concat(Stream.of(Command.refund(posting.id()).id(id)),
+            send(payout, SettlementStep.RETURN, returns, id -> Stream.concat(Stream.of(Command.refund(posting.id()).id(id)),
                 OwnCredits.confirm(books, id, payout.hold.creditAccountId(), payout.number.account(), posting.amount() - posting.refunded(),
                     payout.hold.code()).stream())
                 .toList());
@@ -169,8 +170,9 @@ public final class PayoutBook {
     }
 
     /** Sends the commands of a step as one chain, given its id. */
-    private void send(final Payout payout, final Step step, final List<Transfer> earlier, final Function<UUID, List<Command>> chain) {
-        payout.obstacle = step == Step.GIVE_BACK ? null : obstacle(payout, step);
+    private void send(final Payout payout, final SettlementStep step, final List<Transfer> earlier,
+        final Function<UUID, List<Command>> chain) {
+        payout.obstacle = step == SettlementStep.GIVE_BACK ? null : obstacle(payout, step);
         if (payout.obstacle == null) {
             final List<Command> commands = chain.apply(stored.next(payout, step, earlier).id());
             final Outcome outcome = books.send(commands.size() == 1 ? commands.getFirst() : Chain.of(commands));
@@ -179,14 +181,15 @@ public final class PayoutBook {
     }
 
     /** Looks at the accounts first, because each decline uses up an attempt. Null = nothing is in the way. */
-    private String obstacle(final Payout payout, final Step step) {
-        final long amount = step == Step.LATE ? payout.hold.amount() : payout.fee();
+    private String obstacle(final Payout payout, final SettlementStep step) {
+        final long amount = step == SettlementStep.LATE ? payout.hold.amount() : payout.fee();
         for (final Account account : books.accounts(payout.hold.debitAccountId(), payout.hold.creditAccountId())) {
-            final boolean isDebited = (account.id() == payout.number.account()) != (step == Step.RETURN);
-            if (account.has(Flag.CLOSED) || (step != Step.CAPTURE && account.has(isDebited ? Flag.DEBIT_FROZEN : Flag.CREDIT_FROZEN))) {
+            final boolean isDebited = (account.id() == payout.number.account()) != (step == SettlementStep.RETURN);
+            if (account.has(Flag.CLOSED)
+                || (step != SettlementStep.CAPTURE && account.has(isDebited ? Flag.DEBIT_FROZEN : Flag.CREDIT_FROZEN))) {
                 return "account " + account.id() + " is closed or frozen";
             }
-            if ((step == Step.LATE || step == Step.RETURN_FEE)
+            if ((step == SettlementStep.LATE || step == SettlementStep.RETURN_FEE)
                 && account.available().orElse(Long.MAX_VALUE) < amount - account.unconfirmed()) {
                 return "account " + account.id() + " has less than " + plan.money(amount) + ". Its next proceeds cover it";
             }

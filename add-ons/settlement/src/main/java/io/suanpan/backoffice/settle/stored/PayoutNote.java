@@ -14,10 +14,11 @@ public record PayoutNote(PayoutNumber payout, long debitLine, long creditLine, l
     /** Decodes a record; null = it is no note of a payout. */
     public static PayoutNote of(final Transfer record) {
         final UUID id = record.id();
-        if (Step.of(id) != Step.NOTE) {
+        if (SettlementStep.of(id) != SettlementStep.NOTE) {
             return null;
         }
-        return new PayoutNote(new PayoutNumber(Step.date(id), Step.account(id), false), record.userData128().getMostSignificantBits(),
+        return new PayoutNote(new PayoutNumber(SettlementStep.date(id), SettlementStep.account(id), false),
+            record.userData128().getMostSignificantBits(),
             record.userData128().getLeastSignificantBits(), record.userData64());
     }
 }

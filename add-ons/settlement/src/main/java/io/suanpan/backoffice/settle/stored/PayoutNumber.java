@@ -89,12 +89,12 @@ public record PayoutNumber(LocalDate bookDate, long account, boolean isFile) {
 
     /** Payout to which a command of a merchant's account belongs, by its id; null = no settlement has sent it. */
     public static PayoutNumber ofStep(final UUID id, final long merchant) {
-        return Step.of(id, merchant) == null ? null : new PayoutNumber(Step.date(id), merchant, false);
+        return SettlementStep.of(id, merchant) == null ? null : new PayoutNumber(SettlementStep.date(id), merchant, false);
     }
 
     /** Id of the payout's hold. */
     public UUID holdId() {
-        return Step.PAYOUT.id(bookDate, account);
+        return SettlementStep.PAYOUT.id(bookDate, account);
     }
 
     @Override

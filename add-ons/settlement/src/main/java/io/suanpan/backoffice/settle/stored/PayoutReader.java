@@ -16,7 +16,8 @@ public record PayoutReader(Records books) {
         readNotes(payouts);
         final List<Payout> ended = payouts.stream().filter(payout -> payout.money != Payout.Money.HELD).toList();
         final List<Transfer> undoings = books
-            .records(ended.stream().map(payout -> payout.id(payout.isCaptured() ? Step.RETURN : Step.LATE, 0)).toList());
+            .records(ended.stream()
+                .map(payout -> payout.id(payout.isCaptured() ? SettlementStep.RETURN : SettlementStep.LATE, 0)).toList());
         for (int i = 0; i < ended.size(); i++) {
             readMoney(ended.get(i), undoings.get(i).result() != Reason.NOT_FOUND);
         }
@@ -30,7 +31,7 @@ public record PayoutReader(Records books) {
     }
 
     /** Records of all attempts of a step that have succeeded. */
-    List<Transfer> done(final Payout payout, final Step step) {
+    List<Transfer> done(final Payout payout, final SettlementStep step) {
         final List<Transfer> records = new ArrayList<>();
         for (Transfer record = next(payout, step, records).record(); record != null; record = next(payout, step, records).record()) {
             records.add(record);
@@ -38,14 +39,15 @@ public record PayoutReader(Records books) {
         return records;
     }
 
-    Records.Attempt next(final Payout payout, final Step step, final List<Transfer> earlier) {
+    Records.Attempt next(final Payout payout, final SettlementStep step, final List<Transfer> earlier) {
         return books.attempt(step, payout.number.bookDate(), payout.number.account(),
-            earlier.isEmpty() ? 0 : Step.attempt(earlier.get(earlier.size() - 1).id()) + 1);
+            earlier.isEmpty() ? 0 : SettlementStep.attempt(earlier.get(earlier.size() - 1).id()) + 1);
     }
 
     /** Returns the payouts that can have more notes. */
     private List<Payout> readNextNotes(final List<Payout> payouts) {
-        final Iterator<Transfer> notes = books.records(payouts.stream().map(payout -> payout.id(Step.NOTE, payout.nextNote)).toList())
+        final Iterator<Transfer> notes = books
+            .records(payouts.stream().map(payout -> payout.id(SettlementStep.NOTE, payout.nextNote)).toList())
             .iterator();
         final List<Payout> more = new ArrayList<>();
         for (final Payout payout : payouts) {
@@ -53,7 +55,7 @@ public record PayoutReader(Records books) {
             if (note.result() == Reason.OK) {
                 payout.onNote(note);
             }
-            if (note.result() != Reason.NOT_FOUND && ++payout.nextNote < Step.ATTEMPTS) {
+            if (note.result() != Reason.NOT_FOUND && ++payout.nextNote < SettlementStep.ATTEMPTS) {
                 more.add(payout);
             }
         }
@@ -61,18 +63,18 @@ public record PayoutReader(Records books) {
     }
 
     private void readMoney(final Payout payout, final boolean mayBeUndone) {
-        final int proceeds = (payout.isCaptured() ? 1 : 0) + (mayBeUndone ? done(payout, Step.LATE).size() : 0);
+        final int proceeds = (payout.isCaptured() ? 1 : 0) + (mayBeUndone ? done(payout, SettlementStep.LATE).size() : 0);
         if (mayBeUndone) {
-            payout.money = proceeds > done(payout, Step.RETURN).size() ? Payout.Money.AT_BANK : Payout.Money.WITH_MERCHANT;
+            payout.money = proceeds > done(payout, SettlementStep.RETURN).size() ? Payout.Money.AT_BANK : Payout.Money.WITH_MERCHANT;
         }
         if (payout.isAheadOfNotes()) {
             final boolean isOfFile = !payout.isCaptured()
-                && done(payout, Step.GIVE_BACK).stream().allMatch(release -> release.userData32() == OF_FILE);
+                && done(payout, SettlementStep.GIVE_BACK).stream().allMatch(release -> release.userData32() == OF_FILE);
             payout.catchUp(proceeds > 0, isOfFile ? Payout.Reach.WHOLE_FILE : Payout.Reach.EXCEPTION);
         }
-        payout.isFeeBooked = payout.fee() > 0 && !done(payout, Step.RETURN_FEE).isEmpty();
+        payout.isFeeBooked = payout.fee() > 0 && !done(payout, SettlementStep.RETURN_FEE).isEmpty();
         if (payout.state() == PayoutState.RETURNED && payout.money == Payout.Money.WITH_MERCHANT && proceeds > 0) {
-            payout.byHand = HandTransfers.noted(books, payout, done(payout, Step.RETURN).getLast().timestampNs());
+            payout.byHand = HandTransfers.noted(books, payout, done(payout, SettlementStep.RETURN).getLast().timestampNs());
         }
     }
 }

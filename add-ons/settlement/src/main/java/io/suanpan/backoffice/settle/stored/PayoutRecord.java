@@ -27,7 +27,7 @@ public record PayoutRecord(long controlAccount, long nextStatementNs, long due, 
 
     private static final int SETS_LIMIT = 1;
 
-    /** Decodes a record with an id of {@link Step#PAYOUT}. */
+    /** Decodes a record with an id of {@link SettlementStep#PAYOUT}. */
     public static PayoutRecord of(final Transfer record) {
         final UUID words = record.userData128();
         return new PayoutRecord(record.userData64(), words.getMostSignificantBits(), words.getLeastSignificantBits(),

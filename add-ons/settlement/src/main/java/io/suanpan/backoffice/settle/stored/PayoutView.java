@@ -130,7 +130,7 @@ public final class PayoutView {
         if (found.reserveAccount() != 0) {
             json.name("reserve_account_id").unsigned(found.reserveAccount());
         }
-        final Transfer unpaid = books.record(Step.ARREARS.id(settled, account));
+        final Transfer unpaid = books.record(SettlementStep.ARREARS.id(settled, account));
         final boolean isHeldBack = unpaid.result() == Reason.OK && UnpaidReason.of(unpaid) != UnpaidReason.WAITING;
         if (isHeldBack) {
             json.name("held_back").text(word(UnpaidReason.of(unpaid)));
@@ -193,7 +193,7 @@ public final class PayoutView {
         json.name("id").text(number.toString()).name("account_id").unsigned(number.account()).name("ledger").plain(record.ledger())
             .name("book_date").text(number.bookDate().toString()).name("amount").unsigned(record.amount())
             .name("timestamp").unsigned(record.timestampNs()).name("takings_until").unsigned(data.nextStatementNs())
-            .name("own_id_prefix").text(Step.idPrefix());
+            .name("own_id_prefix").text(SettlementStep.idPrefix());
         if (record.amount() == 0) {
             json.name("state").text("carried");
         } else {
@@ -203,7 +203,8 @@ public final class PayoutView {
             json.name("state").text(isReserved ? "reserved" : word(payout.state())).name("payday")
                 .text(Objects.requireNonNullElse(payday, record.bookDate()).toString());
             if (payout.state().freesMoney()) {
-                Stream.of(Step.GIVE_BACK, Step.RETURN).flatMap(step -> reader.done(payout, step).stream()).mapToLong(Transfer::timestampNs)
+                Stream.of(SettlementStep.GIVE_BACK, SettlementStep.RETURN).flatMap(step -> reader.done(payout, step).stream())
+                    .mapToLong(Transfer::timestampNs)
                     .max().ifPresent(timeNs -> json.name("back_at").unsigned(timeNs));
             }
             if (payout.state() == PayoutState.GIVEN_BACK) {
@@ -215,7 +216,7 @@ public final class PayoutView {
 
     /** A bank rejects only what its file has. No file has a hold that was released before its run ended, or made after that. */
     private String whyGivenBack(final Payout payout) {
-        final List<Transfer> releases = reader.done(payout, Step.GIVE_BACK);
+        final List<Transfer> releases = reader.done(payout, SettlementStep.GIVE_BACK);
         if (releases.isEmpty()) {
             return payout.isCaptured() ? "rejected" : "released";
         }
@@ -233,7 +234,8 @@ public final class PayoutView {
     private void writeLines(final PayoutNumber number, final Transfer record, final PayoutRecord data) {
         final Breakdown parts = Breakdown.read(books, data.controlAccount(), number);
         final List<Transfer> moves = books
-            .records(Stream.of(Step.RELEASE, Step.KEEP).map(step -> step.id(number.bookDate(), number.account())).toList());
+            .records(Stream.of(SettlementStep.RELEASE, SettlementStep.KEEP)
+                .map(step -> step.id(number.bookDate(), number.account())).toList());
         final long[] reserve = moves.stream().mapToLong(move -> move.result() == Reason.OK ? move.amount() : 0).toArray();
         moves.stream().filter(move -> move.result() == Reason.OK).findAny().ifPresent(move -> json.name("reserve_account_id")
             .unsigned(move.debitAccountId() == number.account() ? move.creditAccountId() : move.debitAccountId()));

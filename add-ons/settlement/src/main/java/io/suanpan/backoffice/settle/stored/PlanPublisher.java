@@ -4,7 +4,7 @@ import io.suanpan.backoffice.export.WholeFile;
 import io.suanpan.backoffice.settle.calculation.Terms;
 import io.suanpan.backoffice.settle.plan.Merchant;
 import io.suanpan.backoffice.settle.plan.MerchantList;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Flag;
@@ -36,7 +36,7 @@ import org.agrona.collections.LongHashSet;
  * lo = binary 10 | bits 0 to 61 of the subject
  * }</pre>
  */
-public record PlanPublisher(Books books, Plan plan) {
+public record PlanPublisher(Books books, SettlementPlan plan) {
     private static final long PREFIX = 0x5E771F;
     private static final int BLOCKS = 512;
 

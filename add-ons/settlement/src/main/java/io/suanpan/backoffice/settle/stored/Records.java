@@ -30,15 +30,16 @@ public interface Records {
      * Finds the attempt of a step that counts: the first that was not declined for good. All processes find the same, so the step is
      * done at most once.
      */
-    default Attempt attempt(final Step step, final LocalDate date, final long account, final int first) {
-        for (int attempt = first; attempt < Step.ATTEMPTS; attempt++) {
+    default Attempt attempt(final SettlementStep step, final LocalDate date, final long account, final int first) {
+        for (int attempt = first; attempt < SettlementStep.ATTEMPTS; attempt++) {
             final UUID id = step.id(date, account, attempt);
             final Transfer record = record(id);
             if (record.result() == Reason.OK || record.result() == Reason.NOT_FOUND) {
                 return new Attempt(id, record.result() == Reason.OK ? record : null);
             }
         }
-        throw new SettleException("account " + account + ": the ledger has declined all " + Step.ATTEMPTS + " attempts of a command for "
-            + date + ". Look up " + step.id(date, account, Step.ATTEMPTS - 1) + " for the reason");
+        throw new SettleException(
+            "account " + account + ": the ledger has declined all " + SettlementStep.ATTEMPTS + " attempts of a command for "
+                + date + ". Look up " + step.id(date, account, SettlementStep.ATTEMPTS - 1) + " for the reason");
     }
 }

@@ -69,7 +69,7 @@ public record Run(Transfer begin, Transfer turn, long paidOutNs) {
 
     /** Returns true if the run has ended, and can have had another plan or other payouts before. */
     public boolean wasReplanned() {
-        return nonce() != 0 && Step.attempt(turn.id()) > 0;
+        return nonce() != 0 && SettlementStep.attempt(turn.id()) > 0;
     }
 
     /** Fingerprint of the plan of a run that is not settled. */

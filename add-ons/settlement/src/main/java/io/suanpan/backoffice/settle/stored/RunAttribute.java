@@ -3,8 +3,8 @@ package io.suanpan.backoffice.settle.stored;
 import java.util.UUID;
 
 /**
- * Attribute of a settlement run, with a number as its value. Each write is a mark of {@link Step#ATTRIBUTE}, and can be repeated. Ledgers
- * store the ordinals of the constants.
+ * Attribute of a settlement run, with a number as its value. Each write is a mark of {@link SettlementStep#ATTRIBUTE}, and can be repeated.
+ * Ledgers store the ordinals of the constants.
  */
 public enum RunAttribute {
     /** The bank has accepted the file. */
@@ -40,8 +40,8 @@ public enum RunAttribute {
 
     private static final RunAttribute[] ALL = values();
 
-    /** Kind that an id of {@link Step#ATTRIBUTE} names; null = a later release has added it. */
+    /** Kind that an id of {@link SettlementStep#ATTRIBUTE} names; null = a later release has added it. */
     static RunAttribute of(final UUID id) {
-        return Step.attempt(id) < ALL.length ? ALL[Step.attempt(id)] : null;
+        return SettlementStep.attempt(id) < ALL.length ? ALL[SettlementStep.attempt(id)] : null;
     }
 }

@@ -2,7 +2,7 @@ package io.suanpan.backoffice.settle.stored;
 
 import io.suanpan.backoffice.settle.calculation.Line;
 import io.suanpan.backoffice.settle.calculation.Totals;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.client.Command;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
@@ -46,7 +46,7 @@ public final class Runs {
 
     /** Newest mark of {@link RunAttribute#WITHHELD}; null = there is none. */
     private Transfer withholding;
-    /** Newest mark of {@link Step#RESTORED}; null = there is none. */
+    /** Newest mark of {@link SettlementStep#RESTORED}; null = there is none. */
     private Transfer restored;
     /** First such mark since the ledger last agreed with the bank's files; null = there is none. */
     private Transfer uncompared;
@@ -150,13 +150,13 @@ public final class Runs {
     }
 
     /** Tries to begin the run that follows the last one. Returns the runs as they are afterwards. */
-    public Runs begin(final Plan plan, final LocalDate date, final long fingerprint) {
-        final UUID id = books.attempt(Step.BEGIN, runs.isEmpty() ? LocalDate.EPOCH : runs.lastKey(), control, 0).id();
+    public Runs begin(final SettlementPlan plan, final LocalDate date, final long fingerprint) {
+        final UUID id = books.attempt(SettlementStep.BEGIN, runs.isEmpty() ? LocalDate.EPOCH : runs.lastKey(), control, 0).id();
         return mark(plan, plan.bankAccount(), Command.transfer().id(id).userData32((int) date.toEpochDay()).userData64(fingerprint));
     }
 
     /** Tries to give an unfinished run another plan. A process with the old plan can then no longer end it. */
-    public Runs replan(final Plan plan, final Run run, final long fingerprint) {
+    public Runs replan(final SettlementPlan plan, final Run run, final long fingerprint) {
         releaseWithdrawn(run);
         return mark(plan, run.bankAccount(), nextTurn(run).userData64(fingerprint));
     }
@@ -165,7 +165,7 @@ public final class Runs {
      * Tries to take the payouts of some merchants out of an unfinished run. The mark names their list. No process that has read the run
      * before can then end it, and every other one first calls {@link #releaseWithdrawn}. So no bank file has a released hold.
      */
-    public Runs withdraw(final Plan plan, final Run run, final long[] merchants) {
+    public Runs withdraw(final SettlementPlan plan, final Run run, final long[] merchants) {
         final long series = UUID.randomUUID().getLeastSignificantBits();
         books.require("a note to account " + NoteAccount.account(plan.ledger()),
             NoteAccount.notes(id -> NoteAccount.note(plan, id), NoteAccount.ids(WITHDRAWN, series), merchants));
@@ -177,13 +177,14 @@ public final class Runs {
         final long series = run.state() == Run.State.BEGUN && run.turn() != null ? run.turn().userData128().getLeastSignificantBits() : 0;
         final long[] merchants = series == 0 ? null : NoteAccount.numbers(books, control, NoteAccount.ids(WITHDRAWN, series));
         if (merchants != null) {
-            books.send(LongStream.of(merchants).mapToObj(merchant -> Command.release(Step.PAYOUT.id(run.bookDate(), merchant))
-                .id(Step.GIVE_BACK.id(run.bookDate(), merchant)).userData32(PayoutReader.OF_FILE)).toList());
+            books.send(LongStream.of(merchants).mapToObj(merchant -> Command.release(SettlementStep.PAYOUT.id(run.bookDate(), merchant))
+                .id(SettlementStep.GIVE_BACK.id(run.bookDate(), merchant)).userData32(PayoutReader.OF_FILE)).toList());
         }
     }
 
     /** Tries to end a run with the files of this process. */
-    public Runs end(final Plan plan, final Run run, final Totals sums, final long bankFile, final long problems, final int nonce) {
+    public Runs end(final SettlementPlan plan, final Run run, final Totals sums, final long bankFile, final long problems,
+        final int nonce) {
         books.send(
             List.of(attributeMark(plan, run, RunAttribute.SHORT_IDS, 0), attributeMark(plan, run, RunAttribute.SUMS, sums.line(Line.FEES))
                 .userData128(new UUID(sums.line(Line.PAYMENTS), sums.line(Line.REFUNDS) + sums.line(Line.CHARGEBACKS)))));
@@ -191,16 +192,17 @@ public final class Runs {
             .userData128(new UUID(bankFile, sums.payouts() << Integer.SIZE | problems)));
     }
 
-    public Runs paidOut(final Plan plan, final Run run) {
-        return mark(plan, run.bankAccount(), Command.transfer().id(books.attempt(Step.PAID_OUT, run.bookDate(), control, 0).id()));
+    public Runs paidOut(final SettlementPlan plan, final Run run) {
+        return mark(plan, run.bankAccount(),
+            Command.transfer().id(books.attempt(SettlementStep.PAID_OUT, run.bookDate(), control, 0).id()));
     }
 
-    public void markDelivered(final Plan plan, final Run run) {
-        mark(plan, run.bankAccount(), Command.transfer().id(books.attempt(Step.DELIVERED, run.bookDate(), control, 0).id()));
+    public void markDelivered(final SettlementPlan plan, final Run run) {
+        mark(plan, run.bankAccount(), Command.transfer().id(books.attempt(SettlementStep.DELIVERED, run.bookDate(), control, 0).id()));
     }
 
     /** Notes whether the bank files of some runs have left the output directory. After a decline, the next run tries again. */
-    public void markTaken(final Plan plan, final List<Run> some, final boolean isTaken) {
+    public void markTaken(final SettlementPlan plan, final List<Run> some, final boolean isTaken) {
         some.forEach(run -> books.send(attributeMark(plan, run, RunAttribute.TAKEN, isTaken ? 1 : 0)));
     }
 
@@ -210,11 +212,12 @@ public final class Runs {
     }
 
     /** Notes {@link #sentBeforeRestore}. A later note replaces it. */
-    public Runs markRestored(final Plan plan, final LocalDate sent) {
+    public Runs markRestored(final SettlementPlan plan, final LocalDate sent) {
         final LocalDate day = LocalDate.ofEpochDay(TimeUnit.NANOSECONDS.toDays(books.epochNs()));
-        final int first = restored != null && Step.date(restored.id()).equals(day) ? Step.attempt(restored.id()) + 1 : 0;
+        final int first = restored != null && SettlementStep.date(restored.id()).equals(day) ? SettlementStep.attempt(restored.id()) + 1
+            : 0;
         return mark(plan, plan.bankAccount(),
-            Command.transfer().id(books.attempt(Step.RESTORED, day, control, first).id()).userData32((int) sent.toEpochDay()));
+            Command.transfer().id(books.attempt(SettlementStep.RESTORED, day, control, first).id()).userData32((int) sent.toEpochDay()));
     }
 
     /** Time of the operator's word on the last restore; 0 = there is none. */
@@ -241,13 +244,13 @@ public final class Runs {
     }
 
     /** Returns true if the bank should have executed the file of a run before a day, and has said nothing about it. */
-    public boolean isUnheard(final Plan plan, final Run run, final LocalDate today) throws IOException {
+    public boolean isUnheard(final SettlementPlan plan, final Run run, final LocalDate today) throws IOException {
         return run.state() == Run.State.SETTLED && plan.isOverdue(run.begin().bookDate(), today)
             && isUnanswered(plan, run);
     }
 
     /** Returns true if the bank has said nothing about the file of a run. */
-    public boolean isUnanswered(final Plan plan, final Run run) throws IOException {
+    public boolean isUnanswered(final SettlementPlan plan, final Run run) throws IOException {
         if (attribute(run, RunAttribute.ACCEPTED) >= 0) {
             return false;
         }
@@ -272,7 +275,7 @@ public final class Runs {
         return attribute(run, RunAttribute.WATCHED) > Math.max(attribute(run, end), attribute(run, RunAttribute.CLOSED));
     }
 
-    public void endWatch(final Plan plan, final Run run, final RunAttribute end) {
+    public void endWatch(final SettlementPlan plan, final Run run, final RunAttribute end) {
         books.require("a mark", List.of(attributeMark(plan, run, end, attribute(run, RunAttribute.WATCHED))));
     }
 
@@ -282,14 +285,14 @@ public final class Runs {
             .map(ofRun -> LocalDate.ofEpochDay(ofRun.get(RunAttribute.STATEMENTS).userData64())).min(LocalDate::compareTo).orElse(null);
     }
 
-    public Command attributeMark(final Plan plan, final Run run, final RunAttribute attribute, final long number) {
-        final UUID id = Step.ATTRIBUTE.id(run.bookDate(), UUID.randomUUID().getLeastSignificantBits() & Long.MAX_VALUE,
+    public Command attributeMark(final SettlementPlan plan, final Run run, final RunAttribute attribute, final long number) {
+        final UUID id = SettlementStep.ATTRIBUTE.id(run.bookDate(), UUID.randomUUID().getLeastSignificantBits() & Long.MAX_VALUE,
             attribute.ordinal());
         return asMark(plan, run.bankAccount(), Command.transfer().id(id).userData64(number));
     }
 
     /** Sets an attribute. Returns the runs as they are afterwards. */
-    public Runs with(final Plan plan, final Run run, final RunAttribute attribute, final long number) {
+    public Runs with(final SettlementPlan plan, final Run run, final RunAttribute attribute, final long number) {
         return mark(plan, run.bankAccount(), attributeMark(plan, run, attribute, number));
     }
 
@@ -323,7 +326,7 @@ public final class Runs {
         final Statement rows = Statement.of(run.bankAccount()).creditsOnly().fromNs(fromNs).toNs(toNs);
         final boolean isWhole = books.walk(rows, row -> {
             if (row.amount() > 0 && PayoutRecord.of(row).controlAccount() == control
-                && row.id().equals(Step.PAYOUT.id(date, row.debitAccountId()))) {
+                && row.id().equals(SettlementStep.PAYOUT.id(date, row.debitAccountId()))) {
                 reader.onRow(row);
             }
         });
@@ -336,20 +339,20 @@ public final class Runs {
         if (!run.wasReplanned() || !hold.status().equals("released")) {
             return false;
         }
-        final Transfer release = books.record(Step.GIVE_BACK.id(run.bookDate(), hold.debitAccountId()));
+        final Transfer release = books.record(SettlementStep.GIVE_BACK.id(run.bookDate(), hold.debitAccountId()));
         return release.result() == Reason.OK && release.timestampNs() < run.settledNs();
     }
 
     private Command nextTurn(final Run run) {
-        final int first = run.turn() == null ? 0 : Step.attempt(run.turn().id()) + 1;
-        return Command.transfer().id(books.attempt(Step.TURN, run.bookDate(), control, first).id());
+        final int first = run.turn() == null ? 0 : SettlementStep.attempt(run.turn().id()) + 1;
+        return Command.transfer().id(books.attempt(SettlementStep.TURN, run.bookDate(), control, first).id());
     }
 
-    private Command asMark(final Plan plan, final long bank, final Command mark) {
+    private Command asMark(final SettlementPlan plan, final long bank, final Command mark) {
         return mark.debitAccountId(bank).creditAccountId(control).amount(0).ledger(plan.ledger()).code(plan.codes().payout());
     }
 
-    private Runs mark(final Plan plan, final long bank, final Command mark) {
+    private Runs mark(final SettlementPlan plan, final long bank, final Command mark) {
         final Outcome outcome = books.send(asMark(plan, bank, mark));
         if (!Books.isDone(outcome) && !outcome.text().startsWith("exists")) {
             throw Books.declined("a transfer of 0 from bank-account " + bank + " to control-account " + control, outcome);
@@ -358,30 +361,31 @@ public final class Runs {
     }
 
     private void onRow(final Transfer row) {
-        final Step step = Step.of(row.id(), control);
-        if (step == Step.BEGIN) {
+        final SettlementStep step = SettlementStep.of(row.id(), control);
+        if (step == SettlementStep.BEGIN) {
             runs.put(LocalDate.ofEpochDay(row.userData32()), new Run(row, null, 0));
             if (LocalDate.ofEpochDay(row.userData32()).isAfter(sentBeforeRestore())) { // earlier releases have compared nothing
                 uncompared = null;
             }
-        } else if (step == Step.TURN) {
-            runs.computeIfPresent(Step.date(row.id()), (date, run) -> new Run(run.begin(), row, 0));
-        } else if (step == Step.PAID_OUT) {
-            runs.computeIfPresent(Step.date(row.id()), (date, run) -> new Run(run.begin(), run.turn(), row.timestampNs()));
-        } else if (step == Step.DELIVERED) {
-            delivered.add(Step.date(row.id()));
-        } else if (step == Step.RESTORED) {
+        } else if (step == SettlementStep.TURN) {
+            runs.computeIfPresent(SettlementStep.date(row.id()), (date, run) -> new Run(run.begin(), row, 0));
+        } else if (step == SettlementStep.PAID_OUT) {
+            runs.computeIfPresent(SettlementStep.date(row.id()), (date, run) -> new Run(run.begin(), run.turn(), row.timestampNs()));
+        } else if (step == SettlementStep.DELIVERED) {
+            delivered.add(SettlementStep.date(row.id()));
+        } else if (step == SettlementStep.RESTORED) {
             restored = row;
             if (uncompared == null) {
                 uncompared = row;
                 known = settled();
             }
-        } else if (row.id().equals(Step.ATTRIBUTE.id(LocalDate.EPOCH, Step.account(row.id()), RunAttribute.WITHHELD.ordinal()))) {
+        } else if (row.id().equals(
+            SettlementStep.ATTRIBUTE.id(LocalDate.EPOCH, SettlementStep.account(row.id()), RunAttribute.WITHHELD.ordinal()))) {
             withholding = row;
-        } else if (Step.of(row.id()) == Step.ATTRIBUTE && RunAttribute.of(row.id()) != null) {
+        } else if (SettlementStep.of(row.id()) == SettlementStep.ATTRIBUTE && RunAttribute.of(row.id()) != null) {
             final RunAttribute attribute = RunAttribute.of(row.id());
-            attributes.computeIfAbsent(Step.date(row.id()), _ -> new EnumMap<>(RunAttribute.class)).put(attribute, row);
-            watches.merge(Step.date(row.id()), attribute == RunAttribute.WATCHED ? 1L : 0L, Long::sum);
+            attributes.computeIfAbsent(SettlementStep.date(row.id()), _ -> new EnumMap<>(RunAttribute.class)).put(attribute, row);
+            watches.merge(SettlementStep.date(row.id()), attribute == RunAttribute.WATCHED ? 1L : 0L, Long::sum);
             if (attribute == RunAttribute.COMPARED) {
                 uncompared = null;
             }

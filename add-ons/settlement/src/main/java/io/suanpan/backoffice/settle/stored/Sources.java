@@ -1,7 +1,7 @@
 package io.suanpan.backoffice.settle.stored;
 
 import io.suanpan.backoffice.settle.calculation.Claim;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.client.Account;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Statement;
@@ -161,7 +161,7 @@ public record Sources(long version, List<Range> ranges, List<Claim> claims, List
     }
 
     /** The same with what an earlier release has stored for a plan, unless it has that already. */
-    public Sources adopting(final Books books, final Plan plan, final Runs runs) {
+    public Sources adopting(final Books books, final SettlementPlan plan, final Runs runs) {
         if (runs.withholding() == null || adopted.contains(plan.controlAccount())) {
             return this;
         }

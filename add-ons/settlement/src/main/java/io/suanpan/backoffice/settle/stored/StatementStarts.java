@@ -19,17 +19,18 @@ public final class StatementStarts implements PayoutTimes {
 
     @Override
     public void onRestored(final Operation operation, final Id128 id, final long firstNs, final long newNs) {
-        if (newNs > firstNs && (operation == Operation.DAY_CUT || step(id) == Step.BEGIN)) {
+        if (newNs > firstNs && (operation == Operation.DAY_CUT || step(id) == SettlementStep.BEGIN)) {
             borders.put(firstNs, newNs);
         }
     }
 
     @Override
     public Id128 userData(final Id128 id, final Id128 saved) {
-        return step(id) == Step.PAYOUT ? new Id128(Math.max(saved.hi(), borders.floorEntry(saved.hi()).getValue()), saved.lo()) : saved;
+        return step(id) == SettlementStep.PAYOUT ? new Id128(Math.max(saved.hi(), borders.floorEntry(saved.hi()).getValue()), saved.lo())
+            : saved;
     }
 
-    private static Step step(final Id128 id) {
-        return Step.of(new UUID(id.hi(), id.lo()));
+    private static SettlementStep step(final Id128 id) {
+        return SettlementStep.of(new UUID(id.hi(), id.lo()));
     }
 }

@@ -7,11 +7,12 @@ public record StepIds(String payouts, String returns, String paidLate, String ke
     private static final int CHARACTERS = 16;
 
     public static StepIds of(final LocalDate date) {
-        return new StepIds(start(Step.PAYOUT, date), start(Step.RETURN, date), start(Step.LATE, date), start(Step.KEEP, date),
-            start(Step.RELEASE, date));
+        return new StepIds(start(SettlementStep.PAYOUT, date), start(SettlementStep.RETURN, date), start(SettlementStep.LATE, date),
+            start(SettlementStep.KEEP, date),
+            start(SettlementStep.RELEASE, date));
     }
 
-    private static String start(final Step step, final LocalDate date) {
+    private static String start(final SettlementStep step, final LocalDate date) {
         return step.id(date, 0).toString().substring(0, CHARACTERS);
     }
 }

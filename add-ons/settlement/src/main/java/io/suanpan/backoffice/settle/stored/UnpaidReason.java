@@ -1,6 +1,6 @@
 package io.suanpan.backoffice.settle.stored;
 
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.client.Command;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
@@ -47,16 +47,16 @@ public enum UnpaidReason {
     }
 
     /** Writes the notes of a run. Of two processes, the first one's count. */
-    public static void write(final Books books, final Plan plan, final Runs runs, final LocalDate date,
+    public static void write(final Books books, final SettlementPlan plan, final Runs runs, final LocalDate date,
         final Map<Long, UnpaidReason> causes) {
         final Run previous = runs.before(date);
         final List<Transfer> earlier = previous == null ? null
-            : books.records(causes.keySet().stream().map(account -> Step.ARREARS.id(previous.bookDate(), account)).toList());
+            : books.records(causes.keySet().stream().map(account -> SettlementStep.ARREARS.id(previous.bookDate(), account)).toList());
         final List<Command> notes = new ArrayList<>();
         causes.forEach((account, cause) -> {
             final Transfer last = earlier == null ? null : earlier.get(notes.size());
             final LocalDate since = last != null && last.result() == Reason.OK ? since(last) : date;
-            notes.add(Command.transfer().id(Step.ARREARS.id(date, account)).debitAccountId(plan.controlAccount())
+            notes.add(Command.transfer().id(SettlementStep.ARREARS.id(date, account)).debitAccountId(plan.controlAccount())
                 .creditAccountId(plan.bankAccount()).amount(0).ledger(plan.ledger()).code(plan.codes().payout())
                 .userData64(cause.ordinal()).userData32((int) since.toEpochDay()));
         });

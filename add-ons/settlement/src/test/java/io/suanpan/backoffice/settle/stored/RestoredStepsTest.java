@@ -20,10 +20,10 @@ class RestoredStepsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Step.class)
-    void shouldBeRefusedWithoutTheAddOn(final Step step) {
+    @EnumSource(SettlementStep.class)
+    void shouldBeRefusedWithoutTheAddOn(final SettlementStep step) {
         for (final long account : new long[] {1, Long.MAX_VALUE}) {
-            final Id128 id = Id128.of(step.id(LocalDate.of(2026, 11, 24), account, Step.ATTEMPTS - 1));
+            final Id128 id = Id128.of(step.id(LocalDate.of(2026, 11, 24), account, SettlementStep.ATTEMPTS - 1));
             assertThrows(ExplainedException.class, () -> new NoSettlement().userData(id, Id128.ZERO));
         }
     }

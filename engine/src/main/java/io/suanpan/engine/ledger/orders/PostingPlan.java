@@ -20,7 +20,7 @@ import java.util.Arrays;
  * All postings of one call, before any is made. It checks each account once, by its net change, so nothing needs to be undone. A fee
  * out of arriving money is then no debit for a freeze, a guard or a limit.
  */
-final class Plan {
+final class PostingPlan {
     /** More than a call may make, so that the rules can count them afterwards. */
     private static final int ROOM = 3 * Payment.MAX_LEGS;
 
@@ -76,7 +76,7 @@ final class Plan {
     private int unreservedRow;
     private long unreserved;
 
-    Plan(final Books books, final PostingChecks checks, final VelocityRules velocities, final Confinement confinement) {
+    PostingPlan(final Books books, final PostingChecks checks, final VelocityRules velocities, final Confinement confinement) {
         this.books = books;
         this.accounts = books.accounts;
         this.checks = checks;
@@ -226,7 +226,7 @@ final class Plan {
     /**
      * Checks the moves of an event. Only payments and raises count for velocity limits. A capture debits only what is reserved, and fees.
      */
-    ResultCode check(final OrderEvent.Kind event, final Order order) {
+    ResultCode check(final OrderEvent.Kind event, final StoredOrder order) {
         final boolean mayDebit = event == OrderEvent.Kind.CAPTURE;
         ResultCode code = checkMoves(order);
         for (int i = 0; i < accountCount && code == ResultCode.OK && !isForced; i++) {
@@ -276,7 +276,7 @@ final class Plan {
         return code == ResultCode.OK ? velocities.check(unreservedRow, unreserved, 0) : code;
     }
 
-    private ResultCode checkMoves(final Order order) {
+    private ResultCode checkMoves(final StoredOrder order) {
         for (int i = 0; i < count; i++) {
             final Move move = moves[i];
             final boolean isFree = (Roles.isFee(move.role) || move.role == Roles.COVER) && confinement.namesRule(order.ruleOf(move.payee));

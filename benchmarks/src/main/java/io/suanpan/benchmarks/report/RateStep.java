@@ -14,23 +14,23 @@ import java.util.TreeMap;
  * @param seconds  duration
  * @param isFull   false = a short trial of a search
  */
-public record Step(double rate, boolean isMissed, double p50Us, double p99Us, double seconds, boolean isFull) {
+public record RateStep(double rate, boolean isMissed, double p50Us, double p99Us, double seconds, boolean isFull) {
     /** Member of a search's report that lists its steps. */
     public static final String STEPS = "steps";
 
     /** Takes the figures of a period. In a short trial, the commands in flight at its end would look like a missed rate. */
-    public static Step of(final Report period, final boolean isFull) {
+    public static RateStep of(final Report period, final boolean isFull) {
         final boolean isMissed = isFull ? period.isRateMissed() : period.number("backlog") > 0;
-        return new Step(period.number("offered"), isMissed, period.number("p50_us"), period.number("p99_us"),
+        return new RateStep(period.number("offered"), isMissed, period.number("p50_us"), period.number("p99_us"),
             period.number("seconds"), isFull);
     }
 
     /** Reads the steps of a search. A run at a fixed rate has one step, and any other run has none. */
-    public static List<Step> all(final Report run) {
+    public static List<RateStep> all(final Report run) {
         if (!run.isSearch()) {
             return run.number("offered") > 0 ? List.of(of(run, true)) : List.of();
         }
-        return run.parts(STEPS).stream().map(step -> new Step(step.number("offered"), step.isTrue("missed"), step.number("p50_us"),
+        return run.parts(STEPS).stream().map(step -> new RateStep(step.number("offered"), step.isTrue("missed"), step.number("p50_us"),
             step.number("p99_us"), step.number("seconds"), step.isTrue("full"))).toList();
     }
 

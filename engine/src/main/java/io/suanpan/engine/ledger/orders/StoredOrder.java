@@ -15,7 +15,7 @@ import java.util.Arrays;
  * One order, as its records describe it. The postings say where its money is, whichever command has moved it; the notes add the
  * rest. {@link OrderReader} fills it for each call.
  */
-final class Order {
+final class StoredOrder {
     /** Most captures, raises, refunds and reversals, declined ones included. */
     static final int MOST_STEPS = 1_000;
     /** Most disputes, declined ones included. */
@@ -35,15 +35,16 @@ final class Order {
     final Legs legs = new Legs();
     final Side payers = new Side();
     final Side payees = new Side();
-    final long[] metadata = new long[Step.METADATA_WORDS];
+    final long[] metadata = new long[OrderStep.METADATA_WORDS];
     /** A failure or an outcome can follow each step, and a cancellation each of those. */
-    final Step[] steps = new Step[MOST_DECLINES + 3 * (2 * OrderFrames.MOST_ATTEMPTS + MOST_STEPS + MOST_DISPUTES + MOST_CHANGES)];
+    final OrderStep[] steps = new OrderStep[MOST_DECLINES
+        + 3 * (2 * OrderFrames.MOST_ATTEMPTS + MOST_STEPS + MOST_DISPUTES + MOST_CHANGES)];
     /** Expiries of its attempts, which have no notes. */
-    final Step[] expiries = new Step[OrderFrames.MOST_ATTEMPTS];
+    final OrderStep[] expiries = new OrderStep[OrderFrames.MOST_ATTEMPTS];
     /** Records of declines that have no next attempt: first those of payments, then those of plain holds. */
     final int[] openDeclines = new int[MOST_DECLINES];
     /** Refund with the call's number that {@code refund} has made, if {@link #hasPlainRefund}. */
-    final Step plainRefund = new Step();
+    final OrderStep plainRefund = new OrderStep();
     /** Rule of each payee, if it {@link #hasOwnRules}. */
     final int[] ownRules = new int[OrderFrames.MOST_PAYEES];
     final DisputedParts disputedParts = new DisputedParts();
@@ -56,7 +57,7 @@ final class Order {
     int openPayments;
     int openDeclineCount;
     /** The attempt that was made, or else the last declined one; null = none has arrived. */
-    Step opening;
+    OrderStep opening;
     int ledger;
     int code;
     int rule;
@@ -71,7 +72,7 @@ final class Order {
     boolean hasNamedParty;
     /** Whether an attempt has followed one that was made. Such attempts have notes. */
     boolean isRetried;
-    /** True if the call is like an {@linkplain Step#isOld old} authorization, in its amount, its metadata and its first payer. */
+    /** True if the call is like an {@linkplain OrderStep#isOld old} authorization, in its amount, its metadata and its first payer. */
     boolean hasOldAuthorization;
     /** Id of the payer that was read last; 0 = none. */
     long lastPayer;
@@ -130,9 +131,9 @@ final class Order {
     boolean isVisible;
     boolean isChangeable;
 
-    Order() {
-        Arrays.setAll(steps, index -> new Step());
-        Arrays.setAll(expiries, index -> new Step());
+    StoredOrder() {
+        Arrays.setAll(steps, index -> new OrderStep());
+        Arrays.setAll(expiries, index -> new OrderStep());
     }
 
     /** Time a number of unsigned seconds after another; negative = it passes 2^63-1. */
@@ -209,14 +210,14 @@ final class Order {
      *
      * @param ofFees cancellation that may have returned fees on top, although its note does not say so; null = there is none
      */
-    void numberCancellations(final Call call, final Step ofFees) {
+    void numberCancellations(final Call call, final OrderStep ofFees) {
         for (int i = Math.max(0, firstDone(OrderEvent.Kind.CAPTURE)); i < stepCount && legs.count() > 0; i++) {
-            final Step step = steps[i];
+            final OrderStep step = steps[i];
             final boolean hasAmount = step.amount > 0 || step.fee > 0 || step.equals(ofFees);
             step.givesBack = step.kind == OrderEvent.Kind.CANCELLATION && hasAmount && (step.idLo | step.idHi) != 0;
             if (step.givesBack && !step.hasOwnAttempts) {
                 call.readOrderNumber(step.number);
-                final Step before = findBefore(i, OrderEvent.Kind.REFUND, step.number);
+                final OrderStep before = findBefore(i, OrderEvent.Kind.REFUND, step.number);
                 step.attempt = Math.max(step.attempt, before == null ? 1 : before.attempt + 1);
                 step.usedBefore = before == null ? 0 : Math.max(before.repeatedAs, before.usedBefore);
             }
@@ -283,7 +284,7 @@ final class Order {
     }
 
     /** Returns true if a step is an attempt to pay that gets the order's own ids, and no note. */
-    boolean isFirstAttempt(final Step step) {
+    boolean isFirstAttempt(final OrderStep step) {
         return step.isAttemptToPay() && !isMade() && !isRetried && state() != OrderState.CANCELLED;
     }
 
@@ -292,7 +293,7 @@ final class Order {
         if (!hasExpired) {
             return;
         }
-        final Step expiry = expiries[expiryCount++].begin(OrderEvent.Kind.EXPIRY);
+        final OrderStep expiry = expiries[expiryCount++].begin(OrderEvent.Kind.EXPIRY);
         expiry.timestamp = raisedDueNs != 0 ? raisedDueNs : dueNs(opening.timestamp + holds.count() - 1, timeoutS);
         expiry.bookDate = expiryDate;
         expiry.attempt = isExact ? opening.attempt : 1;
@@ -329,7 +330,7 @@ final class Order {
     }
 
     /** First attempt that was made. There must be one. */
-    Step firstMade() {
+    OrderStep firstMade() {
         int first = 0;
         while (!steps[first].isDone() || !steps[first].isAttemptToPay()) {
             first++;
@@ -347,12 +348,12 @@ final class Order {
     }
 
     /** Its cancellation, if that is the last event. Only a fact of the channel can follow one, and opens the order again. */
-    Step cancellation() {
+    OrderStep cancellation() {
         return stepCount > 0 && steps[stepCount - 1].kind == OrderEvent.Kind.CANCELLATION ? steps[stepCount - 1] : null;
     }
 
     /** Last cancellation whose refund the channel has failed; null = there is none. */
-    Step failedCancellation() {
+    OrderStep failedCancellation() {
         for (int i = stepCount - 1; i >= 0; i--) {
             if (steps[i].kind == OrderEvent.Kind.CANCELLATION && steps[i].end != null) {
                 return steps[i];
@@ -362,7 +363,7 @@ final class Order {
     }
 
     /** Last cancellation, in effect or not; null = there is none. */
-    Step lastCancellation() {
+    OrderStep lastCancellation() {
         for (int i = stepCount - 1; i >= 0; i--) {
             if (steps[i].kind == OrderEvent.Kind.CANCELLATION) {
                 return steps[i];
@@ -371,8 +372,8 @@ final class Order {
         return null;
     }
 
-    /** Last {@linkplain Step#isOld old} event that is no attempt to pay; null = there is none. */
-    Step lastOldStep() {
+    /** Last {@linkplain OrderStep#isOld old} event that is no attempt to pay; null = there is none. */
+    OrderStep lastOldStep() {
         for (int i = stepCount - 1; i >= 0; i--) {
             if (steps[i].isOld && !steps[i].isAttemptToPay()) {
                 return steps[i];
@@ -382,8 +383,8 @@ final class Order {
     }
 
     /**
-     * Returns true if it has an {@linkplain Step#isOld old} cancellation. So is one that a payment has followed, if its rules knew no such
-     * payment, and so noted no higher attempt.
+     * Returns true if it has an {@linkplain OrderStep#isOld old} cancellation. A cancellation that a payment has followed is old too,
+     * if its rules knew no such payment, and so noted no higher attempt.
      */
     boolean hasOldCancellation() {
         final int first = firstDone(OrderEvent.Kind.CANCELLATION);
@@ -463,7 +464,7 @@ final class Order {
     }
 
     /** Reason why an authorization has lost money that was not captured; null = it has not, or a final capture has freed it. */
-    ResultCode lapse(final Step authorization) {
+    ResultCode lapse(final OrderStep authorization) {
         if (authorization.end != null || (authorization.equals(opening) && hasFailed())) {
             return ResultCode.AUTHORIZATION_FAILED;
         }
@@ -474,7 +475,7 @@ final class Order {
     }
 
     /** The same for an increment that concerns one payee. What is freed of the others leaves it in effect. */
-    ResultCode lapse(final Step raise, final int payee) {
+    ResultCode lapse(final OrderStep raise, final int payee) {
         final ResultCode ofAll = lapse(raise.opening);
         boolean isFreed = isReversedAfter(raise.opening, raise.payee, true);
         for (int i = 0; i < holds.count(); i++) {
@@ -489,9 +490,9 @@ final class Order {
      * @param payee its account; 0 = any
      * @param frees true = reserved money; false = paid money
      */
-    boolean isReversedAfter(final Step event, final long payee, final boolean frees) {
+    boolean isReversedAfter(final OrderStep event, final long payee, final boolean frees) {
         for (int i = 0; i < stepCount; i++) {
-            final Step step = steps[i];
+            final OrderStep step = steps[i];
             if (step.kind == OrderEvent.Kind.REVERSAL && step.isDone() && step.timestamp > event.timestamp
                 && ((step.flags & OrderFrames.AUTHORIZE) != 0) == frees && (payee == 0 || step.payee == 0 || step.payee == payee)) {
                 return true;
@@ -548,7 +549,7 @@ final class Order {
     }
 
     /** Last event of a kind with a number; null = there is none. */
-    Step find(final OrderEvent.Kind kind, final long[] number) {
+    OrderStep find(final OrderEvent.Kind kind, final long[] number) {
         for (int i = stepCount - 1; i >= 0; i--) {
             if (steps[i].kind == kind && Arrays.equals(steps[i].number, number)) {
                 return steps[i];
@@ -558,8 +559,8 @@ final class Order {
     }
 
     /** Refund with a number that stands, or else its last attempt, which can be a cancellation; null = there is none. */
-    Step findRefund(final long[] number) {
-        final Step own = find(OrderEvent.Kind.REFUND, number);
+    OrderStep findRefund(final long[] number) {
+        final OrderStep own = find(OrderEvent.Kind.REFUND, number);
         final boolean stands = own != null && own.isDone() && own.end == null;
         return stands || cancellation() != null ? own : findBefore(stepCount, OrderEvent.Kind.REFUND, number);
     }
@@ -579,9 +580,9 @@ final class Order {
      *
      * @param attempt 0 = the first that was made, if {@code isLast} is false
      */
-    Step findMade(final OrderEvent.Kind kind, final long[] number, final int attempt, final boolean isLast) {
+    OrderStep findMade(final OrderEvent.Kind kind, final long[] number, final int attempt, final boolean isLast) {
         for (int i = 0; i < stepCount; i++) {
-            final Step step = steps[isLast ? stepCount - 1 - i : i];
+            final OrderStep step = steps[isLast ? stepCount - 1 - i : i];
             if (step.is(kind, number) && step.isDone() && (attempt == 0 || step.attempt == attempt)) {
                 return step;
             }
@@ -590,8 +591,8 @@ final class Order {
     }
 
     /** The only event that was made, and has used up a higher attempt; null = there is none, or several have. */
-    Step findUsing(final OrderEvent.Kind kind, final long[] number, final int attempt) {
-        Step found = null;
+    OrderStep findUsing(final OrderEvent.Kind kind, final long[] number, final int attempt) {
+        OrderStep found = null;
         int count = 0;
         for (int i = 0; i < stepCount; i++) {
             if (steps[i].is(kind, number) && steps[i].isDone() && steps[i].attempt < attempt && attempt <= steps[i].repeatedAs) {
@@ -603,9 +604,9 @@ final class Order {
     }
 
     /** Returns true if a later cancellation answers to an attempt of a refund too, unless both have failed. */
-    boolean isSharedWithCancellation(final Step refund, final int attempt) {
+    boolean isSharedWithCancellation(final OrderStep refund, final int attempt) {
         for (int i = stepCount - 1; i >= 0 && refund.kind == OrderEvent.Kind.REFUND && !steps[i].equals(refund); i--) {
-            final Step later = steps[i];
+            final OrderStep later = steps[i];
             if (later.kind == OrderEvent.Kind.CANCELLATION && later.is(refund.kind, refund.number) && attempt <= later.lastOwnAttempt()
                 && (refund.end == null || later.end == null)) {
                 return true;
@@ -672,7 +673,7 @@ final class Order {
         return count;
     }
 
-    private Step findBefore(final int end, final OrderEvent.Kind kind, final long[] number) {
+    private OrderStep findBefore(final int end, final OrderEvent.Kind kind, final long[] number) {
         for (int i = end - 1; i >= 0; i--) {
             if (steps[i].is(kind, number)) {
                 return steps[i];
@@ -681,7 +682,7 @@ final class Order {
         return null;
     }
 
-    private void tally(final Step step) {
+    private void tally(final OrderStep step) {
         if (!step.isDone()) {
             return;
         }
@@ -698,22 +699,22 @@ final class Order {
         }
     }
 
-    private static long withoutFees(final Step refund) {
+    private static long withoutFees(final OrderStep refund) {
         return refund == null || (refund.flags & OrderFrames.KEEP_FEES) == 0 ? 0 : refund.amount;
     }
 
     /** A ledger without a history can have forgotten the event that has failed. */
-    private Step fail(final OrderEvent.Kind kind, final Step failure) {
-        final Step failed = findMade(kind, failure.number, failure.attempt, false);
+    private OrderStep fail(final OrderEvent.Kind kind, final OrderStep failure) {
+        final OrderStep failed = findMade(kind, failure.number, failure.attempt, false);
         if (failed != null) {
             failed.end = failure;
         }
         return failed;
     }
 
-    private void decide(final Step dispute, final Step outcome) {
+    private void decide(final OrderStep dispute, final OrderStep outcome) {
         final long whole = dispute == null ? outcome.amount : dispute.amount;
-        final Step before = dispute == null ? null : dispute.end;
+        final OrderStep before = dispute == null ? null : dispute.end;
         disputed -= before == null ? whole : 0;
         chargedBack += (before == null ? whole : before.won()) - outcome.won();
         changes += before == null ? 0 : 1;

@@ -12,7 +12,7 @@ import io.suanpan.engine.wire.OrderFrames;
 import java.util.Arrays;
 
 /** Event of an order. The first attempts to pay are read from their own records, and all later events from {@link OrderNotes}. Reused. */
-final class Step {
+final class OrderStep {
     static final int NUMBER_WORDS = 2 * OrderNotes.TEXT_WORDS;
     static final int METADATA_WORDS = 6 * OrderNotes.TEXT_WORDS;
 
@@ -71,12 +71,12 @@ final class Step {
     /** Of a refund: whether its note leads to its postings. */
     boolean leadsToPostings;
     /** Failure of the event, or the last outcome of a dispute; null = there is none. */
-    Step end;
+    OrderStep end;
     /** Last attempt to pay before it. */
-    Step opening;
+    OrderStep opening;
 
     /** Makes this an event that was done, and has nothing else. */
-    Step begin(final OrderEvent.Kind of) {
+    OrderStep begin(final OrderEvent.Kind of) {
         Arrays.fill(number, 0);
         kind = of;
         result = ResultCode.OK;
@@ -168,7 +168,7 @@ final class Step {
         return kind == OrderEvent.Kind.DISPUTE_WON ? amount : 0;
     }
 
-    boolean hasChannelNumberOf(final Step other) {
+    boolean hasChannelNumberOf(final OrderStep other) {
         return channel == other.channel && Arrays.equals(channelNumber, other.channelNumber);
     }
 
@@ -182,7 +182,7 @@ final class Step {
     }
 
     /** Reads the record of a payment, a hold or a refund. */
-    Step readPosting(final OrderEvent.Kind of, final RecordTable records, final int at) {
+    OrderStep readPosting(final OrderEvent.Kind of, final RecordTable records, final int at) {
         begin(of);
         result = records.isDeclined(at) && records.reason(at) == 0 ? ResultCode.ID_ALREADY_FAILED : ResultCode.ofNumber(records.reason(at));
         amount = records.words[at + RecordTable.AMOUNT];

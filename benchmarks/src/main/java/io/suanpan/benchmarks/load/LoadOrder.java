@@ -22,7 +22,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param merchant account that receives the order; of a cart, the first of {@link #SELLERS} successive accounts with equal shares
  * @param amount   in minor units
  */
-public record Order(CallKind kind, UUID id, UUID original, long customer, long merchant, long amount) {
+public record LoadOrder(CallKind kind, UUID id, UUID original, long customer, long merchant, long amount) {
     /** Sellers of a cart. */
     public static final int SELLERS = 3;
     /** Time for which an authorization reserves its amount: longer than any run. */
@@ -52,12 +52,12 @@ public record Order(CallKind kind, UUID id, UUID original, long customer, long m
     private static final long PRIME = 1_000_003;
 
     /** Reads a frame that {@link #addTo} wrote. */
-    public static Order of(final CommandBatch batch, final int index) {
+    public static LoadOrder of(final CommandBatch batch, final int index) {
         final UnsafeBuffer frames = batch.buffer();
         final int offset = index << CommandFrame.SHIFT;
         final CallKind kind = kind(batch, index);
         final boolean isStep = kind.isRefund() || kind == CallKind.CAPTURE;
-        return new Order(kind, new UUID(CommandFrame.idHi(frames, offset), CommandFrame.idLo(frames, offset)),
+        return new LoadOrder(kind, new UUID(CommandFrame.idHi(frames, offset), CommandFrame.idLo(frames, offset)),
             isStep ? new UUID(CommandFrame.referenceHi(frames, offset), CommandFrame.referenceLo(frames, offset)) : null,
             CommandFrame.debitAccountId(frames, offset), CommandFrame.creditAccountId(frames, offset), CommandFrame.amount(frames, offset));
     }

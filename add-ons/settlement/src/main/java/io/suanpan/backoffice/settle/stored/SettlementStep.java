@@ -14,7 +14,7 @@ import java.util.UUID;
  *
  * <p>Ledgers store these ids: neither the formula nor the order of the constants may change.
  */
-public enum Step {
+public enum SettlementStep {
     /** Hold for the bank, or a transfer of 0 if nothing is paid. It is the record that the merchant was settled for the date. */
     PAYOUT,
     /** Transfer to the merchant's reserve. */
@@ -53,7 +53,7 @@ public enum Step {
     private static final long PREFIX = 0x5E771EL;
     private static final long VERSION = 8;
     private static final long LOW_62 = -1L >>> 2;
-    private static final Step[] ALL = values();
+    private static final SettlementStep[] ALL = values();
 
     /** Beginning of all these ids, as UUIDs in text. */
     static String idPrefix() {
@@ -71,14 +71,14 @@ public enum Step {
     }
 
     /** Step of an id; null = the id is none of this account's. */
-    public static Step of(final UUID id, final long account) {
+    public static SettlementStep of(final UUID id, final long account) {
         final long hi = id.getMostSignificantBits();
         final int step = (int) (hi >>> 8 & 15);
         return hi >>> 40 == PREFIX && id.equals(ALL[step].id(date(id), account, attempt(id))) ? ALL[step] : null;
     }
 
     /** Step of an id of any account; null = no settlement has made it. */
-    static Step of(final UUID id) {
+    static SettlementStep of(final UUID id) {
         return of(id, account(id));
     }
 

@@ -8,8 +8,8 @@ import static io.suanpan.benchmarks.plan.Section.number;
 import static io.suanpan.benchmarks.plan.Section.time;
 
 import io.suanpan.benchmarks.load.CallKind;
+import io.suanpan.benchmarks.report.RateStep;
 import io.suanpan.benchmarks.report.Report;
-import io.suanpan.benchmarks.report.Step;
 import io.suanpan.benchmarks.report.Unit;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Capacity plan: the answer to a wish in plain sentences, and then each figure with its basis and formula. */
-public final class Plan {
+public final class CapacityPlan {
     private static final List<Peak> PEAKS = List.of(
         new Peak("a small shop", 1_000 / 86_400.0, "1,000 a day", ASSUMED, "Payments of one merchant"),
         new Peak("NetsUnion, 2019", 71_500, "71,500/s", PUBLISHED, "Payments through China's national clearing; a whole fleet"),
@@ -37,7 +37,7 @@ public final class Plan {
     private record Peak(String name, double rate, String text, Section.Basis basis, String counted) {}
 
     /** Prepares a plan. An order has costs that do not shrink with its legs, so it never counts fewer legs than were measured. */
-    public Plan(final Wish asked, final Calibration calibration) {
+    public CapacityPlan(final Wish asked, final Calibration calibration) {
         this.askedLegs = asked.legs();
         this.wish = asked.with(asked.payments(), Math.max(asked.legs(), calibration.mostLegs()), asked.crossing());
         this.calibration = calibration;
@@ -147,8 +147,8 @@ public final class Plan {
                 + ". No run shows the latency at your rate.";
         }
         final double intervalUs = calibration.port().number("entry_interval_us");
-        final Optional<Step> nearest = capacity.steps().stream().filter(step -> step.rate() >= capacity.load())
-            .min(Comparator.comparingDouble(Step::rate));
+        final Optional<RateStep> nearest = capacity.steps().stream().filter(step -> step.rate() >= capacity.load())
+            .min(Comparator.comparingDouble(RateStep::rate));
         return where + "a standalone node through its " + calibration.port().text("via").toUpperCase(Locale.ROOT) + " port"
             + (intervalUs > 0 ? ", with node.entry-interval = " + time(intervalUs) : "") + ". "
             + (capacity.proof().isEmpty() ? "No rate held the limit. " : "")
@@ -156,7 +156,7 @@ public final class Plan {
                 .collect(Collectors.joining(" "));
     }
 
-    private String period(final Step step) {
+    private String period(final RateStep step) {
         return "At " + number(step.rate() / Calibration.legs(calibration.port())) + " payments/s for " + time(step.seconds() * 1e6)
             + ", p99 was " + time(step.p99Us()) + (step.isMissed() ? ", and the rate was missed." : ".");
     }

@@ -9,10 +9,10 @@ import io.suanpan.benchmarks.load.CallKind;
 import io.suanpan.benchmarks.load.Mix;
 import io.suanpan.benchmarks.report.CallCosts;
 import io.suanpan.benchmarks.report.PlanSummary;
+import io.suanpan.benchmarks.report.RateStep;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.report.ReportText;
 import io.suanpan.benchmarks.report.Results;
-import io.suanpan.benchmarks.report.Step;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -20,11 +20,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plans from invented measurements; the expected figures were calculated by hand. */
-class PlanTest {
+class CapacityPlanTest {
     private final Report engine = run("engine").put("batch", 256).put("tps", 2_000_000).put("entry_commands", 4_000)
         .put("force_p50_us", 200).put("cpu_cores", 1.6);
     private final Report port = run("port").put("batch", 3).put("via", "tcp").put("tps", 180_000).put("found_per_s", 180_000)
-        .put("ceiling_per_s", 400_000).put(Step.STEPS, List.of(step(60_000, 2_000), step(180_000, 8_000), step(240_000, 30_000)));
+        .put("ceiling_per_s", 400_000).put(RateStep.STEPS, List.of(step(60_000, 2_000), step(180_000, 8_000), step(240_000, 30_000)));
     private final Report crossing = Report.of("crossing", Map.of("valid", true, "scenario", "crossing", "tps", 2_000, "node_cost", 3));
 
     @ParameterizedTest
@@ -41,7 +41,7 @@ class PlanTest {
     })
     void shouldAnswer(final int payments, final int p99Us, final long accounts, final int members, final int fsyncUs, final boolean isMet,
         final String answer) {
-        final Report plan = new Plan(wish(payments, 3, p99Us, accounts, 0, 1_826, 1_826, members, fsyncUs, 0.1, false, true),
+        final Report plan = new CapacityPlan(wish(payments, 3, p99Us, accounts, 0, 1_826, 1_826, members, fsyncUs, 0.1, false, true),
             of(engine, port, crossing)).report();
         assertTrue(plan.headline().startsWith(answer), plan::headline);
         assertEquals(isMet, plan.isGood());
@@ -50,25 +50,27 @@ class PlanTest {
     @Test
     void shouldPriceCrossingsByTheirRunAndTheirShare() {
         final Wish half = wish(583_000, 3, 10_000, 1_000_000, 0, 100, 10, 3, 0, 0.5, false, true);
-        final Report plan = new Plan(half, of(engine, crossing.put("node_cost", 9))).report();
+        final Report plan = new CapacityPlan(half, of(engine, crossing.put("node_cost", 9))).report();
         assertEquals(20, plan.number("leaders")); // 5 × 1,749,000 / (500,000 × 0.9 for old books)
         assertEquals(292, plan.number("crossing_machines")); // 291,500 / 1,000
         assertTrue(plan.headline().contains("and 292 more for cross-shard payments"), plan::headline);
-        assertTrue(ReportText.of(new Plan(half, of(engine)).report()).contains("Suanpan's own run"));
+        assertTrue(ReportText.of(new CapacityPlan(half, of(engine)).report()).contains("Suanpan's own run"));
         assertEquals(0, plan(3, of(engine, crossing)).number("crossing_machines"));
     }
 
     @ParameterizedTest
     @CsvSource({"1, false, 8", "400, false, 8", "1, true, 8", "400, true, 128"}) // 20 billion × 3 bytes × 1.25 = 75 GB
     void shouldCountTheMemoryOfOldBooksByTheirNumbers(final int days, final boolean areRandom, final long memoryGib) {
-        final Report plan = new Plan(wish(20_000, 3, 10_000, 1_000_000, 5e7, 400, days, 3, 0, 0, areRandom, true), of(engine)).report();
+        final Report plan = new CapacityPlan(wish(20_000, 3, 10_000, 1_000_000, 5e7, 400, days, 3, 0, 0, areRandom, true), of(engine))
+            .report();
         assertEquals(memoryGib << 30, (long) plan.number("memory_bytes"));
         assertEquals((areRandom ? 0.8 : 0.9) * 500_000 / 60_000, plan.number("head_room"), 1e-9);
     }
 
     @Test
     void shouldTimeTheNightByThePublishedRun() {
-        final Report plan = new Plan(wish(20_000, 3, 10_000, 1_000_000, 8e7, 400, 30, 3, 0, 0, false, true), of(engine, port)).report();
+        final Report plan = new CapacityPlan(wish(20_000, 3, 10_000, 1_000_000, 8e7, 400, 30, 3, 0, 0, false, true), of(engine, port))
+            .report();
         assertTrue(Published.NIGHT_NS > 0);
         assertEquals(Published.NIGHT_NS / 100, plan.number("night_seconds"), 0.5); // 80,000,000 orders on 8 cores
     }
@@ -78,7 +80,7 @@ class PlanTest {
     void shouldCountNoFewerLegsThanWereMeasured(final int legs, final int counted) {
         final Calibration measured = of(staged("node", 100_000, 9_800).put("history_bytes_per_order", 150));
 
-        final Report plan = new Plan(wish(15_000, legs, 10_000, 1_000_000, 1e8, 100, 10, 1, 0, 0, false, true), measured).report();
+        final Report plan = new CapacityPlan(wish(15_000, legs, 10_000, 1_000_000, 1e8, 100, 10, 1, 0, 0, false, true), measured).report();
 
         assertEquals(9.0 / counted, plan.number("head_room"), 1e-9); // 45,000 orders of three legs
         assertTrue(ReportText.of(plan).contains(counted + "00,000,000 transfers × 50 bytes"), () -> ReportText.of(plan));
@@ -90,7 +92,7 @@ class PlanTest {
     void shouldCountTheReplicationToMoreFollowersAndNoGainFromFewer(final int measured, final int members, final double headRoom) {
         final Report cluster = staged("cluster", 30_000, 1).put("members", measured).put(Report.STAGES, Map.of("replication", 4_800));
 
-        final Report plan = new Plan(wish(15_000, 3, 10_000, 1_000_000, 1e6, 100, 10, members, 0, 0, false, true),
+        final Report plan = new CapacityPlan(wish(15_000, 3, 10_000, 1_000_000, 1e6, 100, 10, members, 0, 0, false, true),
             of(staged("node", 100_000, 4_800), cluster)).report();
 
         assertEquals(headRoom, plan.number("head_room"), 0.1);
@@ -98,7 +100,7 @@ class PlanTest {
 
     @Test
     void shouldShowHowTheAnswerChangesWithLoadTimeAndAssumptions() {
-        final Report plan = new Plan(wish(400_000, 3, 10_000, 1_000_000, 3e8, 400, 100, 3, 0, 0, true, true), of(engine, crossing))
+        final Report plan = new CapacityPlan(wish(400_000, 3, 10_000, 1_000_000, 3e8, 400, 100, 3, 0, 0, true, true), of(engine, crossing))
             .report();
 
         // A leader carries 400,000 transfers/s.
@@ -121,7 +123,7 @@ class PlanTest {
 
     @Test
     void shouldLetDiskAndMemoryGrowForNodesThatNeverForget() {
-        final Report plan = new Plan(wish(20_000, 3, 10_000, 1_000_000, 1e8, 400, 100, 3, 0, 0, true, false), of(engine)).report();
+        final Report plan = new CapacityPlan(wish(20_000, 3, 10_000, 1_000_000, 1e8, 400, 100, 3, 0, 0, true, false), of(engine)).report();
 
         final List<Report> days = plan.parts(PlanSummary.BY_DAY);
         final Report planned = days.get(days.size() / 2);
@@ -148,7 +150,7 @@ class PlanTest {
     @ParameterizedTest
     @CsvSource({"50000, Probably", "1000, Not shown"})
     void shouldNotExpectLessLatencyOfAClusterThanItsNodeHad(final int p99Us, final String answer) {
-        final Report plan = new Plan(wish(256_000, 3, p99Us, 1_000_000, 1.5e9, 30, 30, 3, 0, 0, false, true),
+        final Report plan = new CapacityPlan(wish(256_000, 3, p99Us, 1_000_000, 1.5e9, 30, 30, 3, 0, 0, false, true),
             Calibration.of(Published.ORDERS)).report();
 
         assertTrue(plan.headline().startsWith(answer), plan::headline);
@@ -157,7 +159,7 @@ class PlanTest {
 
     @Test
     void shouldNotCountLuckAboveAMissedRate() {
-        port.put(Step.STEPS, List.of(step(60_000, 20_000), step(180_000, 8_000)));
+        port.put(RateStep.STEPS, List.of(step(60_000, 20_000), step(180_000, 8_000)));
         assertFalse(plan(3, of(engine, port)).isGood());
     }
 
@@ -184,16 +186,18 @@ class PlanTest {
         final Report cluster = orders("cluster").put("tps", 30_000).put("members", 3).put("durability", "cluster+disk");
         final Report faster = orders("faster").put("tps", 45_000).put("members", 3).put("durability", "cluster");
         final Report ids = orders("ids").put("tps", 200_000).put("ids", "uuidv7");
-        final Report plan = new Plan(wish(10_000, 3, 10_000, 1_000_000, 1e6, 100, 10, 3, 0, 0.1, false, true),
+        final Report plan = new CapacityPlan(wish(10_000, 3, 10_000, 1_000_000, 1e6, 100, 10, 3, 0, 0.1, false, true),
             of(engine, ids, node, faster, cluster))
             .report();
         assertEquals(2.25, plan.number("head_room"), 1e-9); // 100,000 orders × 0.5 for replication × 0.5 × 0.9 for the index, for 10,000
         assertTrue(ReportText.of(plan).contains("3,000,000 transfers × 50 bytes"), () -> ReportText.of(plan));
 
         final Report single = orders("single").put("batch", 1).put("tps", 1).put("found_per_s", 12_000).put("ceiling_per_s", 20_000)
-            .put(Step.STEPS, List.of(step(12_000, 2_000)));
-        assertEquals(1.2, new Plan(wish(10_000, 3, 10_000, 1_000_000, 1e6, 100, 10, 1, 0, 0.1, false, true), of(node, single)).report()
-            .number("head_room"), 1e-9);
+            .put(RateStep.STEPS, List.of(step(12_000, 2_000)));
+        assertEquals(1.2,
+            new CapacityPlan(wish(10_000, 3, 10_000, 1_000_000, 1e6, 100, 10, 1, 0, 0.1, false, true), of(node, single)).report()
+                .number("head_room"),
+            1e-9);
     }
 
     @ParameterizedTest
@@ -204,7 +208,7 @@ class PlanTest {
         for (final int sharedRate : List.of(3_000, 30_000)) {
             final Report cluster = staged("cluster", sharedRate, 9_800).put("members", 3).put("durability", "cluster+disk");
 
-            final Report plan = new Plan(wish(payments, 3, 10_000, accounts, 1e6, 100, 10, 3, 0, 0.1, false, true),
+            final Report plan = new CapacityPlan(wish(payments, 3, 10_000, accounts, 1e6, 100, 10, 3, 0, 0.1, false, true),
                 of(staged("node", 100_000, 4_800), cluster, crossing)).report();
 
             final String first = plan.list("remarks").get(0).toString();
@@ -304,12 +308,14 @@ class PlanTest {
     }
 
     private static Report plan(final String mix, final double holdSeconds, final Report... runs) {
-        return new Plan(new Wish(10_000, 3, 10_000, 1_000_000, 1e8, 100, 10, runs.length == 1 ? 1 : 3, 0, 0, false, true, Mix.parse(mix),
-            holdSeconds), of(runs)).report();
+        return new CapacityPlan(
+            new Wish(10_000, 3, 10_000, 1_000_000, 1e8, 100, 10, runs.length == 1 ? 1 : 3, 0, 0, false, true, Mix.parse(mix),
+                holdSeconds),
+            of(runs)).report();
     }
 
     private static Report plan(final int legs, final Calibration calibration) {
-        return new Plan(wish(20_000, legs, 10_000, 1_000_000, 1e6, 100, 10, 3, 0, 0.1, false, true), calibration).report();
+        return new CapacityPlan(wish(20_000, legs, 10_000, 1_000_000, 1e6, 100, 10, 3, 0, 0.1, false, true), calibration).report();
     }
 
     private static Calibration of(final Report... runs) {
@@ -331,6 +337,6 @@ class PlanTest {
     }
 
     private static Map<String, Object> step(final double rate, final double p99Us) {
-        return new Step(rate, false, 500, p99Us, 5, true).members();
+        return new RateStep(rate, false, 500, p99Us, 5, true).members();
     }
 }

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * @param paysWithoutBills    true if all money is confirmed when it is due, whatever its source
  * @param sourcesWithoutBills codes of the accounts whose payments need no bill
  */
-public record Plan(Path file, int ledger, String currency, int decimals, long bankAccount, long controlAccount, Path merchants,
+public record SettlementPlan(Path file, int ledger, String currency, int decimals, long bankAccount, long controlAccount, Path merchants,
     Charset charset, String sheet, Path output, LocalDate start, String statementFiles, String issuer, boolean isChinese,
     boolean paysWithoutBills, Set<Integer> sourcesWithoutBills, Bank bank, BankCalendar calendar, Codes codes, AccountKinds kinds,
     Map<String, Terms> termsByName) {
@@ -55,7 +55,7 @@ public record Plan(Path file, int ledger, String currency, int decimals, long ba
      *
      * @throws BadInputException if the file is no valid plan
      */
-    public static Plan read(final Path file) {
+    public static SettlementPlan read(final Path file) {
         final Section plan = Section.read(file, "ledger", "bank-account", "control-account", "merchants", "merchants-charset",
             "merchants-sheet", "output", "start", "statement-files", "statement-issuer", "statement-language", "bank", "calendar", "codes",
             "account-codes", "terms", "missing-bill", "sources-without-bills");
@@ -68,9 +68,10 @@ public record Plan(Path file, int ledger, String currency, int decimals, long ba
         final Section given = plan.section("account-codes", "merchants", "reserves");
         final AccountKinds kinds = new AccountKinds(given.codes("merchants", List.of()), given.codes("reserves", List.of()));
         final List<Integer> unbilled = Stream.concat(USUAL_SOURCES_WITHOUT_BILLS.stream(), kinds.merchants().stream()).toList();
-        return new Plan(file, ledger, currency, AmountForm.decimalsOf(currency), plan.account("bank-account"),
-            plan.account("control-account"), plan.path("merchants", null), plan.value("merchants-charset", "UTF-8", Plan::charset, CHARSET),
-            plan.text("merchants-sheet", ""), plan.path("output", null), plan.value("start", "1970-01-01", Plan::date, DATE),
+        return new SettlementPlan(file, ledger, currency, AmountForm.decimalsOf(currency), plan.account("bank-account"),
+            plan.account("control-account"), plan.path("merchants", null),
+            plan.value("merchants-charset", "UTF-8", SettlementPlan::charset, CHARSET),
+            plan.text("merchants-sheet", ""), plan.path("output", null), plan.value("start", "1970-01-01", SettlementPlan::date, DATE),
             files.equals("none") ? null : files, plan.text("statement-issuer", files.equals("html") ? null : ""),
             plan.is("statement-language", "en", "zh"), plan.is("missing-bill", "wait", "pay"),
             Collections.unmodifiableSet(plan.codes("sources-without-bills", unbilled)), bank(ledger, plan),
@@ -175,7 +176,7 @@ public record Plan(Path file, int ledger, String currency, int decimals, long ba
                 "takes the place of answers-charset and answers-decimal-mark; set charset and decimal-mark in the map");
             return MapSettings.read(bank.path("answers-map", null), ConfigFactory.empty(), AnswerMap::of);
         }
-        return AnswerMap.of(bank.value("answers-charset", "UTF-8", Plan::charset, CHARSET),
+        return AnswerMap.of(bank.value("answers-charset", "UTF-8", SettlementPlan::charset, CHARSET),
             !bank.has("answers-decimal-mark") ? AmountForm.PLAIN
                 : bank.value("answers-decimal-mark", null, Map.of(".", AmountForm.POINT, ",", AmountForm.COMMA)::get,
                     "must be \".\" or \",\""));
@@ -184,7 +185,7 @@ public record Plan(Path file, int ledger, String currency, int decimals, long ba
     private static BankCalendar calendar(final Section days) {
         final BankCalendar calendar = new BankCalendar(
             days.list("weekend", List.of(DayOfWeek.SATURDAY, DayOfWeek.SUNDAY), Cycle::day, "must be days of the week, such as saturday"),
-            days.list("holidays", List.of(), Plan::date, DATE), days.list("workdays", List.of(), Plan::date, DATE));
+            days.list("holidays", List.of(), SettlementPlan::date, DATE), days.list("workdays", List.of(), SettlementPlan::date, DATE));
         days.require(calendar.weekend().size() < DayOfWeek.values().length, "weekend", "must leave a business day");
         days.require(Collections.disjoint(calendar.holidays(), calendar.workdays()), "workdays", "has a date that is also a holiday");
         return calendar;
@@ -217,7 +218,7 @@ public record Plan(Path file, int ledger, String currency, int decimals, long ba
     private static Terms terms(final String name, final Section terms) {
         final Section reserve = terms.section("reserve", "percent", "days");
         final Section refunds = terms.section("refunds", "from-reserve", "advance");
-        final long ppm = reserve.value("percent", "0", Plan::ppm, "must be 0 to 100, with at most 4 decimals");
+        final long ppm = reserve.value("percent", "0", SettlementPlan::ppm, "must be 0 to 100, with at most 4 decimals");
         return new Terms(name, terms.value("cycle", null, Cycle::parse, Cycle.RULE), terms.number("minimum", "0", 0, Long.MAX_VALUE), ppm,
             (int) reserve.number("days", ppm > 0 ? null : "1", 1, MOST_RESERVE_DAYS),
             refunds.flag("from-reserve"),
