@@ -159,6 +159,22 @@ final class OrderStep {
         return kind == OrderEvent.Kind.CAPTURE_FAILED || kind == OrderEvent.Kind.REVERSAL;
     }
 
+    boolean isCaptureByChannel() {
+        return kind == OrderEvent.Kind.CAPTURE && isTakenByChannel();
+    }
+
+    boolean isFailure() {
+        return switch (kind) {
+            case AUTHORIZATION_FAILED, CAPTURE_FAILED, REFUND_FAILED -> true;
+            default -> false;
+        };
+    }
+
+    /** Returns true for a kind of event whose transient decline is recorded, and needs a next attempt. */
+    boolean hasAttempts() {
+        return !isFailure() && !isOutcome() && kind != OrderEvent.Kind.CANCELLATION && kind != OrderEvent.Kind.REVERSAL;
+    }
+
     boolean isOutcome() {
         return kind == OrderEvent.Kind.DISPUTE_WON || kind == OrderEvent.Kind.DISPUTE_LOST;
     }

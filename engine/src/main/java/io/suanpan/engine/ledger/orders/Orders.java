@@ -5,9 +5,7 @@ import io.suanpan.engine.command.FrameWindow;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.command.OrderCodec;
-import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.OrderState;
-import io.suanpan.engine.command.Payment;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.ResultFrame;
 import io.suanpan.engine.command.RowMemory;
@@ -40,7 +38,10 @@ import java.util.List;
 import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Applies the calls on orders: read the order, decide, write, answer. The order of the guard clauses is the precedence of the results. */
+/**
+ * Applies and answers the calls on orders. It reads the order, asks {@link RepeatRules}, and gives a new call to {@link CallApplier}.
+ * The order of the guard clauses is the precedence of the results.
+ */
 public final class Orders {
     private final Books books;
     private final OpenBatch batch;
@@ -51,11 +52,9 @@ public final class Orders {
     private final StoredOrder order = new StoredOrder();
     private final PostingPlan plan;
     private final OrderReader reader;
-    private final PaymentRules payments;
-    private final StepRules steps;
     private final FactRules facts;
-    private final ReversalRules reversals;
-    private final AmountSearch search;
+    private final RepeatRules repeats;
+    private final CallApplier applier;
     private final Confinement confinement;
     private final OrderWriter writer;
     private final OrderAnswers answers;
@@ -64,12 +63,6 @@ public final class Orders {
     private final SharedFees sharedFees;
     private final NewOrders newOrders;
 
-    /** Event that the call repeats; null = none. */
-    private OrderStep repeated;
-    /** True if the call is refused because it can be a late copy. */
-    private boolean mayBeCopy;
-    /** True if the call is a repeat that gives its event a number of the channel. */
-    private boolean addsChannelNumber;
     private boolean isAnswered;
     private long paidQuickly;
 
@@ -92,13 +85,15 @@ public final class Orders {
         final FeePlanner planner = new FeePlanner(books, order, plan, fees, payeeFees, ownFees, surcharges);
         reader = new OrderReader(books, walk, confinement, call, order, fees, recalls);
         facts = new FactRules(books, walk, evaluation, call, order, plan, planner, surcharges);
-        payments = new PaymentRules(books, confinement, call, order, plan, planner, ownFees, facts);
-        steps = new StepRules(books, evaluation, call, order, plan, planner, ownFees, facts, surcharges);
-        reversals = new ReversalRules(books, walk, evaluation, call, order, plan, planner, surcharges);
-        search = new AmountSearch(call, plan, evaluation, this::evaluate);
+        final PaymentRules payments = new PaymentRules(books, confinement, call, order, plan, planner, ownFees, facts);
+        final StepRules steps = new StepRules(books, evaluation, call, order, plan, planner, ownFees, facts, surcharges);
+        final ReversalRules reversals = new ReversalRules(books, walk, evaluation, call, order, plan, planner, surcharges);
         writer = new OrderWriter(books, idempotency, releases, velocities, call, order, plan);
         answers = new OrderAnswers(books, call, order);
         channelNumbers = new ChannelNumbers(books, idempotency, recalls, confinement, call, order, writer);
+        repeats = new RepeatRules(books, call, order, payments, steps, facts, channelNumbers, writer);
+        applier = new CallApplier(books, batch, lookahead, confinement, evaluation, call, order, plan, reader, payments, steps, facts,
+            reversals, channelNumbers, writer);
         numbers = new NumberRules(books, idempotency, batch, recalls, call, order, plan, reader, writer);
         sharedFees = new CaptureFees(books, idempotency, call, order, plan, reader, steps);
         newOrders = new NewOrders(books, lookahead, batch, confinement, checks, velocities);
@@ -124,7 +119,7 @@ public final class Orders {
         return paidQuickly;
     }
 
-    /** Pays a {@code pay_order} that is in no chain by the {@linkplain NewOrders quick path}. Returns false if nothing has changed. */
+    /** Pays a {@code pay_order} that is in no chain by the {@linkplain NewOrders fast path}. Returns false if nothing has changed. */
     public boolean payNew(final UnsafeBuffer commands, final int command, final UnsafeBuffer results, final int result) {
         final int number = batch.orderNumber(command);
         if (CommandFrame.flags(commands, command) != 0 || recalls.areLegsMissing() || hasCapitals(commands, command)
@@ -172,31 +167,31 @@ public final class Orders {
         }
         evaluation.begin();
         plan.clear();
-        repeated = null;
-        addsChannelNumber = false;
+        repeats.clear();
         ResultCode code = checkKnown();
         if (code != null && code != ResultCode.EXISTS && code != ResultCode.ORDER_NEEDS_IDS && call.step.channel != 0) {
-            numberUndoneEvent();
+            repeats.numberUndoneEvent();
         }
-        mayBeCopy = code == null && isLikeOldStep();
+        final boolean mayBeCopy = code == null && repeats.isLikeOldStep();
         if (mayBeCopy) {
             code = ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED;
         } else if (code == null) {
-            code = applyNew(endsChain);
+            code = applier.apply(endsChain);
             reader.read(NumberUse.NONE, null);
         }
-        final boolean usesAttempt = code == ResultCode.EXISTS && !endsChain && usesHigherAttempt();
+        OrderStep repeated = repeats.repeated();
+        final boolean usesAttempt = code == ResultCode.EXISTS && !endsChain && repeats.usesHigherAttempt();
         if (usesAttempt && order.hasNoRoomForNotes()) {
             repeated = null;
             code = ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED;
         }
-        final boolean addsNumber = addsChannelNumber && !endsChain;
+        final boolean addsNumber = repeats.addsChannelNumber() && !endsChain;
         isAnswered = order.state() != null && !isGuessed();
         if (isAnswered) {
             final int ofRepeat = ResultFrame.REPLAYED | (usesAttempt || addsNumber ? ResultFrame.NOTED : 0);
             answers.write(results, result, code, repeated == null ? call.step : repeated)
                 .marks((short) (repeated == null ? 0 : ofRepeat)).postings((short) plan.count())
-                .nextAttempt(mayBeCopy ? 0 : nextAttempt(code))
+                .nextAttempt(mayBeCopy ? 0 : repeats.nextAttempt(code))
                 .bound((short) (code == ResultCode.OUT_OF_BOUNDS ? confinement.passed() : 0));
         }
         if (isAnswered && isCart() && (!endsChain || code == ResultCode.OK)) { // a broken chain gives its rows back
@@ -246,7 +241,7 @@ public final class Orders {
             return ResultCode.PAGES_EXHAUSTED;
         }
         final OrderStep opening = order.opening == null ? call.step : order.opening;
-        answers.write(results, result, ResultCode.OK, opening).nextAttempt(nextAttempt(ResultCode.OK))
+        answers.write(results, result, ResultCode.OK, opening).nextAttempt(repeats.nextAttempt(ResultCode.OK))
             .available(confinement.hasNoNumbers() ? ResultFrame.NONE : opening.available); // it can be that of any party or fee
         answers.addRows(rows);
         return ResultCode.OK;
@@ -304,258 +299,11 @@ public final class Orders {
         if (numbers.isPaidByIds()) {
             return ResultCode.ORDER_NEEDS_IDS;
         }
-        if (isFailure() ? facts.isAmbiguous()
-            : call.operation == Operation.REVERSE_ORDER && call.namedAttempt == 0 && order.attempt() > 1) {
-            return ResultCode.ATTEMPT_MUST_BE_NAMED;
-        }
-        final OrderStep last = last();
-        if (last != null && isRepeat(last) && !(isPayment && (state == OrderState.CANCELLED || order.needsIds))) {
-            return isOtherAttempt(last) ? refuseOtherAttempt(last) : checkRepeat(last);
-        }
-        if (isCaptureByChannel() && order.hasOvertakenAuthorization() && !order.wasAuthorized()) {
-            return ResultCode.CAPTURE_NEEDS_NEW_ORDER;
-        }
-        if (state == OrderState.CANCELLED && !isCancellation && !mayReopen()) {
-            return ResultCode.ORDER_CANCELLED;
-        }
-        if (order.needsIds || !writer.areNotesFree()) {
-            return ResultCode.ORDER_NEEDS_IDS;
-        }
-        if (isCancellation) {
-            return checkCancellation(call.attempt());
-        }
-        return hasAttempts() ? checkAttempt(last, call.step.attempt) : null;
+        return repeats.check();
     }
 
     private boolean hasCapitals(final UnsafeBuffer commands, final int command) {
         return Scopes.hasCapitals(commands, command + OrderFrames.SCOPE) && books.rules().has(RuleChange.LOWERCASE_UUID_SCOPES);
-    }
-
-    /** Returns true if an attempt stands, and the call is another one. Older rules can have given a first cancellation a higher one. */
-    private boolean isOtherAttempt(final OrderStep last) {
-        if (hasEnded(last) || !books.rules().has(RuleChange.ATTEMPT_FOLLOWS_END)) {
-            return false;
-        }
-        if (call.step.kind == OrderEvent.Kind.CANCELLATION && order.count(OrderEvent.Kind.CANCELLATION) == 1) {
-            return call.attempt() > last.attempt;
-        }
-        return (hasAttempts() || call.step.kind == OrderEvent.Kind.CANCELLATION) && call.attempt() != last.attempt;
-    }
-
-    private ResultCode refuseOtherAttempt(final OrderStep last) {
-        return call.attempt() > last.attempt ? ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED : ResultCode.ATTEMPT_REPLACED;
-    }
-
-    /** Returns true for a call that older rules may have answered with {@code exists}. They have done so for any attempt. */
-    private boolean isLikeOldStep() {
-        final boolean isNewForm = call.step.isTakenByChannel() || call.has(OrderFrames.INCLUDES_FEES);
-        if (isNewForm || !books.rules().has(RuleChange.OLD_STEP_HAS_NO_COPY)) {
-            return false;
-        }
-        return switch (call.step.kind) {
-            case AUTHORIZATION -> order.hasOldAuthorization;
-            case RAISE, REFUND -> steps.repeatsOldStep();
-            case CANCELLATION -> order.hasOldCancellation();
-            default -> false;
-        };
-    }
-
-    /** A fact of the channel can open a cancelled order again. Then only the next attempt cancels it, and no late copy does. */
-    private ResultCode checkCancellation(final int attempt) {
-        final OrderStep last = order.lastCancellation();
-        if (last == null || !books.rules().has(RuleChange.CANCELLATION_HAS_ATTEMPTS)) {
-            return checkAttempt(order.failedCancellation(), attempt);
-        }
-        final int next = order.nextCancellation();
-        if (attempt >= next) {
-            return attempt == next ? null : ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED;
-        }
-        if (last.end == null && (order.disputed | order.chargedBack) != 0) {
-            return ResultCode.ORDER_DISPUTED;
-        }
-        if (call.cancelsOtherThan(last)) {
-            return ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT;
-        }
-        repeated = last;
-        return last.end == null && order.isAllBack() ? checkChannelNumber() : ResultCode.REFUND_FAILED;
-    }
-
-    /** Null = an attempt follows the last one, which has ended or is null. */
-    private ResultCode checkAttempt(final OrderStep last, final int attempt) {
-        final int ended = last == null ? 0 : last.lastAttempt();
-        if (attempt <= ended) {
-            repeated = last;
-            return !last.isDone() ? last.result : switch (last.kind) {
-                case PAYMENT, AUTHORIZATION -> ResultCode.AUTHORIZATION_FAILED;
-                case CAPTURE -> ResultCode.CAPTURE_FAILED;
-                default -> ResultCode.REFUND_FAILED;
-            };
-        }
-        return attempt > ended + 1 ? ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED : null;
-    }
-
-    /** Last event that the call asks for again; null = there is none. */
-    private OrderStep last() {
-        return switch (call.step.kind) {
-            case PAYMENT, AUTHORIZATION -> order.opening;
-            case CANCELLATION -> order.cancellation();
-            case DISPUTE_WON, DISPUTE_LOST, REFUND_FAILED, AUTHORIZATION_FAILED, CAPTURE_FAILED -> {
-                final OrderStep subject = facts.subject();
-                yield subject == null ? null : subject.end;
-            }
-            case REFUND -> {
-                final OrderStep own = order.findRefund(call.step.number);
-                final boolean isMade = own != null && own.isDone() && own.kind == OrderEvent.Kind.REFUND;
-                yield order.hasPlainRefund && !isMade ? order.plainRefund : own;
-            }
-            default -> order.find(call.step.kind, call.step.number);
-        };
-    }
-
-    /** Returns true if an event was done, and the call is no later attempt or round that replaces it. */
-    private boolean isRepeat(final OrderStep last) {
-        if (last.isOutcome()) {
-            return call.step.attempt <= last.attempt;
-        }
-        final boolean hasFailed = last.isAttemptToPay() ? order.hasFailed() : last.end != null;
-        return last.isDone() && (!hasEnded(last) || (!hasFailed && call.step.attempt <= last.lastAttempt()));
-    }
-
-    /** Returns true if an attempt was declined, has failed or has expired. */
-    private boolean hasEnded(final OrderStep attempt) {
-        if (!attempt.isDone()) {
-            return true;
-        }
-        return switch (attempt.kind) {
-            case PAYMENT, AUTHORIZATION -> order.isVoid() && books.rules().has(RuleChange.CHANNEL_FACTS);
-            case RAISE -> tellsWhatHolds() && (order.isVoid() || !attempt.opening.equals(order.opening));
-            case CAPTURE, REFUND, CANCELLATION -> attempt.end != null;
-            default -> false;
-        };
-    }
-
-    private ResultCode checkRepeat(final OrderStep last) {
-        if (last.isOutcome() && call.step.attempt < last.attempt) {
-            return ResultCode.OUTCOME_CHANGED;
-        }
-        final ResultCode code = compare(last);
-        repeated = code == ResultCode.EXISTS ? last : null;
-        final ResultCode lapse = repeated != null && tellsWhatHolds() ? lapse(last) : null;
-        if (lapse == null && repeated != null && asksForReturnedMoney(last)) {
-            return ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED;
-        }
-        if (lapse != null) {
-            return lapse;
-        }
-        return repeated == null ? code : checkChannelNumber();
-    }
-
-    /** An event that has failed, expired or was cancelled has happened all the same. So its repeat can still add the channel's number. */
-    private void numberUndoneEvent() {
-        final OrderStep event = last();
-        if (event != null && event.isDone() && event.attempt == call.attempt() && !order.needsIds && compare(event) == ResultCode.EXISTS
-            && channelNumbers.checkRepeat(event) == ResultCode.OK) {
-            repeated = event;
-            addsChannelNumber = true;
-        }
-    }
-
-    private ResultCode compare(final OrderStep event) {
-        return event.isAttemptToPay() ? payments.compare() : steps.compare(event);
-    }
-
-    private ResultCode checkChannelNumber() {
-        final ResultCode code = channelNumbers.checkRepeat(repeated);
-        addsChannelNumber = code == ResultCode.OK;
-        if (addsChannelNumber || code == ResultCode.EXISTS) {
-            return ResultCode.EXISTS;
-        }
-        repeated = null;
-        return code;
-    }
-
-    /** Returns true if the call is a higher attempt of an event whose money is no longer all in place. Its sender would act on a yes. */
-    private boolean asksForReturnedMoney(final OrderStep done) {
-        if (call.step.attempt <= done.attempt || !books.rules().has(RuleChange.SUCCESS_HAS_MONEY)) {
-            return false;
-        }
-        return switch (done.kind) {
-            case PAYMENT, AUTHORIZATION, RAISE -> order.legs.left(Roles.SALE) + order.holds.left(Roles.SALE) < order.amount();
-            case CAPTURE -> order.legs.left(Roles.SALE) < order.legs.amount(Roles.SALE);
-            case DISPUTE -> done.end != null && done.end.won() > 0;
-            default -> false;
-        };
-    }
-
-    /** Returns true if a repeat has an attempt that would be evaluated as new after a failure or an expiry of its event. */
-    private boolean usesHigherAttempt() {
-        if (call.attempt() <= repeated.lastOwnAttempt() || order.needsIds || !books.rules().has(RuleChange.REPEAT_USES_ITS_ATTEMPT)
-            || books.rules().has(RuleChange.ATTEMPT_FOLLOWS_END)) {
-            return false;
-        }
-        return switch (repeated.kind) {
-            case AUTHORIZATION -> order.legs.count() == 0 || order.hasOpenHold;
-            case RAISE -> order.legs.count() == 0;
-            case REFUND -> order.legs.count() > 0 && !repeated.equals(order.plainRefund);
-            case CANCELLATION -> order.legs.count() > 0 || order.wasAuthorized();
-            default -> false;
-        };
-    }
-
-    private boolean tellsWhatHolds() {
-        return books.rules().has(RuleChange.REPEATS_TELL_WHAT_HOLDS) && !order.needsIds;
-    }
-
-    /** Reason why an event that was done holds no longer; null = it holds. */
-    private ResultCode lapse(final OrderStep done) {
-        final boolean isCancelled = order.state() == OrderState.CANCELLED;
-        final boolean hasTaken = done.kind == OrderEvent.Kind.CAPTURE
-            || ((done.isAttemptToPay() || done.kind == OrderEvent.Kind.RAISE) && !order.hasOpenHold);
-        if (hasTaken && !isCancelled && order.isTakenBack()) {
-            return ResultCode.CAPTURE_FAILED;
-        }
-        return switch (done.kind) {
-            case CAPTURE -> isCancelled ? ResultCode.ORDER_CANCELLED : null;
-            case RAISE -> isCancelled ? ResultCode.ORDER_CANCELLED : lapseOfRaise(done);
-            case AUTHORIZATION -> {
-                final boolean renews = call.step.attempt > done.attempt && !order.hasOpenHold && order.captured() < order.amount();
-                yield renews && order.lapse(done) == null ? ResultCode.HOLD_ALREADY_CAPTURED : order.lapse(done);
-            }
-            default -> null;
-        };
-    }
-
-    private ResultCode lapseOfRaise(final OrderStep raise) {
-        return raise.payee != 0 && books.rules().has(RuleChange.CARTS) ? order.lapse(raise, books.accounts.find(raise.payee))
-            : order.lapse(raise.opening);
-    }
-
-    /** Returns true if the call is a fact about money that a cancelled order has had. */
-    private boolean mayReopen() {
-        return switch (call.step.kind) {
-            case PAYMENT -> call.step.isTakenByChannel() && (order.opening == null || hasEnded(order.opening))
-                && books.rules().has(RuleChange.PAYMENT_AFTER_CANCELLATION);
-            case CAPTURE -> call.step.isTakenByChannel() && order.wasAuthorized();
-            case DISPUTE -> call.has(OrderFrames.DESPITE_REFUNDS) && order.captured() > 0;
-            case DISPUTE_WON, DISPUTE_LOST, REFUND_FAILED -> facts.subject() != null;
-            default -> false;
-        };
-    }
-
-    private boolean isCaptureByChannel() {
-        return call.step.kind == OrderEvent.Kind.CAPTURE && call.step.isTakenByChannel();
-    }
-
-    private boolean isFailure() {
-        return switch (call.step.kind) {
-            case AUTHORIZATION_FAILED, CAPTURE_FAILED, REFUND_FAILED -> true;
-            default -> false;
-        };
-    }
-
-    private boolean hasAttempts() {
-        return !isFailure() && !call.step.isOutcome() && call.step.kind != OrderEvent.Kind.CANCELLATION
-            && call.step.kind != OrderEvent.Kind.REVERSAL;
     }
 
     private boolean isDecidedByOperator() {
@@ -565,135 +313,5 @@ public final class Orders {
 
     private boolean isGuessed() {
         return order.isGuessed() && books.rules().has(RuleChange.TRUE_FIGURES);
-    }
-
-    /** Next new attempt of the call's payment or step; 0 = none, or the first of a call that has not asked for another. */
-    private int nextAttempt(final ResultCode code) {
-        final boolean reopens = hasAttempts() && mayReopen() && books.rules().has(RuleChange.FACTS_PASS_CLOSED_ACCOUNTS);
-        if (!books.rules().has(RuleChange.TRUE_FIGURES) || order.needsIds || (order.state() == OrderState.CANCELLED && !reopens)
-            || call.step.isOutcome()) {
-            return 0;
-        }
-        final boolean isOfCancellation = call.step.kind == OrderEvent.Kind.CANCELLATION
-            && (code == ResultCode.REFUND_FAILED || code == ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED);
-        if (isOfCancellation && books.rules().has(RuleChange.CANCELLATION_HAS_ATTEMPTS)) {
-            return order.nextCancellation() <= OrderFrames.MOST_ATTEMPTS && !order.hasOldCancellation() ? order.nextCancellation() : 0;
-        }
-        final OrderStep last = switch (call.step.kind) {
-            case AUTHORIZATION_FAILED -> order.opening;
-            case CANCELLATION -> isOfCancellation ? order.failedCancellation() : order.opening; // a read counts as a cancellation
-            case REFUND_FAILED -> order.findRefund(call.step.number);
-            case CAPTURE_FAILED -> order.find(OrderEvent.Kind.CAPTURE, call.step.number);
-            default -> last();
-        };
-        if (last == null) {
-            return code == ResultCode.PREVIOUS_ATTEMPT_NOT_DECLINED ? 1 : 0;
-        }
-        return hasEnded(last) && last.lastAttempt() < OrderFrames.MOST_ATTEMPTS ? last.lastAttempt() + 1 : 0;
-    }
-
-    /** A decline for a reason that can pass is written too, if the call has attempts and is in no chain. So its repeat moves no money. */
-    private ResultCode applyNew(final boolean endsChain) {
-        final OrderStep step = call.step;
-        final boolean isFirstAttempt = order.isFirstAttempt(step);
-        final boolean isCancelled = order.state() == OrderState.CANCELLED;
-        if (isCaptureByChannel() && order.hidesAuthorization()) {
-            reader.resumeAuthorization();
-        }
-        final ResultCode ofNumber = channelNumbers.check();
-        step.result = ofNumber == ResultCode.OK ? evaluate() : ofNumber;
-        if (books.rules().has(RuleChange.TRUE_FIGURES)) {
-            search.correct(step.result);
-        }
-        step.available = evaluation.available;
-        if (step.isDone() ? plan.count() > 0 : isFirstAttempt && step.result.isTransient() && !endsChain) {
-            giveId(step, isFirstAttempt);
-            step.result = step.isDone() ? checkRoom(step) : step.result;
-        }
-        if (!step.isDone()) {
-            dropPlan(step);
-        }
-        if (endsChain && !step.isDone()) {
-            return step.result;
-        }
-        final int note = isFirstAttempt ? 0 : order.notes + 1;
-        if (isFirstAttempt && step.isDone()) {
-            writer.pay();
-            if (call.has(OrderFrames.HAS_PARTIES)) {
-                lookahead.cartLegs(plan.count());
-            }
-        } else if (isFirstAttempt && step.result.isTransient()) {
-            writer.decline(evaluation);
-        } else if (step.isDone() || (step.result.isTransient() && hasAttempts() && !isCancelled)) {
-            writer.step();
-        }
-        if (step.isDone()) {
-            channelNumbers.write(step, note);
-        }
-        return step.result;
-    }
-
-    /** Evaluates a call that is no repeat, and fills the plan. */
-    private ResultCode evaluate() {
-        if (call.step.isAttemptToPay()) {
-            return payments.evaluate();
-        }
-        final ResultCode meaning = facts.checkMeaning();
-        final ResultCode planned = meaning != ResultCode.OK ? meaning : switch (call.step.kind) {
-            case CAPTURE -> steps.capture();
-            case RAISE -> steps.raise();
-            case REFUND -> steps.refund();
-            case DISPUTE -> facts.dispute();
-            case DISPUTE_WON, DISPUTE_LOST -> facts.close(confinement.mayOverdraw());
-            case REFUND_FAILED -> facts.failRefund();
-            case AUTHORIZATION_FAILED -> facts.failOrder();
-            case CAPTURE_FAILED -> reversals.failCapture(facts.subject());
-            case REVERSAL -> reversals.reverse();
-            default -> steps.cancel(confinement.returnsDisputeFees());
-        };
-        return planned == ResultCode.OK ? plan.check(call.step.kind, order) : planned;
-    }
-
-    /** The note of a declined attempt has the terms that no posting shows. */
-    private void dropPlan(final OrderStep step) {
-        plan.clear();
-        step.dueNs = 0;
-        if (step.kind != OrderEvent.Kind.DISPUTE) {
-            step.fee = 0;
-        }
-        if (!step.result.isTransient()) {
-            step.idLo = 0;
-            step.idHi = 0;
-        } else if (step.isAttemptToPay()) {
-            step.payer = call.payers.accounts[0];
-            step.payee = call.payees.accounts[0];
-            step.ledger = order.ledger;
-            step.code = call.code();
-        }
-    }
-
-    private ResultCode checkRoom(final OrderStep step) {
-        if (plan.count() > Payment.MAX_LEGS && books.rules().has(RuleChange.CARTS)) {
-            return ResultCode.STEPS_EXHAUSTED;
-        }
-        if (plan.count() > Payment.MAX_LEGS || !writer.giveIds(step.idLo, step.idHi)) {
-            return ResultCode.ORDER_NEEDS_IDS;
-        }
-        return batch.take(call.offset, plan.count() - 1) ? ResultCode.OK : ResultCode.LEGS_EXHAUSTED;
-    }
-
-    private void giveId(final OrderStep step, final boolean isFirstAttempt) {
-        final OrderIds ids = call.ids;
-        if (isFirstAttempt) {
-            step.idLo = ids.lo(OrderIds.Form.ORDER, step.attempt);
-            step.idHi = ids.hi(OrderIds.Form.ORDER, step.attempt);
-        } else if (ids.hasRefund() && !order.hasRefunded(step.number)) {
-            final Leg first = order.legs.get(0);
-            step.idLo = OrderIds.refundLo(first.idHi, first.idLo, ids.lo(OrderIds.Form.REFUND, order.nextRefund));
-            step.idHi = OrderIds.refundHi(first.idHi, first.idLo, ids.lo(OrderIds.Form.REFUND, order.nextRefund));
-        } else {
-            step.idLo = OrderIds.postingLo(ids.noteHi(order.notes + 1), ids.noteLo(order.notes + 1));
-            step.idHi = OrderIds.postingHi(ids.noteHi(order.notes + 1), ids.noteLo(order.notes + 1));
-        }
     }
 }
