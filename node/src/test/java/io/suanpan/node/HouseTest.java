@@ -8,6 +8,6 @@ class HouseTest extends HouseRules {
         super("node", "io.suanpan.engine..", "io.suanpan.access..", "io.suanpan.history..", "io.suanpan.journal..", "io.suanpan.snapshot..",
             "io.suanpan.settings..", "io.suanpan.standalone..", "io.suanpan.replication..", "io.suanpan.migration..",
             "io.suanpan.text..", "io.suanpan.http..", "io.suanpan.tcp..", "io.suanpan.iso8583..", "io.suanpan.backoffice..",
-            "io.suanpan.client..");
+            "io.suanpan.input..", "io.suanpan.client..");
     }
 }

@@ -3,7 +3,7 @@ package io.suanpan.analytics;
 import io.suanpan.analytics.output.ResultFormat;
 import io.suanpan.analytics.tables.Database;
 import io.suanpan.backoffice.export.WholeFile;
-import io.suanpan.backoffice.input.InputFile;
+import io.suanpan.input.file.InputFile;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.Terminal;
 import io.suanpan.node.cli.Verb;

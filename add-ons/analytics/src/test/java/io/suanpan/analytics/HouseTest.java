@@ -6,6 +6,6 @@ import io.suanpan.engine.house.HouseRules;
 class HouseTest extends HouseRules {
     HouseTest() {
         super("analytics", "io.suanpan.engine..", "io.suanpan.journal..", "io.suanpan.snapshot..", "io.suanpan.backoffice..",
-            "io.suanpan.text..", "io.suanpan.node..");
+            "io.suanpan.input..", "io.suanpan.text..", "io.suanpan.node..");
     }
 }

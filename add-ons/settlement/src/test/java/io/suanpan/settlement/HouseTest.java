@@ -7,7 +7,8 @@ import org.junit.jupiter.api.Test;
 class HouseTest extends HouseRules {
     HouseTest() {
         super("backoffice", "io.suanpan.engine..", "io.suanpan.access..", "io.suanpan.journal..", "io.suanpan.snapshot..",
-            "io.suanpan.text..", "io.suanpan.client..", "io.suanpan.settings..", "io.suanpan.http..", "io.suanpan.node..");
+            "io.suanpan.text..", "io.suanpan.client..", "io.suanpan.settings..", "io.suanpan.http..", "io.suanpan.node..",
+            "io.suanpan.input..");
     }
 
     @Test

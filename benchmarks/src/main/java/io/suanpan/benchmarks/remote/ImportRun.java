@@ -1,6 +1,5 @@
 package io.suanpan.benchmarks.remote;
 
-import io.suanpan.backoffice.opening.WalletFile;
 import io.suanpan.benchmarks.report.Report;
 import io.suanpan.benchmarks.run.Progress;
 import io.suanpan.client.Account;
@@ -8,6 +7,7 @@ import io.suanpan.client.Command;
 import io.suanpan.client.ImportListener;
 import io.suanpan.client.ImportReport;
 import io.suanpan.client.WalletImport;
+import io.suanpan.input.opening.WalletFile;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;

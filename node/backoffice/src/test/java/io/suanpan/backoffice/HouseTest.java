@@ -6,6 +6,6 @@ import io.suanpan.engine.house.HouseRules;
 class HouseTest extends HouseRules {
     HouseTest() {
         super("backoffice", "io.suanpan.engine..", "io.suanpan.journal..", "io.suanpan.snapshot..", "io.suanpan.text..",
-            "io.suanpan.client..", "io.suanpan.settings..");
+            "io.suanpan.client..", "io.suanpan.settings..", "io.suanpan.input..");
     }
 }

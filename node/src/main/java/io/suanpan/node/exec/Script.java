@@ -1,6 +1,5 @@
 package io.suanpan.node.exec;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.past.ReadOnlyException;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.command.CommandBatch;
@@ -10,6 +9,7 @@ import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.host.Resend;
 import io.suanpan.engine.ring.Submission;
 import io.suanpan.engine.ring.Submitter;
+import io.suanpan.input.file.BadInputException;
 import io.suanpan.settings.TextReader;
 import io.suanpan.text.CommandParser;
 import io.suanpan.text.RecordTexts;

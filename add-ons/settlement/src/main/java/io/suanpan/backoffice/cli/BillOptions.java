@@ -1,9 +1,9 @@
 package io.suanpan.backoffice.cli;
 
 import io.suanpan.backoffice.reconcile.BillFile;
-import io.suanpan.backoffice.reconcile.bill.Bill;
-import io.suanpan.backoffice.reconcile.bill.BillChoice;
-import io.suanpan.backoffice.reconcile.bill.BillFormat;
+import io.suanpan.input.bill.Bill;
+import io.suanpan.input.bill.BillChoice;
+import io.suanpan.input.bill.BillFormat;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;
 import java.nio.file.Path;

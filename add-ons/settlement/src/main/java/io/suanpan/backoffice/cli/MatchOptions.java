@@ -1,10 +1,10 @@
 package io.suanpan.backoffice.cli;
 
-import io.suanpan.backoffice.input.Currencies;
 import io.suanpan.backoffice.reconcile.KeyField;
 import io.suanpan.backoffice.reconcile.OrderNumber;
 import io.suanpan.backoffice.reconcile.ReconcileSettings;
-import io.suanpan.backoffice.reconcile.bill.Kind;
+import io.suanpan.input.bill.Kind;
+import io.suanpan.input.file.Currencies;
 import io.suanpan.node.cli.DateText;
 import io.suanpan.node.cli.Verb;
 import io.suanpan.node.cli.VerbException;

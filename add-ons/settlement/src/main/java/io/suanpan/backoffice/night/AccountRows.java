@@ -1,6 +1,5 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.parts.Receiver;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.stored.Books;
@@ -8,6 +7,7 @@ import io.suanpan.backoffice.settle.stored.PastBalances;
 import io.suanpan.client.Account;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;

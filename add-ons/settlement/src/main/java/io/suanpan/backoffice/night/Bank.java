@@ -1,6 +1,6 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.reconcile.bill.StatementFormat;
+import io.suanpan.input.bill.StatementFormat;
 import java.util.SortedSet;
 
 /**

@@ -1,13 +1,13 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.camt.BankEntry;
-import io.suanpan.backoffice.input.BadInputException;
-import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.client.Command;
 import io.suanpan.client.Reason;
 import io.suanpan.client.StatementRow;
+import io.suanpan.input.bill.Kind;
+import io.suanpan.input.camt.BankEntry;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;

@@ -1,12 +1,12 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.camt.BankEntry;
-import io.suanpan.backoffice.camt.BankStatement;
-import io.suanpan.backoffice.input.BadInputException;
-import io.suanpan.backoffice.input.FileStamp;
 import io.suanpan.backoffice.settle.bank.BankChargeClassifier;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.engine.file.FileLookup;
+import io.suanpan.input.camt.BankEntry;
+import io.suanpan.input.camt.BankStatement;
+import io.suanpan.input.file.BadInputException;
+import io.suanpan.input.file.FileStamp;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;

@@ -1,6 +1,5 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.night.NightReport.Outcome;
 import io.suanpan.backoffice.settle.AccountLists;
 import io.suanpan.backoffice.settle.NegativeBalances;
@@ -10,6 +9,7 @@ import io.suanpan.client.TrialBalance;
 import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.file.FileLookup;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;

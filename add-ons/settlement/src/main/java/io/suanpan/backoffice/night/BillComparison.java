@@ -1,7 +1,6 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.day.DayPostings;
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.BillFile;
 import io.suanpan.backoffice.reconcile.BillShare;
 import io.suanpan.backoffice.reconcile.CarryOver;
@@ -14,12 +13,13 @@ import io.suanpan.backoffice.reconcile.Reconciliation;
 import io.suanpan.backoffice.reconcile.RepeatedRows;
 import io.suanpan.backoffice.reconcile.Summary;
 import io.suanpan.backoffice.reconcile.WorkDirectory;
-import io.suanpan.backoffice.reconcile.bill.Bill;
-import io.suanpan.backoffice.reconcile.bill.KeyParts;
-import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.settle.stored.BilledSteps;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.input.bill.Bill;
+import io.suanpan.input.bill.KeyParts;
+import io.suanpan.input.bill.Kind;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

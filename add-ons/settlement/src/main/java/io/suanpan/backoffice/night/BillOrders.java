@@ -2,8 +2,6 @@ package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.reconcile.Movement;
 import io.suanpan.backoffice.reconcile.OpenItem;
-import io.suanpan.backoffice.reconcile.bill.KeyParts;
-import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.OrderEvent;
 import io.suanpan.client.OrderRecord;
@@ -12,6 +10,8 @@ import io.suanpan.client.Transfer;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.wire.OrderFrames;
 import io.suanpan.engine.wire.ReferenceFrames;
+import io.suanpan.input.bill.KeyParts;
+import io.suanpan.input.bill.Kind;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;

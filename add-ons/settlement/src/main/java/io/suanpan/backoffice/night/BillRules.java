@@ -2,11 +2,11 @@ package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.reconcile.BillSums;
 import io.suanpan.backoffice.reconcile.OrderNumber;
-import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.Command;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
+import io.suanpan.input.bill.Kind;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;

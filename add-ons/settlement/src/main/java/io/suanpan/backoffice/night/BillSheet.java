@@ -1,11 +1,11 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.input.CsvTable;
-import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.reconcile.MatchOutcome;
 import io.suanpan.backoffice.reconcile.Summary;
-import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.engine.file.FileLookup;
+import io.suanpan.input.bill.Kind;
+import io.suanpan.input.file.CsvTable;
+import io.suanpan.input.file.InputFile;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;

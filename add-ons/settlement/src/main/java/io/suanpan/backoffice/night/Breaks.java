@@ -1,12 +1,12 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.day.DayPostings;
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.client.SuanpanClient;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;

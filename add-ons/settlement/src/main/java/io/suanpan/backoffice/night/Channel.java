@@ -1,7 +1,7 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.reconcile.ReconcileSettings;
-import io.suanpan.backoffice.reconcile.bill.BillChoice;
+import io.suanpan.input.bill.BillChoice;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.SortedSet;

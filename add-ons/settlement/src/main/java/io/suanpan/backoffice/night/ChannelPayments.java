@@ -1,7 +1,6 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.reconcile.OpenItem;
-import io.suanpan.backoffice.reconcile.bill.KeyParts;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
@@ -11,6 +10,7 @@ import io.suanpan.client.OrderState;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Rule;
 import io.suanpan.client.Transfer;
+import io.suanpan.input.bill.KeyParts;
 import io.suanpan.text.JsonBytes;
 import java.util.List;
 

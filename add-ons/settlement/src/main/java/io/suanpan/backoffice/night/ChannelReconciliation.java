@@ -1,7 +1,6 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.day.DayPostings;
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.reconcile.OrderNumber;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
@@ -10,6 +9,7 @@ import io.suanpan.client.Account;
 import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.Sha256;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,8 +1,8 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.reconcile.OpenItem;
-import io.suanpan.backoffice.reconcile.bill.BillFormat;
 import io.suanpan.engine.file.FileLookup;
+import io.suanpan.input.bill.BillFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

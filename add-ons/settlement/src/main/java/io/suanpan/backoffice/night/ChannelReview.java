@@ -1,11 +1,11 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.ChannelNumbers;
 import io.suanpan.backoffice.reconcile.OpenItem;
-import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.stored.Books;
+import io.suanpan.input.bill.Kind;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;

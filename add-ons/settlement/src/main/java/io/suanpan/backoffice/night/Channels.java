@@ -1,7 +1,6 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.day.DayPostings;
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.confirm.Confirmations;
@@ -10,6 +9,7 @@ import io.suanpan.backoffice.settle.stored.Sources;
 import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.file.FileLookup;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.LocalDate;

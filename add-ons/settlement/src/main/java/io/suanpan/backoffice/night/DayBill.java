@@ -1,8 +1,8 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.input.FileStamp;
 import io.suanpan.backoffice.parts.Workers;
 import io.suanpan.engine.file.FileLookup;
+import io.suanpan.input.file.FileStamp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.NoteAccount;
 import io.suanpan.backoffice.settle.stored.OwnCredits;
@@ -12,6 +11,7 @@ import io.suanpan.client.Reason;
 import io.suanpan.client.Statement;
 import io.suanpan.client.StatementRow;
 import io.suanpan.client.Transfer;
+import io.suanpan.input.file.BadInputException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;

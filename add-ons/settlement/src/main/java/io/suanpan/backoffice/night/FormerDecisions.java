@@ -1,11 +1,11 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.input.BadInputException;
-import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.file.FileLookup;
+import io.suanpan.input.file.BadInputException;
+import io.suanpan.input.file.InputFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

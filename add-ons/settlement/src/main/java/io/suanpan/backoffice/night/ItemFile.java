@@ -1,9 +1,9 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.export.WholeFile;
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.input.file.BadInputException;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.Closeable;

@@ -1,6 +1,5 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.camt.BankEntry;
 import io.suanpan.backoffice.night.PayoutTrail.Fact;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.reconcile.ReconcileSettings;
@@ -13,6 +12,7 @@ import io.suanpan.backoffice.settle.stored.StatementLineId;
 import io.suanpan.backoffice.sort.SortedLines;
 import io.suanpan.client.StatementRow;
 import io.suanpan.engine.file.DurableFiles;
+import io.suanpan.input.camt.BankEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;

@@ -1,6 +1,5 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.settle.plan.AccountKinds;
 import io.suanpan.backoffice.settle.plan.MerchantList;
 import io.suanpan.backoffice.settle.plan.SettlementPlan;
@@ -9,6 +8,7 @@ import io.suanpan.client.Account;
 import io.suanpan.client.Flag;
 import io.suanpan.client.Statement;
 import io.suanpan.client.Transfer;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

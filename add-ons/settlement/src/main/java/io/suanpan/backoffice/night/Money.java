@@ -1,7 +1,7 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.input.AmountForm;
-import io.suanpan.backoffice.input.Currencies;
+import io.suanpan.input.file.AmountForm;
+import io.suanpan.input.file.Currencies;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Locale;

@@ -1,13 +1,13 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.export.WholeFile;
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.parts.Receiver;
 import io.suanpan.backoffice.sheet.Sheet;
 import io.suanpan.backoffice.sheet.SheetFormat;
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
 import io.suanpan.engine.file.FileTree;
+import io.suanpan.input.file.BadInputException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,16 +1,16 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.KeyField;
 import io.suanpan.backoffice.reconcile.OrderNumber;
 import io.suanpan.backoffice.reconcile.ReconcileSettings;
-import io.suanpan.backoffice.reconcile.bill.Bill;
-import io.suanpan.backoffice.reconcile.bill.BillChoice;
-import io.suanpan.backoffice.reconcile.bill.BillFormat;
-import io.suanpan.backoffice.reconcile.bill.Kind;
-import io.suanpan.backoffice.reconcile.bill.StatementFormat;
 import io.suanpan.backoffice.settle.plan.Section;
 import io.suanpan.backoffice.settle.plan.SettlementPlan;
+import io.suanpan.input.bill.Bill;
+import io.suanpan.input.bill.BillChoice;
+import io.suanpan.input.bill.BillFormat;
+import io.suanpan.input.bill.Kind;
+import io.suanpan.input.bill.StatementFormat;
+import io.suanpan.input.file.BadInputException;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Collections;

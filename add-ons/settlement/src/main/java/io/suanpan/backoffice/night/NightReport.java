@@ -1,10 +1,10 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.engine.acts.NightNote;
 import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.acts.NightStep;
+import io.suanpan.input.file.BadInputException;
 import io.suanpan.text.JsonBytes;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,9 +1,9 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.input.CsvTable;
-import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.engine.file.FileLookup;
+import io.suanpan.input.file.CsvTable;
+import io.suanpan.input.file.InputFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

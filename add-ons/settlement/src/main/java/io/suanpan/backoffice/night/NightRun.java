@@ -1,7 +1,6 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.day.DayPostings;
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.AccountLists;
 import io.suanpan.backoffice.settle.UnlistedAccounts;
@@ -11,6 +10,7 @@ import io.suanpan.backoffice.settle.confirm.Unreconciled;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.acts.NightStep;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;

@@ -2,7 +2,6 @@ package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.reconcile.ChannelStep;
 import io.suanpan.backoffice.reconcile.OpenItem;
-import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.confirm.Origins;
 import io.suanpan.backoffice.settle.stored.Books;
@@ -13,6 +12,7 @@ import io.suanpan.client.Reason;
 import io.suanpan.client.Rule;
 import io.suanpan.client.Transfer;
 import io.suanpan.engine.command.OrderName;
+import io.suanpan.input.bill.Kind;
 import java.time.LocalDate;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;

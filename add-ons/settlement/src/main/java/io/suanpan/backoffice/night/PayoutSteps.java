@@ -1,8 +1,6 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.day.DayPostings;
-import io.suanpan.backoffice.input.BadInputException;
-import io.suanpan.backoffice.input.FileStamp;
 import io.suanpan.backoffice.night.NightReport.Outcome;
 import io.suanpan.backoffice.reconcile.OrderNumber;
 import io.suanpan.backoffice.settle.SettleReport;
@@ -24,6 +22,8 @@ import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.file.FileLookup;
+import io.suanpan.input.file.BadInputException;
+import io.suanpan.input.file.FileStamp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.export.WholeFile;
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.RepeatedRows;
 import io.suanpan.engine.file.DurableFiles;
 import io.suanpan.engine.file.FileLookup;
+import io.suanpan.input.file.BadInputException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.suanpan.backoffice.reconcile;
 
-import io.suanpan.backoffice.reconcile.bill.Bill;
-import io.suanpan.backoffice.reconcile.bill.Kind;
+import io.suanpan.input.bill.Bill;
+import io.suanpan.input.bill.Kind;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;

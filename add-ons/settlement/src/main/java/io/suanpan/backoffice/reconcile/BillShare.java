@@ -1,10 +1,10 @@
 package io.suanpan.backoffice.reconcile;
 
-import io.suanpan.backoffice.input.BadInputException;
-import io.suanpan.backoffice.input.Cells;
-import io.suanpan.backoffice.input.CsvTable;
-import io.suanpan.backoffice.input.InputFile;
-import io.suanpan.backoffice.reconcile.bill.BillRow;
+import io.suanpan.input.bill.BillRow;
+import io.suanpan.input.file.BadInputException;
+import io.suanpan.input.file.Cells;
+import io.suanpan.input.file.CsvTable;
+import io.suanpan.input.file.InputFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

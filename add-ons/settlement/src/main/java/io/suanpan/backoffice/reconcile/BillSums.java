@@ -1,10 +1,10 @@
 package io.suanpan.backoffice.reconcile;
 
-import io.suanpan.backoffice.input.BadInputException;
-import io.suanpan.backoffice.reconcile.bill.BillRow;
-import io.suanpan.backoffice.reconcile.bill.BillTotals;
-import io.suanpan.backoffice.reconcile.bill.Kind;
-import io.suanpan.backoffice.reconcile.bill.Status;
+import io.suanpan.input.bill.BillRow;
+import io.suanpan.input.bill.BillTotals;
+import io.suanpan.input.bill.Kind;
+import io.suanpan.input.bill.Status;
+import io.suanpan.input.file.BadInputException;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.util.Arrays;

@@ -1,10 +1,10 @@
 package io.suanpan.backoffice.reconcile;
 
 import io.suanpan.backoffice.parts.Receiver;
-import io.suanpan.backoffice.reconcile.bill.KeyParts;
-import io.suanpan.backoffice.reconcile.bill.Kind;
-import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.input.bill.KeyParts;
+import io.suanpan.input.bill.Kind;
+import io.suanpan.input.bill.Status;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.suanpan.backoffice.reconcile;
 
-import io.suanpan.backoffice.reconcile.bill.Kind;
 import io.suanpan.engine.command.OrderName;
+import io.suanpan.input.bill.Kind;
 import java.util.UUID;
 
 /**

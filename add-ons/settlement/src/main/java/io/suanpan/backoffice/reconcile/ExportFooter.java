@@ -1,9 +1,9 @@
 package io.suanpan.backoffice.reconcile;
 
 import io.suanpan.backoffice.export.PostingLine;
-import io.suanpan.backoffice.input.BadInputException;
-import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.engine.file.Sha256;
+import io.suanpan.input.file.BadInputException;
+import io.suanpan.input.file.InputFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

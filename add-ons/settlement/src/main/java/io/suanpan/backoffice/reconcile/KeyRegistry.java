@@ -1,12 +1,12 @@
 package io.suanpan.backoffice.reconcile;
 
 import de.siegmar.fastcsv.reader.CsvRecord;
-import io.suanpan.backoffice.input.BadInputException;
-import io.suanpan.backoffice.input.CsvTable;
-import io.suanpan.backoffice.input.InputFile;
-import io.suanpan.backoffice.input.TotalRows;
 import io.suanpan.backoffice.sort.SortedLines;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.input.file.BadInputException;
+import io.suanpan.input.file.CsvTable;
+import io.suanpan.input.file.InputFile;
+import io.suanpan.input.file.TotalRows;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.suanpan.backoffice.reconcile;
 
-import io.suanpan.backoffice.reconcile.bill.KeyParts;
-import io.suanpan.backoffice.reconcile.bill.Kind;
-import io.suanpan.backoffice.reconcile.bill.Status;
+import io.suanpan.input.bill.KeyParts;
+import io.suanpan.input.bill.Kind;
+import io.suanpan.input.bill.Status;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.suanpan.backoffice.reconcile;
 
-import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.input.bill.Status;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.suanpan.backoffice.reconcile;
 
-import io.suanpan.backoffice.reconcile.bill.Kind;
-import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.backoffice.sort.SortedLines;
+import io.suanpan.input.bill.Kind;
+import io.suanpan.input.bill.Status;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;

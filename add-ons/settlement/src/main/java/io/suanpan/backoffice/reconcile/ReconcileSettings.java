@@ -1,10 +1,10 @@
 package io.suanpan.backoffice.reconcile;
 
-import io.suanpan.backoffice.reconcile.bill.Bill;
-import io.suanpan.backoffice.reconcile.bill.Kind;
-import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.backoffice.sort.SortedLines;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.input.bill.Bill;
+import io.suanpan.input.bill.Kind;
+import io.suanpan.input.bill.Status;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;

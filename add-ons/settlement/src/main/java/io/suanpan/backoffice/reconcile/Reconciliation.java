@@ -1,17 +1,17 @@
 package io.suanpan.backoffice.reconcile;
 
-import io.suanpan.backoffice.input.BadInputException;
-import io.suanpan.backoffice.input.Currencies;
-import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.parts.Workers;
-import io.suanpan.backoffice.reconcile.bill.Bill;
-import io.suanpan.backoffice.reconcile.bill.BillRow;
-import io.suanpan.backoffice.reconcile.bill.BillTotals;
-import io.suanpan.backoffice.reconcile.bill.DateCheck;
-import io.suanpan.backoffice.reconcile.bill.KeyParts;
-import io.suanpan.backoffice.reconcile.bill.Kind;
-import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.backoffice.sheet.SheetFormat;
+import io.suanpan.input.bill.Bill;
+import io.suanpan.input.bill.BillRow;
+import io.suanpan.input.bill.BillTotals;
+import io.suanpan.input.bill.DateCheck;
+import io.suanpan.input.bill.KeyParts;
+import io.suanpan.input.bill.Kind;
+import io.suanpan.input.bill.Status;
+import io.suanpan.input.file.BadInputException;
+import io.suanpan.input.file.Currencies;
+import io.suanpan.input.file.InputFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package io.suanpan.backoffice.reconcile;
 
-import io.suanpan.backoffice.reconcile.bill.Kind;
-import io.suanpan.backoffice.reconcile.bill.Status;
+import io.suanpan.input.bill.Kind;
+import io.suanpan.input.bill.Status;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.suanpan.backoffice.reconcile;
 
-import io.suanpan.backoffice.input.BadInputException;
-import io.suanpan.backoffice.reconcile.bill.Kind;
-import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.backoffice.sort.SortedLines;
+import io.suanpan.input.bill.Kind;
+import io.suanpan.input.bill.Status;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;

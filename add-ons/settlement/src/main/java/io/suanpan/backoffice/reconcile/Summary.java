@@ -1,7 +1,7 @@
 package io.suanpan.backoffice.reconcile;
 
-import io.suanpan.backoffice.reconcile.bill.BillTotals;
-import io.suanpan.backoffice.reconcile.bill.Kind;
+import io.suanpan.input.bill.BillTotals;
+import io.suanpan.input.bill.Kind;
 import java.math.BigInteger;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package io.suanpan.backoffice.reconcile;
 
-import io.suanpan.backoffice.reconcile.bill.Kind;
+import io.suanpan.input.bill.Kind;
 import io.suanpan.text.JsonBytes;
 import java.io.PrintWriter;
 import java.util.Locale;

@@ -1,7 +1,6 @@
 package io.suanpan.backoffice.settle;
 
 import io.suanpan.backoffice.day.DayPostings;
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.bank.LostPayouts;
 import io.suanpan.backoffice.settle.bank.Outbox;
@@ -22,6 +21,7 @@ import io.suanpan.client.Account;
 import io.suanpan.client.Command;
 import io.suanpan.client.Flag;
 import io.suanpan.client.SuanpanClient;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

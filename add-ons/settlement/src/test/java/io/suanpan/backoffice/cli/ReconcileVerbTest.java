@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.FlatJson;
-import io.suanpan.backoffice.reconcile.bill.BillWriter;
 import io.suanpan.backoffice.sheet.SheetCells;
 import io.suanpan.engine.log.Durability;
+import io.suanpan.input.bill.BillWriter;
 import io.suanpan.node.SuanpanCommand;
 import io.suanpan.node.cli.Terminal;
 import io.suanpan.node.config.NodeSettings;

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.settle.confirm.Confirmations;
 import io.suanpan.backoffice.settle.confirm.Confirmer;
 import io.suanpan.backoffice.settle.plan.SettlementPlan;
@@ -18,6 +17,7 @@ import io.suanpan.client.Flag;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

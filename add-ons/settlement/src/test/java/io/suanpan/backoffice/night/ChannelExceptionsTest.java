@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.Payment;
 import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.file.FileTree;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

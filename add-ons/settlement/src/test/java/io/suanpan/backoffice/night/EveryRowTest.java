@@ -3,7 +3,6 @@ package io.suanpan.backoffice.night;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.PlanPublisher;
@@ -15,6 +14,7 @@ import io.suanpan.client.Statement;
 import io.suanpan.client.Transfer;
 import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.file.FileTree;
+import io.suanpan.input.file.InputFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigDecimal;

@@ -3,7 +3,6 @@ package io.suanpan.backoffice.night;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.night.Breaks.Choice;
 import io.suanpan.backoffice.settle.Tap;
 import io.suanpan.backoffice.settle.stored.SettleException;
@@ -18,6 +17,7 @@ import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

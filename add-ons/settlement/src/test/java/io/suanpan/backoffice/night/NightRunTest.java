@@ -11,12 +11,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.night.NightReport.Outcome;
 import io.suanpan.client.Command;
 import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

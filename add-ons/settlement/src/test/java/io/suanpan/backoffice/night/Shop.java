@@ -3,7 +3,6 @@ package io.suanpan.backoffice.night;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.suanpan.backoffice.day.DayPostings;
-import io.suanpan.backoffice.input.AmountForm;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.Settlement;
 import io.suanpan.backoffice.settle.bank.AnswerReport;
@@ -24,6 +23,7 @@ import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.ledger.MapHistory;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
+import io.suanpan.input.file.AmountForm;
 import io.suanpan.testkit.TestLedger;
 import java.io.IOException;
 import java.nio.file.Files;

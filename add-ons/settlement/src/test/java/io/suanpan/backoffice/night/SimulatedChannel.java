@@ -1,7 +1,7 @@
 package io.suanpan.backoffice.night;
 
-import io.suanpan.backoffice.input.AmountForm;
-import io.suanpan.backoffice.reconcile.bill.BillWriter;
+import io.suanpan.input.bill.BillWriter;
+import io.suanpan.input.file.AmountForm;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;

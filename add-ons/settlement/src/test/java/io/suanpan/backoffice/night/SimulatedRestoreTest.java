@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.backoffice.input.AmountForm;
 import io.suanpan.backoffice.night.Breaks.Choice;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
 import io.suanpan.backoffice.settle.plan.SettlementPlan;
@@ -18,6 +17,7 @@ import io.suanpan.client.OrderCommand;
 import io.suanpan.engine.file.FileTree;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
+import io.suanpan.input.file.AmountForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.night.Breaks.Choice;
 import io.suanpan.backoffice.settle.confirm.Confirmations;
 import io.suanpan.backoffice.settle.stored.Books;
@@ -16,6 +15,7 @@ import io.suanpan.client.Flag;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.Reason;
 import io.suanpan.engine.file.FileTree;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import io.suanpan.backoffice.parts.Receiver;
-import io.suanpan.backoffice.reconcile.bill.Kind;
-import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.backoffice.sort.SortedLines;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.stream.Seeds;
+import io.suanpan.input.bill.Kind;
+import io.suanpan.input.bill.Status;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.settle.bank.AnswerReport;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
 import io.suanpan.backoffice.settle.confirm.Confirmations;
@@ -16,6 +15,7 @@ import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.LocalDate;

@@ -4,15 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.backoffice.input.BadInputException;
-import io.suanpan.backoffice.input.InputFile;
-import io.suanpan.backoffice.input.StatedCharset;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.Reason;
+import io.suanpan.input.file.BadInputException;
+import io.suanpan.input.file.InputFile;
+import io.suanpan.input.file.StatedCharset;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

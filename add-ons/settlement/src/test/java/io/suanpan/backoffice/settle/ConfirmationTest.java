@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.day.DayPostings;
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.confirm.Confirmations;
@@ -28,6 +27,7 @@ import io.suanpan.engine.ledger.MapHistory;
 import io.suanpan.engine.ring.Await;
 import io.suanpan.engine.stream.Campaign;
 import io.suanpan.engine.stream.Seeds;
+import io.suanpan.input.file.BadInputException;
 import io.suanpan.testkit.TestLedger;
 import io.suanpan.text.JsonBytes;
 import java.io.IOException;

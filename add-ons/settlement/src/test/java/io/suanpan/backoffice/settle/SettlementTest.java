@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Payees;
 import io.suanpan.backoffice.settle.stored.Runs;
@@ -17,6 +16,7 @@ import io.suanpan.client.Command;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
 import io.suanpan.engine.file.FileTree;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.suanpan.backoffice.audit;
 
 import io.suanpan.backoffice.export.PostingLine;
-import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.postings.AccountWords;
 import io.suanpan.backoffice.postings.BalanceChange;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.input.file.InputFile;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

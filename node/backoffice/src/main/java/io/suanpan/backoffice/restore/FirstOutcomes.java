@@ -1,12 +1,12 @@
 package io.suanpan.backoffice.restore;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.engine.command.Balances;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.TrialBalanceRecord;
 import io.suanpan.engine.ledger.AccountWalk;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerSums;
+import io.suanpan.input.file.BadInputException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -33,7 +33,7 @@ public record LostPart(List<Path> events, List<Path> requests, long beforeNs, bo
      * Reads all files, and then applies what the books lack.
      *
      * @param scratch directory for temporary files, which the caller deletes
-     * @throws io.suanpan.backoffice.input.BadInputException if a file is not valid
+     * @throws io.suanpan.input.file.BadInputException if a file is not valid
      * @throws DifferenceException if a command has another outcome than at first
      */
     public Replayed replay(final RestoredBooks books, final Path scratch, final JournalProgress progress) throws IOException {

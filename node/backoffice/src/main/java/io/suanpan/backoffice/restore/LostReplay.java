@@ -1,6 +1,5 @@
 package io.suanpan.backoffice.restore;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.engine.acts.Act;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.CommandBatch;
@@ -18,6 +17,7 @@ import io.suanpan.engine.command.TransferFlags;
 import io.suanpan.engine.keys.Signatures;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.wire.KeyFrames;
+import io.suanpan.input.file.BadInputException;
 import io.suanpan.journal.JournalProgress;
 import io.suanpan.text.JsonBytes;
 import io.suanpan.text.ResultFormatter;

@@ -1,8 +1,8 @@
 package io.suanpan.backoffice.restore;
 
-import io.suanpan.backoffice.input.ExplainedException;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.input.file.ExplainedException;
 import java.util.UUID;
 
 /** Refuses to restore the commands of a settlement. Without their correction, a later settlement could pay a posting twice. */

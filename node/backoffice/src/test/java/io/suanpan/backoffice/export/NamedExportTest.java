@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.audit.ExportCheck;
-import io.suanpan.backoffice.input.BadInputException;
-import io.suanpan.backoffice.input.InputLimits;
 import io.suanpan.backoffice.sheet.SheetCells;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Names;
 import io.suanpan.engine.command.Operation;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.model.Stamped;
+import io.suanpan.input.file.BadInputException;
+import io.suanpan.input.file.InputLimits;
 import io.suanpan.journal.JournalFiles;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,8 +1,8 @@
 package io.suanpan.node.cli.opening;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.client.ImportListener;
 import io.suanpan.client.ImportReport;
+import io.suanpan.input.file.BadInputException;
 import io.suanpan.node.compose.ProgressReport;
 import io.suanpan.text.JsonBytes;
 import java.io.PrintWriter;

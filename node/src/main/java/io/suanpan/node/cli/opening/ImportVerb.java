@@ -1,12 +1,12 @@
 package io.suanpan.node.cli.opening;
 
-import io.suanpan.backoffice.input.AmountForm;
-import io.suanpan.backoffice.input.Currencies;
-import io.suanpan.backoffice.opening.WalletFile;
 import io.suanpan.client.ImportException;
 import io.suanpan.client.ImportReport;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.client.WalletImport;
+import io.suanpan.input.file.AmountForm;
+import io.suanpan.input.file.Currencies;
+import io.suanpan.input.opening.WalletFile;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.NodeAddresses;
 import io.suanpan.node.cli.OutputFormat;

@@ -1,7 +1,5 @@
 package io.suanpan.backoffice.settle.bank;
 
-import io.suanpan.backoffice.camt.BankFiles;
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.parts.Receiver;
 import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
@@ -9,6 +7,8 @@ import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.client.SuanpanClient;
+import io.suanpan.input.camt.BankFiles;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;

@@ -1,6 +1,5 @@
 package io.suanpan.backoffice.settle.bank;
 
-import io.suanpan.backoffice.camt.BankEntry;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Run;
@@ -8,6 +7,7 @@ import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.client.Reason;
 import io.suanpan.client.Transfer;
+import io.suanpan.input.camt.BankEntry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;

@@ -1,9 +1,5 @@
 package io.suanpan.backoffice.settle.bank;
 
-import io.suanpan.backoffice.input.AmountForm;
-import io.suanpan.backoffice.input.Cells;
-import io.suanpan.backoffice.input.CsvTable;
-import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.settle.plan.MerchantList;
 import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
@@ -16,6 +12,10 @@ import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.client.OrderEvent;
 import io.suanpan.client.Statement;
+import io.suanpan.input.file.AmountForm;
+import io.suanpan.input.file.Cells;
+import io.suanpan.input.file.CsvTable;
+import io.suanpan.input.file.InputFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

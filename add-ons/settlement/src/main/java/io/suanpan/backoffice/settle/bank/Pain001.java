@@ -1,6 +1,5 @@
 package io.suanpan.backoffice.settle.bank;
 
-import io.suanpan.backoffice.input.AmountForm;
 import io.suanpan.backoffice.settle.calculation.Totals;
 import io.suanpan.backoffice.settle.plan.Address;
 import io.suanpan.backoffice.settle.plan.Bank;
@@ -9,6 +8,7 @@ import io.suanpan.backoffice.settle.plan.Sepa;
 import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Run;
+import io.suanpan.input.file.AmountForm;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.nio.charset.StandardCharsets;

@@ -1,11 +1,11 @@
 package io.suanpan.backoffice.settle.bank;
 
-import io.suanpan.backoffice.camt.BankEntry;
 import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Evidence;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.StatementLineId;
 import io.suanpan.client.spool.Spool;
+import io.suanpan.input.camt.BankEntry;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,6 @@
 package io.suanpan.backoffice.settle.confirm;
 
 import io.suanpan.backoffice.day.DayPostings;
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.parts.Workers;
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.plan.Merchant;
@@ -15,6 +14,7 @@ import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.backoffice.settle.stored.Sources;
 import io.suanpan.client.Account;
 import io.suanpan.client.Flag;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;

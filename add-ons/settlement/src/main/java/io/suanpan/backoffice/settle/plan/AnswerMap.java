@@ -1,11 +1,11 @@
 package io.suanpan.backoffice.settle.plan;
 
-import io.suanpan.backoffice.input.AmountForm;
-import io.suanpan.backoffice.input.Cells;
-import io.suanpan.backoffice.input.MapSettings;
-import io.suanpan.backoffice.input.StatedCharset;
-import io.suanpan.backoffice.input.TableForm;
-import io.suanpan.backoffice.input.Words;
+import io.suanpan.input.file.AmountForm;
+import io.suanpan.input.file.Cells;
+import io.suanpan.input.file.MapSettings;
+import io.suanpan.input.file.StatedCharset;
+import io.suanpan.input.file.TableForm;
+import io.suanpan.input.file.Words;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Map;

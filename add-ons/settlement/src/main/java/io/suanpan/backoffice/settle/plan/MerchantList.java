@@ -1,16 +1,16 @@
 package io.suanpan.backoffice.settle.plan;
 
 import de.siegmar.fastcsv.reader.CsvRecord;
-import io.suanpan.backoffice.input.BadInputException;
-import io.suanpan.backoffice.input.Cells;
-import io.suanpan.backoffice.input.CsvTable;
-import io.suanpan.backoffice.input.InputFile;
-import io.suanpan.backoffice.input.StatedCharset;
-import io.suanpan.backoffice.input.TotalRows;
 import io.suanpan.backoffice.parts.Receiver;
 import io.suanpan.backoffice.settle.calculation.Terms;
 import io.suanpan.client.spool.Spool;
 import io.suanpan.engine.file.Sha256;
+import io.suanpan.input.file.BadInputException;
+import io.suanpan.input.file.Cells;
+import io.suanpan.input.file.CsvTable;
+import io.suanpan.input.file.InputFile;
+import io.suanpan.input.file.StatedCharset;
+import io.suanpan.input.file.TotalRows;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;

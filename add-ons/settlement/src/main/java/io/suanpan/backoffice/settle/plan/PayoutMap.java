@@ -1,9 +1,9 @@
 package io.suanpan.backoffice.settle.plan;
 
 import de.siegmar.fastcsv.writer.CsvWriter;
-import io.suanpan.backoffice.input.MapSettings;
 import io.suanpan.backoffice.sheet.Sheet;
 import io.suanpan.backoffice.sheet.SheetFormat;
+import io.suanpan.input.file.MapSettings;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;

@@ -1,13 +1,13 @@
 package io.suanpan.backoffice.settle.plan;
 
 import com.typesafe.config.ConfigFactory;
-import io.suanpan.backoffice.input.AmountForm;
-import io.suanpan.backoffice.input.BadInputException;
-import io.suanpan.backoffice.input.Currencies;
-import io.suanpan.backoffice.input.MapSettings;
 import io.suanpan.backoffice.settle.calculation.BankCalendar;
 import io.suanpan.backoffice.settle.calculation.Cycle;
 import io.suanpan.backoffice.settle.calculation.Terms;
+import io.suanpan.input.file.AmountForm;
+import io.suanpan.input.file.BadInputException;
+import io.suanpan.input.file.Currencies;
+import io.suanpan.input.file.MapSettings;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.suanpan.backoffice.settle.stored;
 
-import io.suanpan.backoffice.camt.BankEntry;
+import io.suanpan.input.camt.BankEntry;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;

@@ -1,6 +1,6 @@
 package io.suanpan.backoffice.settle.stored;
 
-import io.suanpan.backoffice.input.ExplainedException;
+import io.suanpan.input.file.ExplainedException;
 
 /** Thrown when a settlement cannot go on. Nothing is lost, and the command can be repeated. The message names the cause and the fix. */
 public final class SettleException extends ExplainedException {

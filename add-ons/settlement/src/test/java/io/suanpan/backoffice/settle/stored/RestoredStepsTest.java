@@ -3,10 +3,10 @@ package io.suanpan.backoffice.settle.stored;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.suanpan.backoffice.input.ExplainedException;
 import io.suanpan.backoffice.restore.NoSettlement;
 import io.suanpan.backoffice.restore.PayoutTimes;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.input.file.ExplainedException;
 import java.time.LocalDate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
