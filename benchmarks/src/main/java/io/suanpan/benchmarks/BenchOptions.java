@@ -153,7 +153,7 @@ final class BenchOptions {
         POSTGRESQL
     }
 
-    /** Whether the calls go through the HTTP port. */
+    /** Returns true if the calls go through the HTTP port. */
     boolean hasHttp() {
         return via == Via.HTTP;
     }
@@ -192,7 +192,7 @@ final class BenchOptions {
         return engine == Engine.REDIS || engine == Engine.POSTGRESQL;
     }
 
-    /** Whether the run starts PostgreSQL. */
+    /** Returns true if the run starts PostgreSQL. */
     boolean hasPostgres() {
         return engine == Engine.POSTGRESQL || orders.lanes.contains("postgresql") || beside().contains("postgresql");
     }
@@ -224,7 +224,7 @@ final class BenchOptions {
         return orders.count();
     }
 
-    /** Whether order numbers and UUIDv7 ids take turns. */
+    /** Returns true if order numbers and UUIDv7 ids are interleaved. */
     boolean hasTurns() {
         return orders.turns;
     }

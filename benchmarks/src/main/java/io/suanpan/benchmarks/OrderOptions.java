@@ -107,7 +107,7 @@ final class OrderOptions {
         return Objects.requireNonNullElse(count, 0L);
     }
 
-    /** Whether a run with some ids sends calls on orders; false = commands with ids or references. */
+    /** Returns true if a run with such ids sends calls on orders, and not commands with ids or references. */
     boolean isOrderCall(final IdKind ids) {
         return !"legs".equals(fees) && ids == IdKind.NUMBERS && !"pay".equals(call);
     }

@@ -262,7 +262,7 @@ public final class Suanpan implements AutoCloseable {
         }
     }
 
-    /** Whether the books were restored from a backup, and refuse changes until {@link #openBooks}. */
+    /** Returns true if the books were restored from a backup, and refuse changes until {@link #openBooks}. */
     public boolean isAwaitingOpening() {
         return host.lineage().isClosed();
     }

@@ -10,7 +10,7 @@ import io.suanpan.engine.ring.LedgerProgress;
  * <p>The effect of a command is visible here before its answer leaves the engine.
  */
 public interface SuanpanStatus {
-    /** Whether the engine accepts commands; false = the engine is closed, or a fault stopped it. */
+    /** Returns true if the engine accepts commands: it is not closed, and no fault has stopped it. */
     boolean isRunning();
 
     /** Fault that stopped the engine; null = none. */

@@ -45,17 +45,17 @@ public enum CallKind {
         return this == REFUND || this == REFUND_OLD;
     }
 
-    /** Whether it ends an authorization. */
+    /** Returns true if it ends an authorization. */
     public boolean endsHold() {
         return this == CAPTURE || this == CANCEL;
     }
 
-    /** Whether it concerns an earlier payment. */
+    /** Returns true if it concerns an earlier payment. */
     public boolean followsPayment() {
         return this == REPEAT || this == REFUND || isOld();
     }
 
-    /** Whether only Suanpan's calls on orders have it. Commands with ids and other databases only pay and refund. */
+    /** Returns true if only Suanpan's calls on orders have it. Commands with ids and other databases only pay and refund. */
     public boolean needsOrderCalls() {
         return this == AUTHORIZE || endsHold() || this == CART || this == READ_OLD;
     }

@@ -34,7 +34,7 @@ public record RateStep(double rate, boolean isMissed, double p50Us, double p99Us
             step.number("p99_us"), step.number("seconds"), step.isTrue("full"))).toList();
     }
 
-    /** Whether the rate was reached within a limit of latency. */
+    /** Returns true if the rate was reached within a limit of latency. */
     public boolean holds(final double limitUs) {
         return !isMissed && p99Us <= limitUs;
     }

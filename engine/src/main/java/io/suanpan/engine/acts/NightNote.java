@@ -8,7 +8,7 @@ import java.time.LocalDate;
 import java.util.Locale;
 
 /**
- * State of one step of the night that follows a book date. The ledger keeps it, so that every member shows the same; no money rule
+ * State of one step of the end-of-day run that follows a book date. The ledger keeps it, so that every member shows the same; no money rule
  * reads it. It travels in the id of an {@link Operation#ACT}: {@code 21 + step·2^8 + state·2^16 + book date·2^32} in the lower half,
  * and the count in the upper half. The positions of the constants are their numbers.
  *
@@ -38,7 +38,7 @@ public record NightNote(int bookDate, NightStep step, State state, long count) {
         /** The plan does not have it. */
         OFF;
 
-        /** Whether something remains to be done. */
+        /** Returns true if something remains to be done. */
         public boolean isOpen() {
             return this == NONE || this == WAITING || this == STOPPED;
         }
@@ -54,7 +54,7 @@ public record NightNote(int bookDate, NightStep step, State state, long count) {
         count = count < 0 ? MOST_COUNT : Math.min(count, MOST_COUNT);
     }
 
-    /** Whether the lower half of an act's id is that of a note. */
+    /** Returns true if the lower half of an act's id is that of a note. */
     public static boolean isNote(final long idLo) {
         final long date = idLo >>> Integer.SIZE;
         return (idLo & 0xFF) == MARK && step(idLo) < STEPS.length && state(idLo) < STATES.length && date > 0 && date <= DayCuts.LAST_DATE;

@@ -289,7 +289,7 @@ public enum ResultCode {
     }
 
     /**
-     * Whether a decline with this code uses up the id of a transfer-like command.
+     * Returns true if a decline with this code uses up the id of a transfer-like command.
      *
      * @return true for the codes marked (T) in the money rules
      */

@@ -41,7 +41,7 @@ public enum RuleChange {
         Operation.PAY, Operation.SET_RULE, Operation.LOOKUP_RULE),
     /** The rule for attempts holds for all operations and across the forms of a payment, and a decline has only one next attempt. */
     ONE_ATTEMPT_SUCCEEDS(3),
-    /** What a velocity limit leaves is at least 0, so it accepts an amount of 0. */
+    /** The rest of a velocity limit is at least 0, so it accepts an amount of 0. */
     VELOCITY_LEAVES_ZERO(3),
     /** Commands, records and accounts have the key that has sent them, and the ledger keeps a key within its {@code Bounds}. */
     KEYS_AND_BOUNDS(3),

@@ -50,7 +50,7 @@ public final class AttemptIds {
         hasher = new ReferenceHasher(sha256);
     }
 
-    /** Whether a frame is a reference or a detail that can lead to other attempts. Its batch need not be checked yet. */
+    /** Returns true if a frame is a reference or a detail that can lead to other attempts. Its batch need not be checked yet. */
     public static boolean mayNameAttempts(final UnsafeBuffer buffer, final int offset) {
         if (CommandFrame.operation(buffer, offset) != Operation.REFERENCE.number()) {
             return false;
@@ -96,7 +96,7 @@ public final class AttemptIds {
         }
     }
 
-    /** Whether a command is the first attempt of a payment, and its id may follow from a reference. Nearly all orders are. */
+    /** Returns true if a command is the first attempt of a payment, and its id may follow from a reference. Nearly all orders are. */
     public static boolean isGuessed(final UnsafeBuffer buffer, final int command) {
         return CommandFrame.isPayment(buffer, command) && !CommandFrame.namesOther(buffer, command)
             && ReferenceIds.mayBeDerived(CommandFrame.idHi(buffer, command), CommandFrame.idLo(buffer, command));

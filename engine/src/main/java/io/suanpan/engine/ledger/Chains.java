@@ -236,7 +236,7 @@ final class Chains {
         dispatcher.decline(commands.buffer(), commands.offset(index), results.buffer(), results.offset(index), code);
     }
 
-    /** Whether a repeated command was first applied in its own chain. Its result has the sequence of that first use. */
+    /** Returns true if a repeated command was first applied in its own chain. Its result has the sequence of that first use. */
     private static boolean isFirstUseIn(final FrameWindow commands, final int first, final FrameWindow results, final int repeated) {
         return ResultFrame.sequence(results.buffer(), results.offset(repeated))
             >= CommandFrame.sequence(commands.buffer(), commands.offset(first));
@@ -263,7 +263,7 @@ final class Chains {
         return (CommandFrame.flags(buffer, offset) & TransferFlags.LINKED) != 0;
     }
 
-    /** Whether a command is the last of its batch, apart from references. */
+    /** Returns true if a command is the last of its batch, apart from references. */
     private static boolean endsCommands(final FrameWindow commands, final int index) {
         final UnsafeBuffer buffer = commands.buffer();
         return (CommandFrame.control(buffer, commands.offset(index)) & CommandFrame.END_OF_BATCH) != 0

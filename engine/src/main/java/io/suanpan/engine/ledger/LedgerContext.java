@@ -306,7 +306,7 @@ public final class LedgerContext extends Context<LedgerContext> {
         return new BookSizes(accounts, transfers, holds, groups, closings(), velocities, retentionS, idTime, false);
     }
 
-    /** Whether these settings are those of a journal that began in format 1. */
+    /** Returns true if these settings are those of a journal that began in format 1. */
     boolean beginsInFormatOne() {
         return beginsInFormatOne;
     }

@@ -48,7 +48,7 @@ public final class RecentActs {
         }
     }
 
-    /** Whether a command is an operator's. Clients release holds too. */
+    /** Returns true if a command is an operator's. Clients release holds too. */
     static boolean isAct(final UnsafeBuffer commands, final int command) {
         final int operation = CommandFrame.operation(commands, command);
         return Operations.isIn(OPERATIONS, operation) || (operation == RELEASE && KeyFrames.author(commands, command) > KeyFrames.KEY);

@@ -113,7 +113,7 @@ public interface RecordHistory extends AutoCloseable {
         return 0;
     }
 
-    /** Whether {@link #find} may read the disk for an id, among the rows up to an ordinal. Any thread; reads only memory. */
+    /** Returns true if {@link #find} may read the disk for an id, among the rows up to an ordinal. Any thread; reads only memory. */
     default boolean mayHave(final long idLo, final long idHi, final long upTo) {
         return true;
     }
@@ -246,7 +246,7 @@ public interface RecordHistory extends AutoCloseable {
      */
     void beginAfter(long ordinal);
 
-    /** Whether it lacks the records before {@link #beginAfterForgotten}, and has deleted none for their age. */
+    /** Returns true if it lacks the records before {@link #beginAfterForgotten}, and has deleted none for their age. */
     default boolean beganLate() {
         return false;
     }

@@ -26,7 +26,7 @@ final class ModelNetChecks {
             .toList();
     }
 
-    /** What a capture takes beyond its hold is checked like a transfer. */
+    /** The excess of a capture over its hold is checked like a transfer. */
     private Stream<ModelMove> withExcess(final ModelMove move) {
         final long excess = move.kind() == Operation.CAPTURE ? move.amount() - state.reserved(move.target()) : 0;
         return excess > 0 ? Stream.of(move.again(Operation.TRANSFER, excess), move) : Stream.of(move);

@@ -75,7 +75,7 @@ final class ModelOrder {
     private boolean isReversed;
     private boolean hasAttemptOfCall;
     private boolean isLastDeclineFollowed;
-    /** Whether money of the number may be in neither list. */
+    /** True if money of the number may be in neither list. */
     private boolean hasOtherMoney;
 
     ModelOrder(final ModelNumber number) {

@@ -159,7 +159,7 @@ record ModelRecord(
         return (marks & mark) != 0;
     }
 
-    /** Whether the record only reserves an id: there is nothing that could be reversed. */
+    /** Returns true if the record only reserves an id: there is nothing that could be reversed. */
     boolean isContentless() {
         return has(DECLINED) || has(TOMBSTONE);
     }
@@ -168,7 +168,7 @@ record ModelRecord(
         return !isContentless() && (kind() == Operation.TRANSFER || kind() == Operation.CAPTURE);
     }
 
-    /** Whether money moved, or was held or given back: only then is there a row in statements. */
+    /** Returns true if money moved, or was held or given back: only then is there a row in statements. */
     boolean hasAccounts() {
         return !isContentless() && reversed != Reversed.TOMBSTONE;
     }

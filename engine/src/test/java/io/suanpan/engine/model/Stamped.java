@@ -21,7 +21,7 @@ import io.suanpan.engine.command.TransferFlags;
  */
 public record Stamped(Command command, long timestamp, long sequence) {
     /**
-     * Whether the next command of the batch belongs to the same chain. The bit is the same for all operations.
+     * Returns true if the next command of the batch belongs to the same chain. The bit is the same for all operations.
      *
      * @return true for all but the last command of a closed chain
      */
@@ -30,7 +30,7 @@ public record Stamped(Command command, long timestamp, long sequence) {
     }
 
     /**
-     * Whether the command only reads.
+     * Returns true if the command only reads.
      *
      * @return true for lookups, statements and books
      */

@@ -126,7 +126,7 @@ enum Sample {
         return (kind == Kind.PAYMENT ? payment : refund) != null;
     }
 
-    /** Whether the file states counts or sums, and so can never lose a row. */
+    /** Returns true if the file states counts or sums, and so can never lose a row. */
     boolean hasTotals() {
         return !end.isEmpty();
     }

@@ -67,7 +67,7 @@ public final class FormatOneBooks {
         }
     }
 
-    /** Whether an {@code upgrade} gives a history to a ledger that began without one. */
+    /** Returns true if an {@code upgrade} gives a history to a ledger that began without one. */
     public static boolean isMarked(final UnsafeBuffer commands, final int command) {
         return word(commands, command, MARK) != 0;
     }

@@ -34,7 +34,7 @@ public final class NightBooks {
     private final StateDigest digest;
     private final UndoLog undo;
     private int rows;
-    /** Whether the newest capture has the table. */
+    /** True if the newest capture has the table. */
     private boolean isCaptured;
     /** Null = the table has changed since. */
     private List<Night> nights = List.of();

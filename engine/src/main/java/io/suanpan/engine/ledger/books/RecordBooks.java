@@ -105,7 +105,7 @@ public final class RecordBooks {
         return ids.find(Mixing.mix(idLo, idHi), idLo, idHi);
     }
 
-    /** Whether no younger copy of a record was inserted. */
+    /** Returns true if no younger copy of a record was inserted. */
     public boolean isNewest(final int at) {
         return !remembersAll || find(records.words[at + RecordTable.ID_LO], records.words[at + ID_HI]) == records.rowAt(at);
     }
@@ -210,12 +210,12 @@ public final class RecordBooks {
         insert(words, at, NO_BALANCES, 0);
     }
 
-    /** Whether a record stays in memory until the current batch ends, or as long as its hold lives. */
+    /** Returns true if a record stays in memory until the current batch ends, or as long as its hold lives. */
     public boolean stays(final int record) {
         return records.isLiveHold(records.at(record)) || retention.isNear(record, 0);
     }
 
-    /** Whether a record stays in memory even if a number of further records come before the current batch. */
+    /** Returns true if a record stays in memory even if a number of further records come before the current batch. */
     public boolean stays(final int record, final int further) {
         return records.isKept(record) || retention.isNear(record, further);
     }

@@ -43,7 +43,7 @@ public final class RecordRows {
         return isMarked(words, at, RecordTable.DECLINED) ? DECLINED - declinedLeg(words, at) : link(words, at);
     }
 
-    /** Whether a record can be a leg of an {@code entry}: it is a hold, or a transfer without a fee rule. */
+    /** Returns true if a record can be a leg of an {@code entry}: it is a hold, or a transfer without a fee rule. */
     public static boolean isOfEntry(final long[] words, final int at) {
         return isDone(words, at, HOLD) || (isDone(words, at, TRANSFER) && rule(words, at) == FeeRules.NONE);
     }

@@ -269,13 +269,13 @@ public final class RecordTable {
         return (inserted & NUMBERS) | PRESENT;
     }
 
-    /** Whether the ring still has the record of an ordinal; 0 is none. */
+    /** Returns true if the ring still has the record of an ordinal; 0 is none. */
     public boolean isRemembered(final long ordinal) {
         // Without the bit that says "present" the distance becomes larger than any ring.
         return (((inserted - ordinal) & NUMBERS) | (~ordinal & PRESENT)) < size;
     }
 
-    /** Whether an ordinal is one of a number of records after another. */
+    /** Returns true if an ordinal is one of a number of records after another. */
     static boolean isAmong(final long ordinal, final long after, final int count) {
         return (((ordinal - after - 1) & NUMBERS) | (~ordinal & PRESENT)) < count;
     }
@@ -294,7 +294,7 @@ public final class RecordTable {
         return row + (row >> (Integer.SIZE - 1) & ringRows); // a branch would discard the compiled ledger when the ring first wraps
     }
 
-    /** Whether a row exists and is in use, in the ring or behind it. */
+    /** Returns true if a row exists and is in use, in the ring or behind it. */
     public boolean hasRow(final int record) {
         return isKept(record) ? at(record) < words.length : younger(record) < size;
     }
@@ -382,12 +382,12 @@ public final class RecordTable {
         return isPosting(at) && (words[at + KIND] & bit) != 0;
     }
 
-    /** Whether a command with an id has made a posting, and a call has given back some of its order without the fees. */
+    /** Returns true if a command with an id has made a posting, and a call has given back some of its order without the fees. */
     public boolean hasWithheldFees(final int at) {
         return isPosting(at) && (words[at + KIND] & ORDER_FEES_BIT) != 0 && role(at) == Roles.NONE;
     }
 
-    /** Whether a posting is one of several captures, among which the fees are not divided in proportion. */
+    /** Returns true if a posting is one of several captures, among which the fees are not divided in proportion. */
     public boolean sharesFees(final int at) {
         return isPosting(at) && (words[at + KIND] & ORDER_FEES_BIT) != 0 && role(at) != Roles.NONE;
     }
@@ -439,7 +439,7 @@ public final class RecordTable {
         return isDeclined(at) ? (int) words[at + REASON] : 0;
     }
 
-    /** Whether a row, here or in a history, is of a record that was inserted again. Such a row is in no statement. */
+    /** Returns true if a row, here or in a history, is of a record that was inserted again. Such a row is in no statement. */
     public static boolean isAgain(final long[] words, final int at) {
         return (words[at + KIND] & AGAIN_BIT) != 0;
     }
@@ -449,12 +449,12 @@ public final class RecordTable {
         return (int) (row[ACCOUNTS] >>> (side * Integer.SIZE)) == account && !isAgain(row, 0);
     }
 
-    /** Whether a record only reserves an id and describes no transfer. */
+    /** Returns true if a record only reserves an id and describes no transfer. */
     public boolean isBare(final int at) {
         return (marks(at) & (DECLINED | TOMBSTONE)) != 0;
     }
 
-    /** Whether a record is a posting, which can be refunded. */
+    /** Returns true if a record is a posting, which can be refunded. */
     public boolean isPosting(final int at) {
         final int kind = kind(at);
         return kind == TRANSFER || kind == CAPTURE;

@@ -40,7 +40,7 @@ public final class NumberRules {
     private final OrderReader reader;
     private final OrderWriter writer;
 
-    /** Whether the command that was checked last cancels its order if it is done. */
+    /** True if the command that was checked last cancels its order if it is done. */
     private boolean cancels;
 
     NumberRules(

@@ -32,7 +32,7 @@ final class PostingPlan {
         /** Credits that a hold has reserved, and debits that were allowed. So much of the debits needs no check. */
         long unchecked;
         int holds;
-        /** Whether the money is only reserved, so that credits pay for no debit. */
+        /** True if the money is only reserved, so that credits pay for no debit. */
         boolean isPending;
         boolean isPayer;
         boolean isPayee;

@@ -68,21 +68,21 @@ final class StoredOrder {
     long raisedDueNs;
     /** Outcomes that have replaced an earlier one. */
     int changes;
-    /** Whether a step that was done has named a party. */
+    /** True if a step that was done has named a party. */
     boolean hasNamedParty;
-    /** Whether an attempt has followed one that was made. Such attempts have notes. */
+    /** True if an attempt has followed one that was made. Such attempts have notes. */
     boolean isRetried;
     /** True if the call is like an {@linkplain OrderStep#isOld old} authorization, in its amount, its metadata and its first payer. */
     boolean hasOldAuthorization;
     /** Id of the payer that was read last; 0 = none. */
     long lastPayer;
-    /** Whether it, or one of its attempts, has another payer too. */
+    /** True if it, or one of its attempts, has another payer too. */
     boolean hasSeveralPayers;
     /** {@linkplain NamedParts#termsOfHolds Terms} of the replaced authorizations that the call can mean; 0 = there is none. */
     long replacedTerms;
-    /** Whether those have had different terms. */
+    /** True if those have had different terms. */
     boolean hasReplacedSeveralTerms;
-    /** Whether a reversal has freed a part of what its last attempt has reserved. */
+    /** True if a reversal has freed a part of what its last attempt has reserved. */
     boolean hasReversal;
     /** Part of the sale that was paid, and that the channel has failed or reversed. */
     long undone;
@@ -96,20 +96,20 @@ final class StoredOrder {
     boolean hasExpired;
     /** Book date of that expiry; 0 = it is not known. */
     int expiryDate;
-    /** Whether a hold of the sale was freed without a capture or an expiry. */
+    /** True if a hold of the sale was freed without a capture or an expiry. */
     boolean wasReleased;
     /** Hold of the {@code capture} that has the id of its payment; 0 = there is none. */
     long paidHoldLo;
     long paidHoldHi;
-    /** Whether its next attempt was reversed before it came. */
+    /** True if its next attempt was reversed before it came. */
     boolean hasTombstone;
-    /** Whether commands with ids have done something with the number that no call can continue. */
+    /** True if commands with ids have done something with the number that no call can continue. */
     boolean needsIds;
-    /** Whether a call has made one of its events. A cancellation without postings does not count, because {@code reverse} notes one too. */
+    /** True if a call has made one of its events. A cancellation without postings does not count: {@code reverse} notes one too. */
     boolean hasEventOfCall;
-    /** Whether an {@code entry} has made holds. Its program may try again with ids of its own, so it is never undone. */
+    /** True if an {@code entry} has made holds. Its program may try again with ids of its own, so it is never undone. */
     boolean isEntryWithHolds;
-    /** Whether they may have moved or reserved money that is in none of the lists. */
+    /** True if they may have moved or reserved money that is in none of the lists. */
     boolean hasOtherMoney;
     /** Part of that which captures have taken, as far as the records tell. */
     long capturedByIds;
@@ -127,8 +127,9 @@ final class StoredOrder {
     /** The same for a {@code refund} with the call's number, or the attempt that was made. */
     int nextRefund;
     boolean hasPlainRefund;
-    /** Whether the key of the call may read the order, and whether it may change it. */
+    /** True if the API key of the call may read the order. */
     boolean isVisible;
+    /** True if that key may change the order. */
     boolean isChangeable;
 
     StoredOrder() {

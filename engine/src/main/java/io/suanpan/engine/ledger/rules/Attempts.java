@@ -210,7 +210,7 @@ public final class Attempts {
         return ResultCode.OK;
     }
 
-    /** Whether the payment before a payment in its chain names the same attempt. That one has passed, perhaps by the other form. */
+    /** Returns true if the payment before a payment in its chain names the same attempt. That one has passed, perhaps by the other form. */
     private boolean isNamedBefore(final UnsafeBuffer buffer, final int offset) {
         final int before = batch.linkedTo(offset);
         return before != OpenBatch.NONE && CommandFrame.isPayment(buffer, offset) && CommandFrame.isPayment(buffer, before)
@@ -247,7 +247,7 @@ public final class Attempts {
         }
     }
 
-    /** Whether a record is a decline that has no next attempt yet. */
+    /** Returns true if a record is a decline that has no next attempt yet. */
     private boolean isOpen(final int record) {
         return record != IdIndex.NONE && records.isDeclined(records.at(record))
             && (records.words[records.at(record) + RecordTable.REASON] & RecordRows.FOLLOWED) == 0

@@ -59,7 +59,7 @@ public final class Confinement {
     private int key;
     /** Bound of the last check that said no; null = none is to blame. */
     private Bound passed;
-    /** Whether the leg that is checked gives back a fee. */
+    /** True if the leg that is checked gives back a fee. */
     private boolean returnsFee;
 
     public Confinement(final Books books, final Idempotency idempotency, final Lookahead lookahead, final OpenBatch batch) {
@@ -100,12 +100,12 @@ public final class Confinement {
         }
     }
 
-    /** Whether the key of the current command has bounds. */
+    /** Returns true if the API key of the current command has restrictions. */
     public boolean isConfined() {
         return key != 0;
     }
 
-    /** Whether the key may send a read, a command about an account, a transfer-like command with a new id, or a leg. */
+    /** Returns true if the key may send a read, a command about an account, a transfer-like command with a new id, or a leg. */
     public boolean allows(final UnsafeBuffer buffer, final int offset) {
         return key == 0 || (!bounds.isNone() && isInside(buffer, offset));
     }
@@ -123,24 +123,24 @@ public final class Confinement {
         return passed == null ? 0 : passed.ordinal() + 1;
     }
 
-    /** Whether the key may decide a dispute that an operator has opened or decided. */
+    /** Returns true if the key may decide a dispute that an operator has opened or decided. */
     public boolean decidesForOperators() {
         return key == 0 || !books.rules().has(RuleChange.RIGHTS_FOR_FACTS) || keeps(Bound.CHANNEL_FACTS, bounds.has(Bound.CHANNEL_FACTS));
     }
 
-    /** Whether the key may give back the fee of a dispute. */
+    /** Returns true if the key may give back the fee of a dispute. */
     public boolean returnsDisputeFees() {
         return key == 0 || !books.rules().has(RuleChange.DISPUTE_FEE_NEEDS_RIGHT)
             || (lacks(Bound.NO_DISPUTES) && keeps(Bound.CHANNEL_FACTS, bounds.has(Bound.CHANNEL_FACTS)));
     }
 
-    /** Whether a fact of the key may pass a guard. */
+    /** Returns true if a fact of the key may pass an overdraft constraint. */
     public boolean mayOverdraw() {
         return key == 0 || !bounds.has(Bound.GUARDED_ONLY);
     }
 
     /**
-     * Whether the key names accounts but no scopes. No id or order number is its own then, so it learns of one only by a record
+     * Returns true if the key names accounts but no scopes. No id or order number is its own then, so it learns of one only by a record
      * between its accounts.
      */
     public boolean hasNoNumbers() {
@@ -156,17 +156,17 @@ public final class Confinement {
         return ResultCode.OUT_OF_BOUNDS;
     }
 
-    /** Whether a lookup by id shows a record of any table. */
+    /** Returns true if a lookup by id shows a record of any table. */
     public boolean looksUp(final RecordTable table, final int at) {
         return sees(table, at) && (!hasNoNumbers() || table.debitOrdinal(at) != 0 || table.isDeclined(at));
     }
 
-    /** Whether the key sees the figures of a decline between two accounts. */
+    /** Returns true if the key sees the figures of a decline between two accounts. */
     public boolean seesBoth(final long payer, final long payee) {
         return key == 0 || (hasId(payer) && hasId(payee));
     }
 
-    /** Whether the key sees a record of any table. */
+    /** Returns true if the key sees a record of any table. */
     public boolean sees(final RecordTable table, final int at) {
         if (key == 0 || RecordKeys.key(table, at) == key) {
             return true;
@@ -177,24 +177,24 @@ public final class Confinement {
         return table.debitOrdinal(at) != 0 ? isInStatement(table, at) : !table.isDeclined(at) || seesDecline(table, at);
     }
 
-    /** Whether the key sees a record of the ledger's memory, or there is none. Only then may its id decide a command. */
+    /** Returns true if the key sees a record of the ledger's memory, or there is none. Only then may its id decide a command. */
     public boolean sees(final int record) {
         return key == 0 || record == IdIndex.NONE || (lacks(Bound.SCOPES) && sees(records, records.at(record)));
     }
 
-    /** Whether the key may change a posting or a hold of any table. */
+    /** Returns true if the key may change a posting or a hold of any table. */
     public boolean actsOn(final RecordTable table, final int at) {
         return key == 0
             || (keeps(null, !RecordKeys.isOfOperator(table, at)) && passes(Bound.CODES, table.code(at)) && hasRow(table.debitRow(at))
                 && hasRow(table.creditRow(at)));
     }
 
-    /** Whether the key may name an account, which need not exist, in an order with a code and an amount. */
+    /** Returns true if the key may name an account, which need not exist, in an order with a code and an amount. */
     public boolean allowsParty(final long id, final int code, final long amount) {
         return key == 0 || (hasId(id) && passes(Bound.CODES, code) && passes(Bound.MAX_AMOUNT, amount));
     }
 
-    /** Whether the key may make a posting between two rows. */
+    /** Returns true if the key may make a posting between two rows. */
     public boolean allowsPosting(final int debit, final int credit, final int code, final long amount) {
         return key == 0 || (passes(Bound.CODES, code) && hasRow(debit) && hasRow(credit) && allowsDebit(debit, 0, amount));
     }
@@ -207,12 +207,12 @@ public final class Confinement {
         return isAllowed;
     }
 
-    /** Whether the fees of a version of a rule may leave the bounds, because these name the rule. */
+    /** Returns true if the fees of a version of a rule are exempt from the restrictions, because these name the rule. */
     public boolean namesRule(final int rule) {
         return key != 0 && rule != FeeRules.NONE && bounds.has(Bound.RULES) && passes(Bound.RULES, books.feeRules.key(rule));
     }
 
-    /** Whether the key may read a version of a fee rule. */
+    /** Returns true if the key may read a version of a fee rule. */
     public boolean seesRule(final int rule) {
         for (int line = 0; key != 0 && !bounds.has(Bound.RULES) && line < books.feeRules.lines(rule); line++) {
             final long account = books.feeRules.words[books.feeRules.lineAt(rule, line) + FeeLines.ACCOUNT];
@@ -223,7 +223,7 @@ public final class Confinement {
         return true;
     }
 
-    /** Whether the key may read the sums of a group of accounts. */
+    /** Returns true if the key may read the sums of a group of accounts. */
     public boolean seesGroup(final int group) {
         return key == 0 || bounds.allowsGroup(books.groups.ledger(group), books.groups.code(group));
     }

@@ -119,7 +119,7 @@ public final class Idempotency {
             && books.rules().has(RuleChange.CALL_ENDS_CHAIN);
     }
 
-    /** Whether a record is a capture that has taken the id of a payment, or of one of its legs. */
+    /** Returns true if a record is a capture that has taken the id of a payment, or of one of its legs. */
     private boolean isCapturedPayment(final int at) {
         final RecordTable records = books.records;
         return records.kind(at) == CAPTURE && records.role(at) == Roles.NONE && (records.flags(at) & TransferFlags.HAS_REFERENCE) != 0
@@ -251,7 +251,7 @@ public final class Idempotency {
         return compareUserData(buffer, offset, at);
     }
 
-    /** Whether a named amount is the first one; all that there is now means all that there was then. */
+    /** Returns true if a named amount is the first one; all that there is now means all that there was then. */
     private boolean isAmount(final int at, final long named) {
         return named == ALL
             ? (books.records.marks(at) & RecordTable.TOOK_ALL) != 0 || isRefundOfOrder(at)

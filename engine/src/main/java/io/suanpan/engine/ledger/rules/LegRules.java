@@ -63,9 +63,9 @@ public final class LegRules {
 
     private int count;
     private int firstShared;
-    /** Whether the further legs are fees of a rule that the bounds of the key name. */
+    /** True if the further legs are fees of a rule that the key's restrictions name. */
     private boolean areFeesFree;
-    /** Whether the further legs give back the fees of a rule. */
+    /** True if the further legs give back the fees of a rule. */
     private boolean returnsFees;
 
     public LegRules(
@@ -197,7 +197,7 @@ public final class LegRules {
         count = isAnyOpen ? count : 1;
     }
 
-    /** Whether the next command of the chain reverses leg 2: the caller names each leg that it means. */
+    /** Returns true if the next command of the chain reverses leg 2: the caller names each leg that it means. */
     private boolean isLegByLeg(final UnsafeBuffer buffer, final int offset) {
         final long lo = CommandFrame.referenceLo(buffer, offset);
         final long hi = CommandFrame.referenceHi(buffer, offset);

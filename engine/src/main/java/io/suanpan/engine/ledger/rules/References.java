@@ -154,7 +154,7 @@ public final class References {
         }
     }
 
-    /** Whether the decline of a later leg has used up the id of a first leg. */
+    /** Returns true if the decline of a later leg has used up the id of a first leg. */
     private boolean isDeclinedAsPayment(final UnsafeBuffer buffer, final int command, final int code) {
         return code == ResultCode.LINKED_EVENT_FAILED.number() && start(buffer, command)
             && RecordKeys.sequence(walk.records(), walk.at()) == CommandFrame.sequence(buffer, command);

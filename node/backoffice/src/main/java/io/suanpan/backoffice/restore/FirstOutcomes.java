@@ -72,7 +72,7 @@ final class FirstOutcomes {
         }
     }
 
-    /** Whether the answers of a dry run have the results, figures and balances that were saved. */
+    /** Returns true if the answers of a dry run have the results, figures and balances that were saved. */
     static boolean agree(final Saved saved, final List<JsonValue> answers) {
         return IntStream.range(0, saved.outcomes().size()).allMatch(i -> {
             final JsonValue was = saved.outcomes().get(i);

@@ -24,7 +24,7 @@ public record LostPart(List<Path> events, List<Path> requests, long beforeNs, bo
      */
     public record Replayed(long commands, List<String> gaps) {}
 
-    /** Whether there is no file. */
+    /** Returns true if there is no file. */
     public boolean isEmpty() {
         return events.isEmpty() && requests.isEmpty();
     }

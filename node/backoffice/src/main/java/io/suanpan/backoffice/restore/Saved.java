@@ -49,12 +49,12 @@ record Saved(Source source, String place, long timestamp, long sequence, int aut
             parts.get(3).toLong("sequence"), (int) parts.get(4).toLong("key"), parts.get(5).items(), parts.get(6).items());
     }
 
-    /** Whether an outcome is a decline that holds for every retry. Other declines leave no trace in the books. */
+    /** Returns true if an outcome is a decline that holds for every retry. Other declines leave no trace in the books. */
     static boolean usesUpId(final JsonValue outcome) {
         return USING_UP_ID.contains(outcome.at(RESULT).text());
     }
 
-    /** Whether a command, an answer or an event is that of a call on an order. */
+    /** Returns true if a command, an answer or an event is that of a call on an order. */
     static boolean isCall(final JsonValue value) {
         return CALLS.contains(value.at("op").text());
     }

@@ -56,7 +56,7 @@ final class SavedFiles implements Closeable {
     long lastUndatedNs;
     /** Times of all events, also of those that the books have. */
     final LongSummaryStatistics eventsNs = new LongSummaryStatistics();
-    /** Whether the files reach back to the end of the books. */
+    /** True if the files reach back to the end of the books. */
     boolean overlaps;
     boolean hasDeclines;
     long lastExpiryNs;

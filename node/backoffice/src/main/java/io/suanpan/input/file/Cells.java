@@ -83,7 +83,7 @@ public final class Cells {
         }
     }
 
-    /** Whether a row has no value, such as the bare separators that a spreadsheet leaves. */
+    /** Returns true if a row has no value, such as the bare separators that a spreadsheet leaves. */
     public static boolean isEmpty(final List<String> row) {
         for (final String value : row) {
             if (!clean(value).isEmpty()) {

@@ -106,7 +106,7 @@ public final class CsvRecords implements Closeable {
         return record;
     }
 
-    /** Whether the last line has its line end. Ask after the last record. */
+    /** Returns true if the last line has its line end. Ask after the last record. */
     boolean hasLineEnd() {
         return text.last == '\n' || text.last == '\r';
     }

@@ -28,7 +28,7 @@ public final class CsvTable {
     private CsvRecords records;
     /** Names that the header of each sheet must have; empty = the sheets have no headers. */
     private List<String> ofEachSheet = List.of();
-    /** Whether the present record stands for a sheet that has no header. */
+    /** True if the present record stands for a sheet that has no header. */
     private boolean lacksHeader;
     private final char separator;
     private final List<CsvRecord> titles = new ArrayList<>();
@@ -271,7 +271,7 @@ public final class CsvTable {
         return null;
     }
 
-    /** Whether the file may have been cut inside its last row. Ask after the last record. */
+    /** Returns true if the file may have been cut inside its last row. Ask after the last record. */
     public boolean endsInRow() {
         return !text.hasChecksum() && !records.hasLineEnd();
     }

@@ -211,7 +211,7 @@ public final class InputFile implements Closeable {
         return source instanceof WorkbookRows workbook ? workbook : null;
     }
 
-    /** Whether the text comes from an archive or a workbook, which cannot lose its end unnoticed. */
+    /** Returns true if the text comes from an archive or a workbook, which cannot lose its end unnoticed. */
     public boolean hasChecksum() {
         return bytes == null || bytes.isPacked();
     }
@@ -220,7 +220,7 @@ public final class InputFile implements Closeable {
         return bytes != null && bytes.isEntry();
     }
 
-    /** Whether the text is CSV that was made of another format. */
+    /** Returns true if the text is CSV that was made of another format. */
     boolean isConverted() {
         return source instanceof RowText;
     }

@@ -59,7 +59,7 @@ public final class TotalRows {
         return first;
     }
 
-    /** Whether a record begins with a usual word for a total, and names no row. */
+    /** Returns true if a record begins with a usual word for a total, and names no row. */
     public static boolean isTotal(final CsvRecord record, final int... keys) {
         final int first = first(record);
         for (final int column : keys) {

@@ -82,7 +82,7 @@ final class WalletColumns {
         return new TotalRows(table, new int[] {accountId}, this::amount, form.decimals() == null ? 0 : form.decimals(), balance, frozen);
     }
 
-    /** Whether a cut in the last cell of a row would change the total, or nothing that is imported. */
+    /** Returns true if a cut in the last cell of a row would change the total, or nothing that is imported. */
     boolean totalShowsCut() {
         final int last = table.header().size() - 1;
         return last == balance || last == frozen || ignored.contains(table.header().get(last));
@@ -92,7 +92,7 @@ final class WalletColumns {
         return ignored;
     }
 
-    /** Whether the ids so far look as if a spreadsheet had turned their last digits into zeros. */
+    /** Returns true if the ids so far look as if a spreadsheet had turned their last digits into zeros. */
     boolean seemRounded() {
         return !hasLateDigits && lateZeros >= SUSPECT_ZEROS;
     }
