@@ -262,7 +262,7 @@ public final class Suanpan implements AutoCloseable {
         }
     }
 
-    /** Whether the books were restored from a backup, and refuse changes until {@link #openBooks}. */
+    /** Returns true if the books were restored from a backup, and refuse changes until {@link #openBooks}. */
     public boolean isAwaitingOpening() {
         return host.lineage().isClosed();
     }
@@ -389,7 +389,7 @@ public final class Suanpan implements AutoCloseable {
         if (mark == null) {
             throw new IllegalArgumentException("seen: must be a text of seen(), is " + seen);
         }
-        final BooksVerdict verdict = host.booksCheck().judge(mark, 0);
+        final BooksVerdict verdict = host.booksCheck().check(mark, 0);
         if (verdict.stops()) {
             throw new IllegalStateException(verdict.explain(mark, host.lineage().identity()));
         }

@@ -8,41 +8,20 @@ import java.time.LocalDate;
 import java.util.Locale;
 
 /**
- * State of one step of the night that follows a book date. The ledger keeps it, so that every member shows the same; no money rule
+ * State of one step of the end-of-day run that follows a book date. The ledger keeps it, so that every member shows the same; no money rule
  * reads it. It travels in the id of an {@link Operation#ACT}: {@code 21 + step·2^8 + state·2^16 + book date·2^32} in the lower half,
  * and the count in the upper half. The positions of the constants are their numbers.
  *
  * @param bookDate epoch day
- * @param count    see {@link Step}; a larger one than {@link #MOST_COUNT} becomes that
+ * @param count    see {@link NightStep}; a larger one than {@link #MOST_COUNT} becomes that
  */
-public record NightNote(int bookDate, Step step, State state, long count) {
+public record NightNote(int bookDate, NightStep step, State state, long count) {
     /** Largest count. */
     public static final long MOST_COUNT = (1 << 28) - 1;
 
     private static final int MARK = 21;
-    private static final Step[] STEPS = Step.values();
+    private static final NightStep[] STEPS = NightStep.values();
     private static final State[] STATES = State.values();
-
-    /** Step of a night, and the meaning of its count. */
-    public enum Step {
-        /** The bills are compared. Counts those that are not. */
-        RECONCILED,
-        /** The merchants' payouts are reserved. Counts them. */
-        SETTLED,
-        /** The bank has answered each payout. Counts the payouts. */
-        PAID_OUT,
-        /** The bank holds what the customers own. Counts the ledgers without that proof. */
-        PROVED,
-        /** The differences that began on this date are cleared. Counts the open ones. */
-        DIFFERENCES,
-        /** The payments that were carried over from this date have arrived. Counts the others. */
-        CARRIED;
-
-        /** Name in JSON and in metrics. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-    }
 
     /** State of a step. */
     public enum State {
@@ -59,7 +38,7 @@ public record NightNote(int bookDate, Step step, State state, long count) {
         /** The plan does not have it. */
         OFF;
 
-        /** Whether something remains to be done. */
+        /** Returns true if something remains to be done. */
         public boolean isOpen() {
             return this == NONE || this == WAITING || this == STOPPED;
         }
@@ -75,7 +54,7 @@ public record NightNote(int bookDate, Step step, State state, long count) {
         count = count < 0 ? MOST_COUNT : Math.min(count, MOST_COUNT);
     }
 
-    /** Whether the lower half of an act's id is that of a note. */
+    /** Returns true if the lower half of an act's id is that of a note. */
     public static boolean isNote(final long idLo) {
         final long date = idLo >>> Integer.SIZE;
         return (idLo & 0xFF) == MARK && step(idLo) < STEPS.length && state(idLo) < STATES.length && date > 0 && date <= DayCuts.LAST_DATE;

@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class AttemptIds {
     /** The same attempt in the other form: as {@code transfer} for an {@code entry} or {@code pay}, and the other way round. */
     public static final int OTHER_FORM = 0;
-    /** The next attempt as an {@code entry}. It is the only trace of a decline under rules that burnt just a later leg. */
+    /** The next attempt as an {@code entry}. It is the only trace of a decline under rules that recorded just a later leg. */
     public static final int NEXT = 1;
     /** The attempt before. A payment names that of its own form itself, so this is the one of the other form. */
     public static final int PREVIOUS = 2;
@@ -50,7 +50,7 @@ public final class AttemptIds {
         hasher = new ReferenceHasher(sha256);
     }
 
-    /** Whether a frame is a reference or a detail that can lead to other attempts. Its batch need not be checked yet. */
+    /** Returns true if a frame is a reference or a detail that can lead to other attempts. Its batch need not be checked yet. */
     public static boolean mayNameAttempts(final UnsafeBuffer buffer, final int offset) {
         if (CommandFrame.operation(buffer, offset) != Operation.REFERENCE.number()) {
             return false;
@@ -96,7 +96,7 @@ public final class AttemptIds {
         }
     }
 
-    /** Whether a command is the first attempt of a payment, and its id may follow from a reference. Nearly all orders are. */
+    /** Returns true if a command is the first attempt of a payment, and its id may follow from a reference. Nearly all orders are. */
     public static boolean isGuessed(final UnsafeBuffer buffer, final int command) {
         return CommandFrame.isPayment(buffer, command) && !CommandFrame.namesOther(buffer, command)
             && ReferenceIds.mayBeDerived(CommandFrame.idHi(buffer, command), CommandFrame.idLo(buffer, command));

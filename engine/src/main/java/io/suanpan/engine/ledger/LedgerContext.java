@@ -61,7 +61,7 @@ public final class LedgerContext extends Context<LedgerContext> {
     /**
      * Sets how many records the ledger remembers.
      *
-     * @param value number of the newest transfers, captures, releases, holds and burnt ids
+     * @param value number of the newest transfers, captures, releases, holds and declined ids
      */
     public LedgerContext transfers(final int value) {
         transfers = checked("transfers", value);
@@ -306,7 +306,7 @@ public final class LedgerContext extends Context<LedgerContext> {
         return new BookSizes(accounts, transfers, holds, groups, closings(), velocities, retentionS, idTime, false);
     }
 
-    /** Whether these settings are those of a journal that began in format 1. */
+    /** Returns true if these settings are those of a journal that began in format 1. */
     boolean beginsInFormatOne() {
         return beginsInFormatOne;
     }

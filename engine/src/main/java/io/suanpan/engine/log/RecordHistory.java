@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Store of every record that a ledger has made: transfers, holds, refunds and burnt ids. The ledger keeps the newest
+ * Store of every record that a ledger has made: transfers, holds, refunds and declined ids. The ledger keeps the newest
  * records in memory; the history has them all, on disk.
  *
  * <p>Records are rows of {@value #ROW} words: a row of {@link io.suanpan.engine.ledger.books.RecordTable}, and behind it the
@@ -113,7 +113,7 @@ public interface RecordHistory extends AutoCloseable {
         return 0;
     }
 
-    /** Whether {@link #find} may read the disk for an id, among the rows up to an ordinal. Any thread; reads only memory. */
+    /** Returns true if {@link #find} may read the disk for an id, among the rows up to an ordinal. Any thread; reads only memory. */
     default boolean mayHave(final long idLo, final long idHi, final long upTo) {
         return true;
     }
@@ -246,7 +246,7 @@ public interface RecordHistory extends AutoCloseable {
      */
     void beginAfter(long ordinal);
 
-    /** Whether it lacks the records before {@link #beginAfterForgotten}, and has deleted none for their age. */
+    /** Returns true if it lacks the records before {@link #beginAfterForgotten}, and has deleted none for their age. */
     default boolean beganLate() {
         return false;
     }

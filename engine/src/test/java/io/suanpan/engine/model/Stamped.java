@@ -21,7 +21,7 @@ import io.suanpan.engine.command.TransferFlags;
  */
 public record Stamped(Command command, long timestamp, long sequence) {
     /**
-     * Whether the next command of the batch belongs to the same chain. The bit is the same for all operations.
+     * Returns true if the next command of the batch belongs to the same chain. The bit is the same for all operations.
      *
      * @return true for all but the last command of a closed chain
      */
@@ -30,7 +30,7 @@ public record Stamped(Command command, long timestamp, long sequence) {
     }
 
     /**
-     * Whether the command only reads.
+     * Returns true if the command only reads.
      *
      * @return true for lookups, statements and books
      */
@@ -108,7 +108,7 @@ public record Stamped(Command command, long timestamp, long sequence) {
     }
 
     Result found(final ModelRecord record, final long remaining) {
-        final ResultCode code = record.has(ModelRecord.BURNT) ? ResultCode.DECLINED
+        final ResultCode code = record.has(ModelRecord.DECLINED) ? ResultCode.DECLINED
             : record.has(ModelRecord.TOMBSTONE) ? ResultCode.ALREADY_REVERSED : ResultCode.OK;
         return new Result(command.operation(), code, sequence, timestamp, false, command.id(), 0, null, null,
             null, record.toRecord(remaining), null, null, null, record.reason(), null, null,

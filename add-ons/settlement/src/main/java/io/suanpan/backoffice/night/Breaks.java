@@ -1,12 +1,12 @@
 package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.day.DayPostings;
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.client.SuanpanClient;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
@@ -98,7 +98,7 @@ public final class Breaks {
             }
         }
         channels.abandoned().forEach(each -> require(!each.id().equals(id), each, each.subject()));
-        final boolean hasEnded = !id.equals(Claim.NONE) && (channels.reviews.stream().anyMatch(each -> each.judged.contains(id))
+        final boolean hasEnded = !id.equals(Claim.NONE) && (channels.reviews.stream().anyMatch(each -> each.reviewed.contains(id))
             || Corrections.choice(books.record(id)) != null);
         return hasEnded ? "this was decided or booked before; nothing is booked again" : null;
     }

@@ -1,9 +1,9 @@
 package io.suanpan.backoffice.reconcile;
 
-import io.suanpan.backoffice.reconcile.bill.KeyParts;
-import io.suanpan.backoffice.reconcile.bill.Kind;
-import io.suanpan.backoffice.reconcile.bill.Status;
 import io.suanpan.engine.command.OrderName;
+import io.suanpan.input.bill.KeyParts;
+import io.suanpan.input.bill.Kind;
+import io.suanpan.input.bill.Status;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Translates the rows of a bill that has only the channel's numbers. A row whose own number the books know becomes a row of that one
- * {@linkplain Row.Step step}. If they know only the number of its sale, it gets that order and keeps its own number. Any other row stays as
- * it is. For one book date.
+ * {@linkplain Row.StepKey step}. If they know only the number of its sale, it gets that order and keeps its own number. Any other row stays
+ * as it is. For one book date.
  */
 public final class ChannelNumbers {
     private static final int BATCH = 2_048;

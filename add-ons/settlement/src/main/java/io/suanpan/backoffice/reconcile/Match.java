@@ -1,8 +1,8 @@
 package io.suanpan.backoffice.reconcile;
 
-import io.suanpan.backoffice.reconcile.bill.KeyParts;
-import io.suanpan.backoffice.reconcile.bill.Kind;
-import io.suanpan.backoffice.reconcile.bill.Status;
+import io.suanpan.input.bill.KeyParts;
+import io.suanpan.input.bill.Kind;
+import io.suanpan.input.bill.Status;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.Set;
@@ -54,7 +54,7 @@ record Match(MatchOutcome outcome, Row ours, Row theirs, boolean duplicate, int 
     }
 
     /** Step that its row of the bill names. Without such a row, that of our side among some that other rows name. */
-    Row.Step step(final Set<Row.Step> named) {
+    Row.StepKey step(final Set<Row.StepKey> named) {
         return theirs == null ? ours.stepAmong(named) : theirs.step();
     }
 

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.Payment;
-import io.suanpan.engine.acts.NightNote.Step;
+import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.file.FileTree;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -200,7 +200,7 @@ class ChannelExceptionsTest {
     }
 
     private String differences() throws IOException {
-        return Shop.states(shop.night(), Step.DIFFERENCES);
+        return Shop.states(shop.night(), NightStep.DIFFERENCES);
     }
 
     private List<String> repeats() throws IOException {

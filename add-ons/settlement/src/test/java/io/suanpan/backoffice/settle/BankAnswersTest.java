@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.backoffice.settle.bank.AnswerReport;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
 import io.suanpan.backoffice.settle.confirm.Confirmations;
@@ -13,9 +12,10 @@ import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.Runs;
-import io.suanpan.backoffice.settle.stored.Step;
+import io.suanpan.backoffice.settle.stored.SettlementStep;
 import io.suanpan.client.Account;
 import io.suanpan.client.Command;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.LocalDate;
@@ -205,7 +205,7 @@ class BankAnswersTest extends OnLedger {
         assertThrows(CancellationException.class, () -> new Settlement(books.client, books.plan(), (done, all) -> {
             throw new CancellationException();
         }).run(date));
-        books.send(Acquirer.identified(Command.release(Step.PAYOUT.id(date, books.account(3)))));
+        books.send(Acquirer.identified(Command.release(SettlementStep.PAYOUT.id(date, books.account(3)))));
         assertEquals(2, books.settlement().run(date).payouts());
         assertEquals(1, books.answer(report("ACSC", 2, null)).problems());
         assertEquals(150, books.free(books.account(3)));

@@ -40,7 +40,7 @@ public final class FormatOneBooks {
         this.recordBooks = recordBooks;
     }
 
-    /** Reduces a new burnt id or tombstone to what format 1 kept: id, operation, mark, timestamp and sequence. */
+    /** Reduces a new declined id or tombstone to what format 1 kept: id, operation, mark, timestamp and sequence. */
     public void strip(final int record) {
         final int at = records.at(record);
         records.words[at + RecordTable.KIND] = RecordTable.kindWord(0, records.kind(at), 0, records.marks(at), 0);
@@ -67,7 +67,7 @@ public final class FormatOneBooks {
         }
     }
 
-    /** Whether an {@code upgrade} gives a history to a ledger that began without one. */
+    /** Returns true if an {@code upgrade} gives a history to a ledger that began without one. */
     public static boolean isMarked(final UnsafeBuffer commands, final int command) {
         return word(commands, command, MARK) != 0;
     }

@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Part of the {@link Books} that keeps the records of transfers, holds and burnt ids, and the index of their ids. Each
+ * Part of the {@link Books} that keeps the records of transfers, holds and declined ids, and the index of their ids. Each
  * change updates the digest and can be undone, as in the other books.
  *
  * <p>A new record overwrites the oldest one. Then the ledger forgets that one, unless a history has all records. In this
@@ -105,7 +105,7 @@ public final class RecordBooks {
         return ids.find(Mixing.mix(idLo, idHi), idLo, idHi);
     }
 
-    /** Whether no younger copy of a record was inserted. */
+    /** Returns true if no younger copy of a record was inserted. */
     public boolean isNewest(final int at) {
         return !remembersAll || find(records.words[at + RecordTable.ID_LO], records.words[at + ID_HI]) == records.rowAt(at);
     }
@@ -141,7 +141,7 @@ public final class RecordBooks {
         retention.onRecord(records.words, at);
     }
 
-    /** Notes that a burnt id has its next attempt. */
+    /** Notes that a declined id has its next attempt. */
     public void markFollowed(final int record) {
         addUse(record, RecordRows.FOLLOWED);
     }
@@ -210,12 +210,12 @@ public final class RecordBooks {
         insert(words, at, NO_BALANCES, 0);
     }
 
-    /** Whether a record stays in memory until the current batch ends, or as long as its hold lives. */
+    /** Returns true if a record stays in memory until the current batch ends, or as long as its hold lives. */
     public boolean stays(final int record) {
         return records.isLiveHold(records.at(record)) || retention.isNear(record, 0);
     }
 
-    /** Whether a record stays in memory even if a number of further records come before the current batch. */
+    /** Returns true if a record stays in memory even if a number of further records come before the current batch. */
     public boolean stays(final int record, final int further) {
         return records.isKept(record) || retention.isNear(record, further);
     }
@@ -272,7 +272,7 @@ public final class RecordBooks {
         noteRow(record);
         records.words[at + KIND] &= ~RecordTable.CHANGED_BIT;
         gone -= StateDigest.record(records.words, at); // the ring adds it when it overwrites the row
-        if (records.isBurnt(at)) {
+        if (records.isDeclined(at)) {
             insert(records.words, at, records.balances, records.balancesAt(record));
         } else {
             insert(records.words, at, NO_BALANCES, 0);
@@ -281,7 +281,7 @@ public final class RecordBooks {
 
     /**
      * Inserts a copy of a record as the youngest one. Its balances are in the history, beside the record that was first; a
-     * burnt id has the figures of its decline there.
+     * declined id has the figures of its decline there.
      */
     private void insert(final long[] source, final int sourceAt, final long[] figures, final int figuresAt) {
         final long time = records.youngestInsertion();

@@ -17,15 +17,15 @@ final class PaymentRules {
     private final Books books;
     private final Confinement confinement;
     private final Call call;
-    private final Order order;
-    private final Plan plan;
+    private final StoredOrder order;
+    private final PostingPlan plan;
     private final FeePlanner fees;
     private final OwnFees ownFees;
     private final FactRules facts;
     private final int[] payers = new int[OrderFrames.MOST_PAYERS];
     private final int[] payees = new int[OrderFrames.MOST_PAYEES];
 
-    PaymentRules(final Books books, final Confinement confinement, final Call call, final Order order, final Plan plan,
+    PaymentRules(final Books books, final Confinement confinement, final Call call, final StoredOrder order, final PostingPlan plan,
         final FeePlanner fees, final OwnFees ownFees, final FactRules facts) {
         this.ownFees = ownFees;
         this.facts = facts;
@@ -79,8 +79,8 @@ final class PaymentRules {
         return rule == FeeRules.NONE ? 0 : books.feeRules.key(rule);
     }
 
-    /** Judges the next attempt. Gives the order its ledger and its rule. */
-    ResultCode judge() {
+    /** Evaluates the next attempt. Gives the order its ledger and its rule. */
+    ResultCode evaluate() {
         if (!isInside(call.payers) || !isInside(call.payees)) {
             return ResultCode.OUT_OF_BOUNDS;
         }
@@ -99,10 +99,10 @@ final class PaymentRules {
         if (terms != ResultCode.OK) {
             return terms;
         }
-        if (Order.dueNs(call.now, call.timeoutS) < 0) {
+        if (StoredOrder.dueNs(call.now, call.timeoutS) < 0) {
             return ResultCode.OVERFLOWS_TIMEOUT;
         }
-        final ResultCode meaning = facts.judgeMeaning();
+        final ResultCode meaning = facts.checkMeaning();
         if (meaning != ResultCode.OK) {
             return meaning;
         }
@@ -117,7 +117,7 @@ final class PaymentRules {
             fees.reserve();
         }
         final int feePostings = order.hasOwnRules ? ownFees.mostPostings(call.payees.count) : fees.mostPostings(call.payees.count);
-        if ((isPaid ? 0 : plan.count()) + parts + feePostings > Order.MOST_LEGS) { // no capture of all would fit
+        if ((isPaid ? 0 : plan.count()) + parts + feePostings > StoredOrder.MOST_LEGS) { // no capture of all would fit
             return ResultCode.STEPS_EXHAUSTED;
         }
         if (isPaid && order.hasOwnRules) {
@@ -125,7 +125,7 @@ final class PaymentRules {
         } else if (isPaid) {
             fees.pay(call.step.amount);
         }
-        return plan.judge(call.step.kind, order);
+        return plan.check(call.step.kind, order);
     }
 
     private ResultCode takeRules() {

@@ -35,11 +35,11 @@ public final class Idempotency {
     private static final int REVERSE = Operation.REVERSE.number();
 
     private final Books books;
-    private final Ruling ruling;
+    private final Evaluation evaluation;
 
-    public Idempotency(final Books books, final Ruling ruling) {
+    public Idempotency(final Books books, final Evaluation evaluation) {
         this.books = books;
-        this.ruling = ruling;
+        this.evaluation = evaluation;
     }
 
     /** The record of an id at a time, or {@link IdIndex#NONE}. Changes nothing, because a chain looks ahead. */
@@ -86,8 +86,8 @@ public final class Idempotency {
         if (belongsToOrder(record)) {
             return ResultCode.BELONGS_TO_ORDER;
         }
-        if (records.isBurnt(at)) {
-            ruling.load(records, record);
+        if (records.isDeclined(at)) {
+            evaluation.load(records, record);
             return ResultCode.ID_ALREADY_FAILED;
         }
         if (records.isBare(at)) {
@@ -119,7 +119,7 @@ public final class Idempotency {
             && books.rules().has(RuleChange.CALL_ENDS_CHAIN);
     }
 
-    /** Whether a record is a capture that has taken the id of a payment, or of one of its legs. */
+    /** Returns true if a record is a capture that has taken the id of a payment, or of one of its legs. */
     private boolean isCapturedPayment(final int at) {
         final RecordTable records = books.records;
         return records.kind(at) == CAPTURE && records.role(at) == Roles.NONE && (records.flags(at) & TransferFlags.HAS_REFERENCE) != 0
@@ -251,7 +251,7 @@ public final class Idempotency {
         return compareUserData(buffer, offset, at);
     }
 
-    /** Whether a named amount is the first one; all that there is now means all that there was then. */
+    /** Returns true if a named amount is the first one; all that there is now means all that there was then. */
     private boolean isAmount(final int at, final long named) {
         return named == ALL
             ? (books.records.marks(at) & RecordTable.TOOK_ALL) != 0 || isRefundOfOrder(at)
@@ -260,7 +260,7 @@ public final class Idempotency {
 
     /** Notes both amounts, the first one as what would be accepted. */
     private ResultCode differentAmount(final UnsafeBuffer buffer, final int offset, final int at) {
-        return ruling.declined(ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT, CommandFrame.amount(buffer, offset),
+        return evaluation.declined(ResultCode.EXISTS_WITH_DIFFERENT_AMOUNT, CommandFrame.amount(buffer, offset),
             books.records.words[at + RecordTable.AMOUNT], 0);
     }
 

@@ -1,12 +1,12 @@
 package io.suanpan.backoffice.restore;
 
-import io.suanpan.backoffice.input.BadInputException;
 import io.suanpan.engine.command.Balances;
 import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.command.TrialBalanceRecord;
 import io.suanpan.engine.ledger.AccountWalk;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.ledger.LedgerSums;
+import io.suanpan.input.file.BadInputException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -72,7 +72,7 @@ final class FirstOutcomes {
         }
     }
 
-    /** Whether the answers of a dry run have the results, figures and balances that were saved. */
+    /** Returns true if the answers of a dry run have the results, figures and balances that were saved. */
     static boolean agree(final Saved saved, final List<JsonValue> answers) {
         return IntStream.range(0, saved.outcomes().size()).allMatch(i -> {
             final JsonValue was = saved.outcomes().get(i);

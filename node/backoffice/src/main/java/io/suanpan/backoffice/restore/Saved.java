@@ -26,7 +26,7 @@ record Saved(Source source, String place, long timestamp, long sequence, int aut
     static final String LEGS = "legs";
     static final String BOOK_DATE = "book_date";
 
-    private static final Set<String> BURNING = Stream.of(ResultCode.values())
+    private static final Set<String> USING_UP_ID = Stream.of(ResultCode.values())
         .filter(code -> code.isTransient() || code == ResultCode.ID_ALREADY_FAILED).map(ResultCode::text).collect(Collectors.toSet());
 
     private static final Set<String> CALLS = Stream.of(Operation.values()).filter(operation -> Operations.isOnOrder(operation.number()))
@@ -49,12 +49,12 @@ record Saved(Source source, String place, long timestamp, long sequence, int aut
             parts.get(3).toLong("sequence"), (int) parts.get(4).toLong("key"), parts.get(5).items(), parts.get(6).items());
     }
 
-    /** Whether an outcome is a decline that holds for every retry. Other declines leave no trace in the books. */
-    static boolean burnsId(final JsonValue outcome) {
-        return BURNING.contains(outcome.at(RESULT).text());
+    /** Returns true if an outcome is a decline that holds for every retry. Other declines leave no trace in the books. */
+    static boolean usesUpId(final JsonValue outcome) {
+        return USING_UP_ID.contains(outcome.at(RESULT).text());
     }
 
-    /** Whether a command, an answer or an event is that of a call on an order. */
+    /** Returns true if a command, an answer or an event is that of a call on an order. */
     static boolean isCall(final JsonValue value) {
         return CALLS.contains(value.at("op").text());
     }
@@ -72,7 +72,7 @@ record Saved(Source source, String place, long timestamp, long sequence, int aut
     }
 
     boolean isDeclined() {
-        return outcomes.stream().anyMatch(Saved::burnsId);
+        return outcomes.stream().anyMatch(Saved::usesUpId);
     }
 
     boolean repeats(final Saved other) {

@@ -3,8 +3,6 @@ package io.suanpan.backoffice.restore;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import io.suanpan.backoffice.input.BadInputException;
-import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.sort.SortedLines;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
@@ -12,6 +10,8 @@ import io.suanpan.engine.command.ResultCode;
 import io.suanpan.engine.ledger.Ledger;
 import io.suanpan.engine.state.Lineage;
 import io.suanpan.engine.wire.KeyFrames;
+import io.suanpan.input.file.BadInputException;
+import io.suanpan.input.file.InputFile;
 import io.suanpan.journal.JournalProgress;
 import io.suanpan.text.JsonBytes;
 import java.io.Closeable;
@@ -56,7 +56,7 @@ final class SavedFiles implements Closeable {
     long lastUndatedNs;
     /** Times of all events, also of those that the books have. */
     final LongSummaryStatistics eventsNs = new LongSummaryStatistics();
-    /** Whether the files reach back to the end of the books. */
+    /** True if the files reach back to the end of the books. */
     boolean overlaps;
     boolean hasDeclines;
     long lastExpiryNs;
@@ -171,7 +171,7 @@ final class SavedFiles implements Closeable {
         hasDeclines |= event.has(Saved.RESULT);
         if (event.is("type", "hold_expired")) {
             lastExpiryNs = timestamp < beforeNs ? Math.max(lastExpiryNs, timestamp) : lastExpiryNs;
-        } else if (isLost(timestamp, sequence) && !event.is("type", "heartbeat") && (!event.has(Saved.RESULT) || Saved.burnsId(event))) {
+        } else if (isLost(timestamp, sequence) && !event.is("type", "heartbeat") && (!event.has(Saved.RESULT) || Saved.usesUpId(event))) {
             final JsonValue request = event.at("request");
             require(!request.at("commands").items().isEmpty(), "the event has no request, so it cannot be applied again. Save whole "
                 + "events, from a feed of this release or a later one");
@@ -246,9 +246,9 @@ final class SavedFiles implements Closeable {
             "result: is missing in the answer, or is no result code. Save answers as the node has sent them");
         final boolean isRepeat = answers.stream().allMatch(answer -> answer.is(Saved.RESULT, ResultCode.EXISTS.text()))
             || (answers.size() == 1 && answers.get(0).is("replayed", "true") && commands.get(0).has("channel_number")
-                && !Saved.burnsId(answers.get(0))); // the repeat of an event that was undone can add that number
+                && !Saved.usesUpId(answers.get(0))); // the repeat of an event that was undone can add that number
         final boolean isChange = isRepeat || answers.stream().allMatch(answer -> answer.is(Saved.RESULT, ResultCode.OK.text()))
-            || answers.stream().anyMatch(Saved::burnsId);
+            || answers.stream().anyMatch(Saved::usesUpId);
         if (!isChange || Stream.concat(chain.stream(), results.stream()).anyMatch(each -> each.is("dry_run", "true"))) {
             return;
         }

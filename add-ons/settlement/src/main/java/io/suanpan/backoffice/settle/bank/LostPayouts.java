@@ -1,11 +1,7 @@
 package io.suanpan.backoffice.settle.bank;
 
-import io.suanpan.backoffice.input.AmountForm;
-import io.suanpan.backoffice.input.Cells;
-import io.suanpan.backoffice.input.CsvTable;
-import io.suanpan.backoffice.input.InputFile;
 import io.suanpan.backoffice.settle.plan.MerchantList;
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Payout;
 import io.suanpan.backoffice.settle.stored.PayoutBook;
@@ -16,6 +12,10 @@ import io.suanpan.backoffice.settle.stored.Runs;
 import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.client.OrderEvent;
 import io.suanpan.client.Statement;
+import io.suanpan.input.file.AmountForm;
+import io.suanpan.input.file.Cells;
+import io.suanpan.input.file.CsvTable;
+import io.suanpan.input.file.InputFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,12 +36,12 @@ public final class LostPayouts {
     public static final String OPTIONS = " --confirm-restore FILE...";
 
     private final Books books;
-    private final Plan plan;
+    private final SettlementPlan plan;
     private final Runs runs;
     /** Payouts of the files that the ledger does not have under their own numbers. */
     private final Map<PayoutNumber, Long> sent = new HashMap<>();
 
-    public LostPayouts(final Books books, final Plan plan, final Runs runs) {
+    public LostPayouts(final Books books, final SettlementPlan plan, final Runs runs) {
         this.books = books;
         this.plan = plan;
         this.runs = runs;

@@ -1,6 +1,6 @@
 package io.suanpan.backoffice.settle.bank;
 
-import io.suanpan.backoffice.settle.plan.Plan;
+import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Effect;
 import io.suanpan.backoffice.settle.stored.Evidence;
@@ -24,7 +24,7 @@ import java.util.Map;
  */
 public final class PayoutReview {
     private final PayoutBook book;
-    private final Plan plan;
+    private final SettlementPlan plan;
     private final Runs runs;
     private final Run run;
     private boolean isContested;
@@ -32,7 +32,7 @@ public final class PayoutReview {
     private LocalDate executed;
     private long givenBack;
 
-    PayoutReview(final Books books, final Plan plan, final Runs runs, final Run run) {
+    PayoutReview(final Books books, final SettlementPlan plan, final Runs runs, final Run run) {
         this.book = new PayoutBook(books, plan);
         this.plan = plan;
         this.runs = runs;
@@ -44,7 +44,7 @@ public final class PayoutReview {
      *
      * @param mayBook whether money first follows the notes that it has not followed yet
      */
-    public static Map<Long, List<Payout>> unclear(final Books books, final Plan plan, final Runs runs, final boolean mayBook)
+    public static Map<Long, List<Payout>> unclear(final Books books, final SettlementPlan plan, final Runs runs, final boolean mayBook)
         throws IOException {
         final Map<Long, List<Payout>> merchants = new HashMap<>();
         final PayoutBook book = new PayoutBook(books, plan);
@@ -72,7 +72,7 @@ public final class PayoutReview {
     long confirm(final LocalDate agreed, final Problems problems) throws IOException {
         book.walk(runs, run, payouts -> payouts.forEach(this::survey));
         book.walk(runs, run, payouts -> {
-            payouts.forEach(payout -> judge(payout, agreed));
+            payouts.forEach(payout -> check(payout, agreed));
             givenBack += Collections.frequency(book.write(runs, payouts), Effect.GIVEN_BACK);
             for (final Payout payout : payouts) {
                 if (payout.isChanged() && payout.problem() != null) {
@@ -90,7 +90,7 @@ public final class PayoutReview {
         }
     }
 
-    private void judge(final Payout payout, final LocalDate agreed) {
+    private void check(final Payout payout, final LocalDate agreed) {
         if (payout.state() == PayoutState.RETURNING && agreed == null && !payout.isReturnInDoubt()) {
             payout.become(PayoutState.RETURNED);
         } else if (payout.state() == PayoutState.REJECTED) {

@@ -3,10 +3,10 @@ package io.suanpan.backoffice.settle.stored;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.suanpan.backoffice.input.ExplainedException;
 import io.suanpan.backoffice.restore.NoSettlement;
 import io.suanpan.backoffice.restore.PayoutTimes;
 import io.suanpan.engine.command.Id128;
+import io.suanpan.input.file.ExplainedException;
 import java.time.LocalDate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,10 +20,10 @@ class RestoredStepsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Step.class)
-    void shouldBeRefusedWithoutTheAddOn(final Step step) {
+    @EnumSource(SettlementStep.class)
+    void shouldBeRefusedWithoutTheAddOn(final SettlementStep step) {
         for (final long account : new long[] {1, Long.MAX_VALUE}) {
-            final Id128 id = Id128.of(step.id(LocalDate.of(2026, 11, 24), account, Step.ATTEMPTS - 1));
+            final Id128 id = Id128.of(step.id(LocalDate.of(2026, 11, 24), account, SettlementStep.ATTEMPTS - 1));
             assertThrows(ExplainedException.class, () -> new NoSettlement().userData(id, Id128.ZERO));
         }
     }
