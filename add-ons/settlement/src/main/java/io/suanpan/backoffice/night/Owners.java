@@ -67,7 +67,7 @@ record Owners(Books books, BillOrders orders, long channel) {
         }
         final BillOrders.Found found = orders.only(item);
         if (found != null) {
-            return ofRow(item, found, amount, unconfirmed);
+            return mayBeOfUnbookedCapture(item, found) ? null : ofRow(item, found, amount, unconfirmed);
         }
         if (item.isNamed()) {
             return null;
@@ -91,6 +91,12 @@ record Owners(Books books, BillOrders orders, long channel) {
         Weights.ofAll(all, Set.of(channel), Set.of())
             .forEach((account, got) -> withheld.putIfAbsent(account, Weights.part(Math.min(amount, sale.amount()), got, sale.amount())));
         return new Shares(sale.id(), date(sale.bookDate()), charged, withheld, null, false);
+    }
+
+    /** A row with the number of a cart's authorization can be about a seller whose capture the books still lack. */
+    private boolean mayBeOfUnbookedCapture(final OpenItem item, final BillOrders.Found found) {
+        return item.isNamed() && found.order().payees().size() > 1 && found.order().reserved() > 0
+            && orders.numbers().capture(item) == null;
     }
 
     /** The same for money out whose order another channel has paid. */

@@ -150,6 +150,17 @@ class NumberedRowsTest {
     }
 
     @Test
+    void shouldStopAtAChargebackThatCanBeOfACaptureWhichTheBooksLack() throws IOException {
+        shop.send(OrderCommand.pay("7", 1_000).payer(Shop.CHANNEL, 1_000).payee(A, 500).payee(B, 500).authorize(0), "ch_a");
+        shop.send(capture("7", B, 500), "ch_b");
+        shop.send(pay("8", A, 400), "ch_8");
+
+        shop.end("ch_b,,charge,500", "ch_8,,charge,400", "dp_1,ch_a,dispute,-400");
+
+        assertEquals(0, shop.paid().get(0));
+    }
+
+    @Test
     void shouldBookNoChargebackBesideADisputeWithoutANumber() throws IOException {
         shop.send(pay("7", A, 1_000), "ch_1");
         shop.send(OrderCommand.dispute("7", "D").amount(400), "");
