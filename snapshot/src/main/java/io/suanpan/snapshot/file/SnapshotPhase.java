@@ -12,9 +12,9 @@ public enum SnapshotPhase {
     /** Pages are being written. Reported each time that a part is synced to disk. */
     WRITING,
     /** Everything is written, but not everything is synced to disk. */
-    SYNCING,
+    FORCING,
     /** All is on the disk, under the other name. */
-    SYNCED,
+    FORCED,
     /** It has its name, of which the disk may not know yet. */
     RENAMED,
     /** It is there for good and is being read back. */

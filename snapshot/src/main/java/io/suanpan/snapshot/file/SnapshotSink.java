@@ -89,10 +89,10 @@ public final class SnapshotSink implements PageSink, AutoCloseable {
      */
     public void finish() throws IOException {
         flush();
-        phases.accept(SnapshotPhase.SYNCING);
+        phases.accept(SnapshotPhase.FORCING);
         channel.force(true);
         channel.close();
-        phases.accept(SnapshotPhase.SYNCED);
+        phases.accept(SnapshotPhase.FORCED);
         DurableFiles.rename(aside, file);
         phases.accept(SnapshotPhase.RENAMED);
         finished = true;
