@@ -78,6 +78,11 @@ record Booking(Notes notes, Note note, OrderRecord order, Notes ofOrder) {
         return notes.ofKind(Kind.REVERSAL).mapToLong(Note::value).min().orElse(amount());
     }
 
+    /** Amount that stays once the reversals that have begun are finished. */
+    long keptInTheEnd() {
+        return notes.ofKind(Kind.REVERSAL).mapToLong(reversal -> reversal.value() - reversal.order()).min().orElse(amount());
+    }
+
     boolean wasReversedTo(final long kept) {
         return notes.ofKind(Kind.REVERSAL).anyMatch(reversal -> reversal.value() == kept);
     }

@@ -55,8 +55,14 @@ final class CardPayment {
             if (!own.bookings().isEmpty()) {
                 return repeat(own);
             }
-            return message.isAdvice() ? bookAdvice(own) : decideRequest(own);
+            return message.isAdvice() ? bookAdvice(own).thenCompose(this::unlessBooked) : decideRequest(own);
         });
+    }
+
+    /** No note guards the reads behind the refusal of an advice, and another copy can have been booked between them. */
+    private CompletableFuture<Response> unlessBooked(final Response response) {
+        return response.isDone() ? completedFuture(response)
+            : books.find(keys).thenCompose(own -> own.bookings().isEmpty() ? completedFuture(response) : repeat(own));
     }
 
     /** Answers a message that is booked. Gives the booking the new time of this copy, and applies the reversals that were waiting. */
@@ -110,8 +116,11 @@ final class CardPayment {
         });
     }
 
-    /** Makes the booking of a request that of its advice. */
+    /** Makes the booking of a request that of its advice. First finishes a reversal that has begun, which is no partial one. */
     private CompletableFuture<Response> replace(final Found own, final Booking request) {
+        if (request.keptInTheEnd() < request.kept()) {
+            return reversals.lower(request, request.keptInTheEnd()).thenApply(lowered -> again(lowered, "a reversal of its request"));
+        }
         if (request.amount() != amount || (request.kept() != amount && !request.isCompleted()) || request.notes().has(Kind.REFUND_AGAIN)) {
             return completedFuture(Response.DUPLICATE);
         }
@@ -213,12 +222,15 @@ final class CardPayment {
         }
         final Note part = new Note(Kind.PART, excess, parts.size(), sale.note().order());
         return books.change(Stream.of(own.add(part), ofRequest, List.of(note)).flatMap(List::stream).toList(), call)
-            .thenApply(paid -> {
-                if (paid.isDone()) {
-                    throw new CardBooks.OutdatedException("its own excess"); // the next try reads it
-                }
-                return paid;
-            });
+            .thenApply(paid -> again(paid, "its own excess"));
+    }
+
+    /** Ends this try after a change that the next one must read. */
+    private static Response again(final Response changed, final String change) {
+        if (changed.isDone()) {
+            throw new CardBooks.OutdatedException(change);
+        }
+        return changed;
     }
 
     private CompletableFuture<Response> refundStep(final Found own, final Booking sale, final long part) {

@@ -13,7 +13,7 @@ import java.util.UUID;
  * @param amount field 4 of the message
  * @param value  see {@link Kind}
  * @param order  of a booking or a part, the packed key that is the number of its order, or of the sale with an id that it refunds;
- *               0 = an adapter up to 0.7.0 has booked it
+ *               0 = an adapter up to 0.7.0 has booked it. Of a reversal in several steps, the amount that it has still to return
  */
 record Note(Kind kind, long amount, long value, long order) {
     /** Amount of an early reversal that concerns its original whatever that has. */

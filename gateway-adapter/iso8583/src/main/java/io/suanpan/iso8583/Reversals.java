@@ -126,7 +126,7 @@ final class Reversals {
         final OrderCommand call = original.left() > 0 ? fact(original, amount)
             : OrderCommand.refund(original.order().number(), number(original)).amount(amount).byChannel();
         return amount == due ? books.change(List.of(note), call)
-            : thenLower(books.change(List.of(original.notes().add(reversal(original, original.kept() - amount))), call), original, kept);
+            : thenLower(books.change(List.of(original.notes().add(step(original, amount, kept))), call), original, kept);
     }
 
     /** Reverses a refund step. Takes the excess of its order first, so that no money is both returned and refundable. */
@@ -145,7 +145,7 @@ final class Reversals {
         }
         final long amount = Math.min(due, refund.excess());
         if (amount > 0) {
-            return thenLower(books.change(refund.addWithExcess(reversal(refund, refund.kept() - amount), -amount, 0),
+            return thenLower(books.change(refund.addWithExcess(step(refund, amount, kept), -amount, 0),
                 fromCard(refund, amount)), refund, kept);
         }
         final Note note = due == refund.left() ? reversal(refund, kept) : new Note(Kind.REFUND_AGAIN, refund.left() - due, kept);
@@ -183,6 +183,12 @@ final class Reversals {
 
     private static Note reversal(final Booking original, final long kept) {
         return new Note(Kind.REVERSAL, original.amount(), kept);
+    }
+
+    /** Note of a step that returns an amount on the way to what stays. */
+    private static Note step(final Booking original, final long amount, final long kept) {
+        final long now = original.kept() - amount;
+        return new Note(Kind.REVERSAL, original.amount(), now, now - kept);
     }
 
     private CompletableFuture<Response> idle(final List<Command> notes, final Idle why) {

@@ -21,9 +21,13 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 import org.slf4j.LoggerFactory;
@@ -62,15 +66,32 @@ class IssuerTableTest {
         ledger.close();
     }
 
+    @BeforeEach
+    void openAccounts() throws IOException {
+        issuer = new Issuer(IsoSettingsTest.example("merchants.accounts { SHOP = " + merchant + " }"), ledger.client(), Messages.CLOCK);
+        ledger.wallet(card, 10 * AMOUNT);
+        ledger.wallet(merchant, 0);
+    }
+
+    /** The dispute makes the reversal take two steps. The reads let the advice begin at different moments of them. */
+    @RepeatedTest(60)
+    void shouldBookAdviceWhileItsRequestIsReversed(final RepetitionInfo repetition) {
+        happen("0200");
+        execute(OrderCommand.dispute(reference("0200", TIME), "D").amount(AMOUNT / 4));
+        final CompletableFuture<Response> reversal = issuer.decide(message("0400"));
+        for (int reads = repetition.getCurrentRepetition() % 4; reads > 0; reads--) {
+            ledger.balance(card);
+        }
+        assertEquals("00", send("0220 90=").code());
+        assertEquals("00", reversal.join().code());
+        ledger.client().execute(OrderCommand.winDispute(reference("0200", TIME), "D"));
+        ledger.assertBalance(merchant, AMOUNT);
+    }
+
     @ParameterizedTest(name = "{0}: {1}")
     @CsvFileSource(resources = "/pairs.table", delimiter = '|')
     void shouldAnswerAsTheGuideSays(
-        final String earlier, final String message, final String code, final long paid, final long held, final String log)
-        throws IOException {
-        final IsoSettings settings = IsoSettingsTest.example("merchants.accounts { SHOP = " + merchant + " }");
-        issuer = new Issuer(settings, ledger.client(), Messages.CLOCK);
-        ledger.wallet(card, 10 * AMOUNT);
-        ledger.wallet(merchant, 0);
+        final String earlier, final String message, final String code, final long paid, final long held, final String log) {
         for (final String step : earlier.split(", ", -1)) {
             happen(step);
         }
