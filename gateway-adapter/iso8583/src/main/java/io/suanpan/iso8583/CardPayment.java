@@ -59,7 +59,7 @@ final class CardPayment {
         });
     }
 
-    /** No note guards the reads behind the refusal of an advice, and another copy can have been booked between them. */
+    /** Reads again before it refuses an advice, because another copy of it can have been booked since the first read. */
     private CompletableFuture<Response> unlessBooked(final Response response) {
         return response.isDone() ? completedFuture(response)
             : books.find(keys).thenCompose(own -> own.bookings().isEmpty() ? completedFuture(response) : repeat(own));
@@ -116,7 +116,7 @@ final class CardPayment {
         });
     }
 
-    /** Makes the booking of a request that of its advice. First finishes a reversal that has begun, which is no partial one. */
+    /** Makes the booking of a request that of its advice. A half-done reversal looks like a partial one, so it is finished first. */
     private CompletableFuture<Response> replace(final Found own, final Booking request) {
         if (request.keptInTheEnd() < request.kept()) {
             return reversals.lower(request, request.keptInTheEnd()).thenApply(lowered -> again(lowered, "a reversal of its request"));
