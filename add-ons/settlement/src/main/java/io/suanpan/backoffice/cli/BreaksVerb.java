@@ -3,6 +3,7 @@ package io.suanpan.backoffice.cli;
 import io.suanpan.backoffice.night.Break;
 import io.suanpan.backoffice.night.Breaks;
 import io.suanpan.backoffice.night.NightPlan;
+import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.client.SuanpanClient;
 import io.suanpan.node.cli.ExitCode;
 import io.suanpan.node.cli.OutputFormat;
@@ -46,7 +47,7 @@ public final class BreaksVerb extends Verb {
         final NightPlan plan = NightPlan.read(night.planFile);
         final NodeNights nights = night.nights(err());
         try (SuanpanClient client = night.connect(nights); TaskReports progress = new TaskReports(isInteractive())) {
-            final Breaks breaks = new Breaks(client, plan, nights.today(), progress);
+            final Breaks breaks = new Breaks(new Books(client), plan, nights.today(), progress);
             if (id == null) {
                 show(breaks.list());
                 return ExitCode.OK;

@@ -240,7 +240,7 @@ public final class SettleVerb extends Verb {
         for (final Path file : answers) {
             final AnswerReport report;
             try (ProgressReport progress = ProgressReport.ofThings("booking", "answers", isInteractive())) {
-                report = new BankAnswers(client, plan, (done, all) -> progress.onProgress(0, done, done, all)).apply(file);
+                report = new BankAnswers(new Books(client), plan, (done, all) -> progress.onProgress(0, done, done, all)).apply(file);
             }
             problems += show(report);
         }

@@ -22,21 +22,13 @@ import java.util.zip.CheckedOutputStream;
  * Cache of the pages of postings, with a file for each part: the pages behind their lengths, and a CRC32C. A file that is missing, torn
  * or unwritable only costs another read of the node, so nothing is synced. Thread-safe.
  */
-final class PartFiles {
+record PartFiles(Path directory, double leastFree) {
     /** Share of the disk that stays free. A node on the same disk must keep its room. */
     static final double LEAST_FREE = 0.2;
 
     private static final String SUFFIX = ".postings";
     /** First byte of each checksum. Raise it when rows change their meaning, so that the parts of earlier releases are read again. */
     private static final int VERSION = 7;
-
-    private final Path directory;
-    private final double leastFree;
-
-    PartFiles(final Path directory, final double leastFree) {
-        this.leastFree = leastFree;
-        this.directory = directory;
-    }
 
     /** Empty = the cache lacks the part. */
     List<byte[]> read(final long part) {

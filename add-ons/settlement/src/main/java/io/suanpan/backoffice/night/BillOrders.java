@@ -18,21 +18,15 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Orders that the rows of a channel's bill name. A row that can mean several names none. */
-final class BillOrders {
-
-    private final Books books;
-    private final Channel channel;
-    private final long payer;
-    private final Merchants merchants;
-    private final boolean hasUniqueNumbers;
-    private final KeyedPostings keyed;
-    private final BookedNumbers numbers;
-    private final boolean needsCapture;
-
+/**
+ * Orders that the rows of a channel's bill name. A row that can mean several names none.
+ *
+ * @param keyed postings without a reference that carry a key
+ */
+record BillOrders(Books books, Channel channel, long payer, Merchants merchants, boolean needsCapture, KeyedPostings keyed,
+    BookedNumbers numbers, boolean hasUniqueNumbers) {
     /** Order, with its scope; null = it has none. */
     record Found(String scope, String number, OrderRecord order) {
-
         Stream<OrderEvent> done(final OrderEvent.Kind kind) {
             return order.timeline().stream().filter(step -> step.kind() == kind && step.result() == Reason.OK);
         }
@@ -85,18 +79,6 @@ final class BillOrders {
     BillOrders(final Books books, final Channel channel, final Merchants merchants) {
         this(books, channel, channel.account(), merchants, true, new KeyedPostings(books, channel), new BookedNumbers(books, channel),
             channel.format().bill(channel.money().currency()).hasUniqueNumbers());
-    }
-
-    private BillOrders(final Books books, final Channel channel, final long payer, final Merchants merchants, final boolean needsCapture,
-        final KeyedPostings keyed, final BookedNumbers numbers, final boolean hasUniqueNumbers) {
-        this.payer = payer;
-        this.needsCapture = needsCapture;
-        this.merchants = merchants;
-        this.books = books;
-        this.channel = channel;
-        this.hasUniqueNumbers = hasUniqueNumbers;
-        this.keyed = keyed;
-        this.numbers = numbers;
     }
 
     /** The same search, which also finds orders that have captured nothing. */
@@ -197,15 +179,6 @@ final class BillOrders {
     private boolean stands(final LocalDate booked, final int code, final LocalDate date) {
         return booked == null || booked.isBefore(date)
             || (booked.equals(date) && !channel.codes().isEmpty() && !channel.codes().contains(code));
-    }
-
-    /** Postings without a reference that carry a key. */
-    KeyedPostings keyed() {
-        return keyed;
-    }
-
-    BookedNumbers numbers() {
-        return numbers;
     }
 
     private boolean isSale(final Transfer posting) {

@@ -25,23 +25,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
-/** Numbers that a channel has given to our payments and steps. Any thread. */
-final class BookedNumbers implements ChannelNumbers.Source {
+/**
+ * Numbers that a channel has given to our payments and steps. Any thread.
+ *
+ * @param areCompared true if the channel's bills have none of our numbers, so that their rows match by these
+ */
+record BookedNumbers(Books books, long channel, boolean areCompared) implements ChannelNumbers.Source {
     private static final int NUMBERS_A_READ = 500;
 
-    private final Books books;
-    private final long channel;
-    private final boolean areCompared;
-
     BookedNumbers(final Books books, final Channel channel) {
-        this.books = books;
-        this.channel = channel.account();
-        areCompared = channel.keys().comparesReferences() && channel.format().bill(channel.money().currency()).lacksOurNumbers();
-    }
-
-    /** Returns true if the channel's bills have none of our numbers, so that their rows match by these. */
-    boolean areCompared() {
-        return areCompared;
+        this(books, channel.account(),
+            channel.keys().comparesReferences() && channel.format().bill(channel.money().currency()).lacksOurNumbers());
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.SettleException;
-import io.suanpan.client.SuanpanClient;
 import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -18,14 +17,10 @@ import java.util.stream.Stream;
 /**
  * Lists the breaks of the end-of-day plan, and decides one by its id. A decision makes its bookings, all or none, under ids that follow
  * from the break. So it can be killed and repeated. One thread.
+ *
+ * @param today current book date of the ledger
  */
-public final class Breaks {
-    private final Books books;
-    private final NightPlan plan;
-    private final LocalDate today;
-    private final ReconcileProgress progress;
-    private final DayPostings days;
-
+public record Breaks(Books books, NightPlan plan, LocalDate today, ReconcileProgress progress) {
     /** Decision on a break. */
     public enum Choice {
         /** The channel is right, so the merchants are charged or credited. */
@@ -34,19 +29,6 @@ public final class Breaks {
         US,
         /** It stays open and withheld, but stops nothing and fires no alert. */
         WAIT
-    }
-
-    /**
-     * Opens the breaks. The client stays open.
-     *
-     * @param today current book date of the ledger
-     */
-    public Breaks(final SuanpanClient client, final NightPlan plan, final LocalDate today, final ReconcileProgress progress) {
-        this.books = new Books(client);
-        this.plan = plan;
-        this.today = today;
-        this.progress = progress;
-        days = new DayPostings(plan.directory().resolve("postings"), progress);
     }
 
     /** Lists the breaks of the bills that the end-of-day run has compared, oldest first. Changes nothing. */
@@ -73,7 +55,7 @@ public final class Breaks {
             final NightReport report = new NightReport(plan, today);
             final Channels channels = new Channels(books, plan, directory, report);
             // A decision must rest on all bills that have come.
-            channels.reconcile(report.newest(), days, progress);
+            channels.reconcile(report.newest(), days(), progress);
             channels.review(true);
             final String done = decide(channels, wanted, choice);
             if (done == null) {
@@ -124,12 +106,16 @@ public final class Breaks {
                 + "on, close the date, and decide both breaks --as us");
             require(!found.dues().isEmpty() || (found.withheld() == 0 && !found.id().equals(found.item())), found,
                 "no merchant is known for it. Book its counterpart yourself, or put back its bill, or decide it --as us");
-            channels.withholdGains(review, found, days);
+            channels.withholdGains(review, found, days());
         }
         review.decisions().book(found.id(), found.item(), found.since(), choice, found.uncorrected(),
             choice == Choice.MERCHANT ? found.dues() : Map.of());
         return "it is booked through suspense account " + review.reconciliation.channel().suspense()
             + (choice == Choice.US && found.withheld() > 0 ? ". The next run releases what was withheld" : "");
+    }
+
+    private DayPostings days() {
+        return new DayPostings(plan.directory().resolve("postings"), progress);
     }
 
     private static void requireReviewed(final Channels channels, final NightReport report) {

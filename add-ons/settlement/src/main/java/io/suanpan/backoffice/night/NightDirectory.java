@@ -21,25 +21,18 @@ import java.util.List;
 
 /**
  * Directory with the results of one end-of-day plan. It is only a cache, and is locked for one process. Each file is replaced atomically.
+ *
+ * @param lock null = it is only read
  */
-final class NightDirectory implements Closeable {
+record NightDirectory(Path path, FileChannel lock) implements Closeable {
     /** File that ties it to its plan: the plan's path, and then a line for each channel that it has had. */
     private static final String OWNER = "plan.txt";
-
-    private final Path path;
-    /** Null = it is only read. */
-    private final FileChannel lock;
 
     /** Work that can be repeated. */
     @FunctionalInterface
     interface Work {
         /** Returns whether nothing is left to do. */
         boolean finish() throws IOException;
-    }
-
-    private NightDirectory(final Path path, final FileChannel lock) {
-        this.path = path;
-        this.lock = lock;
     }
 
     /** Locks the directory of a plan. */

@@ -24,7 +24,6 @@ import java.util.stream.Stream;
  * no clock. A failed step blocks only the steps that depend on it. For one use, on one thread.
  */
 public final class NightRun {
-    private final SuanpanClient client;
     private final Books books;
     private final AccountLists accounts;
     private final IntFunction<Confirmations.Accounts> withUnconfirmed;
@@ -48,7 +47,6 @@ public final class NightRun {
         final NightPlan plan, final LocalDate today,
         final ReconcileProgress progress,
         final SettleProgress settling) {
-        this.client = client;
         this.books = new Books(client);
         this.accounts = accounts;
         this.withUnconfirmed = withUnconfirmed;
@@ -84,7 +82,7 @@ public final class NightRun {
      */
     public NightReport run() throws IOException {
         try (NightDirectory directory = NightDirectory.open(plan)) {
-            plan.plans().forEach(each -> payouts.add(new PayoutSteps(client, each, directory, report, days, settling)));
+            plan.plans().forEach(each -> payouts.add(new PayoutSteps(books, each, directory, report, days, settling)));
             if (payouts.removeIf(each -> !report.attempt("settlement", NightStep.SETTLED, report::newest, each::settled))) {
                 report.unknown(NightStep.SETTLED, NightStep.PAID_OUT);
             }
@@ -132,7 +130,7 @@ public final class NightRun {
     /** Confirms for the accounts that no settlement has, and names the money that no channel reconciles. */
     private void confirm(final int ledger, final NightDirectory directory) throws IOException {
         final Confirmations confirmations = channels.confirmations(ledger);
-        NightDirectory.once(directory.confirmed(ledger), confirmations.version() + '@' + client.epochNs(), () -> {
+        NightDirectory.once(directory.confirmed(ledger), confirmations.version() + '@' + books.epochNs(), () -> {
             confirmations.confirm(withUnconfirmed.apply(ledger), days);
             return true;
         });

@@ -18,7 +18,6 @@ import io.suanpan.backoffice.settle.stored.PlanPublisher;
 import io.suanpan.backoffice.settle.stored.Run;
 import io.suanpan.backoffice.settle.stored.RunAttribute;
 import io.suanpan.backoffice.settle.stored.Runs;
-import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.acts.NightStep;
 import io.suanpan.engine.file.FileLookup;
@@ -34,7 +33,6 @@ import java.util.stream.Stream;
 
 /** Steps of an end-of-day run for one settlement plan. Their state is in the ledger. */
 final class PayoutSteps {
-    private final SuanpanClient client;
     private final Books books;
     private final SettlementPlan plan;
     private final NightDirectory directory;
@@ -44,11 +42,10 @@ final class PayoutSteps {
     /** True if this run has left a merchant out, or has found that the cause of an earlier one lasts. */
     private boolean hasProblems;
 
-    PayoutSteps(final SuanpanClient client, final SettlementPlan plan, final NightDirectory directory, final NightReport report,
+    PayoutSteps(final Books books, final SettlementPlan plan, final NightDirectory directory, final NightReport report,
         final DayPostings days, final SettleProgress progress) {
         this.days = days;
-        this.client = client;
-        this.books = new Books(client);
+        this.books = books;
         this.plan = plan;
         this.directory = directory;
         this.report = report;
@@ -118,7 +115,7 @@ final class PayoutSteps {
     }
 
     void setAsideReturnedFiles() throws IOException {
-        for (final String returned : new Settlement(client, plan, progress).setAsideReturnedFiles()) {
+        for (final String returned : new Settlement(books.client(), plan, progress).setAsideReturnedFiles()) {
             report.add(Outcome.STOPPED, returned);
             report.stop(NightStep.PAID_OUT, report.newest());
         }
@@ -126,7 +123,7 @@ final class PayoutSteps {
 
     /** Settles a date. For a settled one, this only delivers files that a killed run has left behind. Returns false if the date waits. */
     boolean settle(final LocalDate date) throws IOException {
-        final SettleReport settled = new Settlement(client, plan, progress).reading(days).run(date);
+        final SettleReport settled = new Settlement(books.client(), plan, progress).reading(days).run(date);
         final boolean waits = settled.waits();
         hasProblems |= settled.outcome() == SettleReport.Outcome.SETTLED && settled.problems() > 0;
         if (waits || settled.outcome() == SettleReport.Outcome.SETTLED || !settled.files().isEmpty()) {
@@ -197,7 +194,7 @@ final class PayoutSteps {
     /** The mark only saves time: the ledger takes each piece of evidence once. */
     private void once(final String name, final String version, final NightDirectory.Work booking) throws IOException {
         NightDirectory.once(directory.file("answers").resolve(plan.controlAccount() + "-" + OrderNumber.hash(name)),
-            version + '@' + client.epochNs(), booking); // a restore can have lost the bookings
+            version + '@' + books.epochNs(), booking); // a restore can have lost the bookings
     }
 
     private void tellNews(final AnswerReport answer) {
@@ -214,10 +211,10 @@ final class PayoutSteps {
     }
 
     private BankAnswers bank() {
-        return new BankAnswers(client, plan, progress);
+        return new BankAnswers(books, plan, progress);
     }
 
     private Runs runs() {
-        return Runs.read(client, plan.controlAccount());
+        return new Runs(books, plan.controlAccount());
     }
 }

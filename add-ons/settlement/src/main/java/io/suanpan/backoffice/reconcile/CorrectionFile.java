@@ -13,27 +13,16 @@ import java.io.OutputStream;
  * <p>A correction always has the same id: the {@linkplain OrderNumber#hash hash} of book date, account, kind and key.
  * If it is applied twice, the second time answers {@code exists}. If the bill has changed meanwhile, it answers
  * {@code exists_with_different_amount}.
+ *
+ * @param suspense account for unexplained amounts
+ * @param out      receives the corrections; not closed
  */
-final class CorrectionFile implements Match.Listener {
+record CorrectionFile(ReconcileSettings context, long suspense, OutputStream out) implements Match.Listener {
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int LINE_BYTES = 512;
 
-    private final ReconcileSettings context;
-    private final long suspense;
-    private final OutputStream out;
-    private final JsonBytes json = new JsonBytes(LINE_BYTES);
-
-    /**
-     * Creates the file.
-     *
-     * @param context  settings of the reconciliation
-     * @param suspense account for unexplained amounts
-     * @param out      receives the corrections; not closed
-     */
-    CorrectionFile(final ReconcileSettings context, final long suspense, final OutputStream out) {
-        this.context = context;
-        this.suspense = suspense;
-        this.out = new BufferedOutputStream(out, BUFFER_BYTES);
+    CorrectionFile {
+        out = new BufferedOutputStream(out, BUFFER_BYTES);
     }
 
     /** Id of the correction of a match. */
@@ -51,7 +40,7 @@ final class CorrectionFile implements Match.Listener {
         final Id128 id = id(context, match);
         final boolean toChannel = owed > 0;
         final Id128 carried = match.either().carried();
-        json.clear().startObject();
+        final JsonBytes json = new JsonBytes(LINE_BYTES).startObject();
         json.name("op").text("transfer");
         json.name("id").id(id.hi(), id.lo());
         json.name("debit_account_id").unsigned(toChannel ? context.account() : suspense);

@@ -13,8 +13,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 
-/** Row, or sum of a day, about which the books and the bills so far do not agree. Immutable. */
-public final class OpenItem {
+/**
+ * Row, or sum of a day, about which the books and the bills so far do not agree. Immutable.
+ *
+ * @param id      permanent id of the item, and of its correction
+ * @param since   book date on which it began
+ * @param changed book date of its newest row
+ */
+public record OpenItem(Id128 id, LocalDate since, LocalDate changed, Match match) {
     /** Header for {@link #write}. */
     public static final List<String> COLUMNS = List.of("id", "state", "since", "age_days", "outcome", "kind", "duplicate", "number",
         "channel_no", "our_amount", "their_amount", "our_status", "their_status", "transfer_id", "their_time", "scope", "order_number");
@@ -32,18 +38,6 @@ public final class OpenItem {
     /** The call and the sale of both rows come last. The files of earlier releases lack those too. */
     private static final int CALLS = PARTS + 2 * PART_FIELDS;
 
-    private final Id128 id;
-    private final LocalDate since;
-    private final LocalDate changed;
-    private final Match match;
-
-    OpenItem(final Id128 id, final LocalDate since, final LocalDate changed, final Match match) {
-        this.id = id;
-        this.since = since;
-        this.changed = changed;
-        this.match = match;
-    }
-
     /** Reads what {@link #line} has written. */
     public static OpenItem ofLine(final String line) {
         final String[] fields = line.split(TAB, -1);
@@ -56,21 +50,6 @@ public final class OpenItem {
         return String.join(TAB, OrderNumber.hex(id), since.toString(), changed.toString(), Boolean.toString(match.duplicate()),
             line(match.ours()), line(match.theirs()), parts(match.ours()), parts(match.theirs()), call(match.ours()),
             call(match.theirs()));
-    }
-
-    /** Permanent id of the item, and of its correction. */
-    public Id128 id() {
-        return id;
-    }
-
-    /** Book date on which it began. */
-    public LocalDate since() {
-        return since;
-    }
-
-    /** Book date of its newest row. */
-    public LocalDate changed() {
-        return changed;
     }
 
     /** Amount by which the channel owes us more than the books say; negative = less. */
@@ -231,10 +210,6 @@ public final class OpenItem {
         sheet.text(ours == null ? null : ours.status().text()).text(theirs == null ? null : theirs.status().text())
             .text(ours == null ? null : ours.reference()).text(theirs == null ? null : theirs.time())
             .text(parts().scope()).text(parts().order()).endRow();
-    }
-
-    Match match() {
-        return match;
     }
 
     /** Returns true if a row of a later date can take the place of its side, on which no money has moved so far. */

@@ -31,25 +31,16 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** Payouts in a node's own ledger. A key sees those of the accounts whose statements it may read. Thread-safe. */
-final class NodePayouts implements PayoutSource, PayoutView.Source {
+/**
+ * Payouts in a node's own ledger. A key sees those of the accounts whose statements it may read. Thread-safe.
+ *
+ * @param caller key whose rate the reads count against; null = this is the source, which only starts requests
+ */
+record NodePayouts(Node node, AccessKey caller) implements PayoutSource, PayoutView.Source {
     /** Days that are searched for an account whose first posting has no book date. */
     private static final int MOST_DAYS = 3_660;
     private static final Set<ResultCode> OF_LOOKUPS = EnumSet.of(ResultCode.OK, ResultCode.NOT_FOUND, ResultCode.DECLINED,
         ResultCode.ALREADY_REVERSED);
-
-    private final Node node;
-    /** Key whose rate the reads count against; null = this is the source, which only starts requests. */
-    private final AccessKey caller;
-
-    NodePayouts(final Node node) {
-        this(node, null);
-    }
-
-    private NodePayouts(final Node node, final AccessKey caller) {
-        this.node = node;
-        this.caller = caller;
-    }
 
     @Override
     public long writePage(final AccessKey key, final Selection page, final JsonBytes json) {

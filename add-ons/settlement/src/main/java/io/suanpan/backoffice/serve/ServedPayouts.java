@@ -8,6 +8,6 @@ import io.suanpan.node.nights.PayoutService;
 public final class ServedPayouts implements PayoutService {
     @Override
     public PayoutSource of(final Node node) {
-        return new NodePayouts(node);
+        return new NodePayouts(node, null);
     }
 }

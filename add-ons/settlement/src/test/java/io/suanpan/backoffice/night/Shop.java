@@ -9,6 +9,7 @@ import io.suanpan.backoffice.settle.bank.AnswerReport;
 import io.suanpan.backoffice.settle.bank.BankAnswers;
 import io.suanpan.backoffice.settle.bank.SettleProgress;
 import io.suanpan.backoffice.settle.plan.SettlementPlan;
+import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Decision;
 import io.suanpan.backoffice.settle.stored.PayoutNumber;
 import io.suanpan.backoffice.settle.stored.Runs;
@@ -309,7 +310,7 @@ final class Shop implements AutoCloseable {
     }
 
     Breaks breaks() {
-        return new Breaks(client, NightPlan.read(home.resolve("night.conf")), day(today), ReconcileProgress.NONE);
+        return new Breaks(new Books(client), NightPlan.read(home.resolve("night.conf")), day(today), ReconcileProgress.NONE);
     }
 
     /** States of a step for all dates, each with its count unless that is 0. */

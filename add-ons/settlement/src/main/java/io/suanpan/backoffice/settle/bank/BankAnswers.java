@@ -17,21 +17,10 @@ import java.time.LocalDate;
  * Books what the bank says about payouts, in answers and in statements, and what an operator decides. A file can be applied any number of
  * times, and files in any order. One thread.
  */
-public final class BankAnswers {
-    private final Books books;
-    private final SettlementPlan plan;
-    private final SettleProgress progress;
-
-    /** Creates the bookkeeper. The client stays open. */
+public record BankAnswers(Books books, SettlementPlan plan, SettleProgress progress) {
+    /** Creates a bookkeeper that shows no progress. The client stays open. */
     public BankAnswers(final SuanpanClient client, final SettlementPlan plan) {
-        this(client, plan, SettleProgress.NONE);
-    }
-
-    /** As {@link #BankAnswers(SuanpanClient, SettlementPlan)}, with a receiver of the progress. */
-    public BankAnswers(final SuanpanClient client, final SettlementPlan plan, final SettleProgress progress) {
-        this.books = new Books(client);
-        this.plan = plan;
-        this.progress = progress;
+        this(new Books(client), plan, SettleProgress.NONE);
     }
 
     /**

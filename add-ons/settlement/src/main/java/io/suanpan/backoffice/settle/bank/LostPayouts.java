@@ -27,25 +27,13 @@ import org.agrona.collections.LongHashSet;
 
 /**
  * Comparison of the dates that a restore has lost with the files that the bank has got. Their repeated settlements know other bills and
- * postings than the first, so only those files tell what has left. For one use.
+ * postings than the first, so only those files tell what has left.
  */
-public final class LostPayouts {
+public record LostPayouts(Books books, SettlementPlan plan, Runs runs) {
     /** The task that an operator has until then, and the options of {@code suanpan settle} that end it. */
     public static final String TASK = "the dates that the restore has lost are settled again. Book each withdrawal that the ledger has "
         + "declined, and compare the payouts with the files that the bank has got. Until then, no bank file is written";
     public static final String OPTIONS = " --confirm-restore FILE...";
-
-    private final Books books;
-    private final SettlementPlan plan;
-    private final Runs runs;
-    /** Payouts of the files that the ledger does not have under their own numbers. */
-    private final Map<PayoutNumber, Long> sent = new HashMap<>();
-
-    public LostPayouts(final Books books, final SettlementPlan plan, final Runs runs) {
-        this.books = books;
-        this.plan = plan;
-        this.runs = runs;
-    }
 
     /**
      * Lets the plan write bank files again, if the ledger has taken from each merchant what the files have paid it.
@@ -53,8 +41,10 @@ public final class LostPayouts {
      * @throws SettleException if they differ. The output directory then has a list
      */
     public void confirm(final List<Path> files) throws IOException {
+        // Payouts of the files that the ledger does not have under their own numbers.
+        final Map<PayoutNumber, Long> sent = new HashMap<>();
         for (final Path file : files) {
-            read(file);
+            read(file, sent);
         }
         if (sent.keySet().stream().noneMatch(number -> number.bookDate().equals(runs.sentBeforeRestore()))) {
             throw new SettleException("the files have no payout of " + runs.sentBeforeRestore() + ", whose file the bank has got. "
@@ -62,8 +52,8 @@ public final class LostPayouts {
         }
         final Path list = plan.output().resolve(Outbox.PROBLEMS + "after-restore.csv");
         try (Problems problems = new Problems(list)) {
-            comparePayouts(problems);
-            compareRest(problems);
+            comparePayouts(sent, problems);
+            compareRest(sent, problems);
             problems.finish();
             if (problems.count() > 0) {
                 throw new SettleException("the ledger differs from the bank's files. Fix all " + problems.count() + " problems in " + list
@@ -74,16 +64,16 @@ public final class LostPayouts {
         runs.with(plan, runs.lastEnded(), RunAttribute.COMPARED, 0);
     }
 
-    private void read(final Path path) throws IOException {
+    private void read(final Path path, final Map<PayoutNumber, Long> sent) throws IOException {
         try (InputFile file = InputFile.open(path)) {
             final CsvTable table = CsvTable.open(file, List.of("payout_id", "amount"));
             while (table.next()) {
-                onRow(table.cells(), table.column("payout_id"), table.column("amount"));
+                onRow(table.cells(), table.column("payout_id"), table.column("amount"), sent);
             }
         }
     }
 
-    private void onRow(final Cells cells, final int id, final int amount) {
+    private void onRow(final Cells cells, final int id, final int amount, final Map<PayoutNumber, Long> sent) {
         final PayoutNumber number = PayoutNumber.parse(cells.text(id));
         if (number == null || number.isFile() || number.bookDate().isAfter(runs.sentBeforeRestore())) {
             throw cells.bad(id, "must be the id of a payout up to " + runs.sentBeforeRestore() + ", the date of --after-restore");
@@ -97,7 +87,7 @@ public final class LostPayouts {
         }
     }
 
-    private void comparePayouts(final Problems problems) throws IOException {
+    private void comparePayouts(final Map<PayoutNumber, Long> sent, final Problems problems) throws IOException {
         for (final Run run : runs.all().stream().filter(each -> each.bookDate().isAfter(runs.knownAtRestore())).toList()) {
             new PayoutBook(books, plan).walk(runs, run, payouts -> {
                 for (final Payout payout : payouts) {
@@ -113,7 +103,7 @@ public final class LostPayouts {
     }
 
     /** An operator books the other payouts, under any number. So only their sum for each merchant can be compared. */
-    private void compareRest(final Problems problems) throws IOException {
+    private void compareRest(final Map<PayoutNumber, Long> sent, final Problems problems) throws IOException {
         final Map<Long, Long> lacking = new TreeMap<>();
         sent.forEach((number, amount) -> lacking.merge(number.account(), amount, Math::addExact));
         final LongHashSet listed = new LongHashSet();

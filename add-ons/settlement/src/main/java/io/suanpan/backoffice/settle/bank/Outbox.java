@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * however often runs are killed, repeated or started together, and also if somebody takes it away. Another mark then keeps it from
  * appearing again out of a copy of the hidden directory. Main thread.
  */
-public final class Outbox {
+public record Outbox(SettlementPlan plan) {
     public static final String PAYOUTS = "payouts-";
     public static final String STATEMENTS = "statements-";
     public static final String PROBLEMS = "problems-";
@@ -40,14 +40,6 @@ public final class Outbox {
     private static final Pattern DATED = Pattern.compile("(?:payouts|statements)-([0-9]{4}-[0-9]{2}-[0-9]{2})(?:\\..*)?");
     private static final Pattern HIDDEN = Pattern.compile("\\.([0-9]{4}-[0-9]{2}-[0-9]{2})\\.(-?[0-9]+)");
 
-    private final SettlementPlan plan;
-    private final Path directory;
-
-    public Outbox(final SettlementPlan plan) {
-        this.plan = plan;
-        this.directory = plan.output();
-    }
-
     /** Returns true if a file is a bank file, or a part of one. */
     public static boolean isBankFile(final Path file) {
         return file.getFileName().toString().startsWith(PAYOUTS);
@@ -55,24 +47,24 @@ public final class Outbox {
 
     /** Newest book date that has a file here, as text; empty = there is none. */
     public String newestDate(final String identity) throws IOException {
-        final Path note = directory.resolve(NEWEST);
+        final Path note = plan.output().resolve(NEWEST);
         final Stream<String> noted = FileLookup.exists(note) ? Stream.of(Files.readString(note, StandardCharsets.ISO_8859_1).strip())
             : Stream.empty();
         return Stream.concat(noted.filter(text -> text.startsWith(identity + ' ')).map(text -> text.substring(identity.length() + 1)),
-            list(directory).stream().map(file -> DATED.matcher(file.getFileName().toString())).filter(java.util.regex.Matcher::matches)
+            list(plan.output()).stream().map(file -> DATED.matcher(file.getFileName().toString())).filter(java.util.regex.Matcher::matches)
                 .map(name -> name.group(1)))
             .max(Comparator.naturalOrder()).orElse("");
     }
 
     /** Forgets the newest date, because an operator has said which files the bank has. */
     public void forgetNewest() throws IOException {
-        DurableFiles.delete(directory.resolve(NEWEST));
+        DurableFiles.delete(plan.output().resolve(NEWEST));
     }
 
     /** Notes which bank files were taken away, and renames those that have come back. Returns their new names. */
     public List<Path> setAsideReturned(final Runs runs) throws IOException {
         final String newest = newestDate(runs.identity());
-        final List<Path> files = list(directory).stream().filter(Outbox::isBankFile).toList();
+        final List<Path> files = list(plan.output()).stream().filter(Outbox::isBankFile).toList();
         final List<Run> taken = new ArrayList<>();
         final List<Path> returned = new ArrayList<>();
         for (final Run run : runs.all()) {
@@ -93,24 +85,24 @@ public final class Outbox {
 
     /** Bank files that have come back, and that nobody has deleted. */
     public List<Path> returned() throws IOException {
-        return list(directory).stream().filter(file -> file.getFileName().toString().startsWith(RETURNED + PAYOUTS)).toList();
+        return list(plan.output()).stream().filter(file -> file.getFileName().toString().startsWith(RETURNED + PAYOUTS)).toList();
     }
 
     /** Creates the hidden directory of a process. */
     public Path stage(final LocalDate date, final int nonce) throws IOException {
-        return OwnerOnly.createDirectory(DurableFiles.createDirectories(directory).resolve("." + date + "." + nonce));
+        return OwnerOnly.createDirectory(DurableFiles.createDirectories(plan.output()).resolve("." + date + "." + nonce));
     }
 
     /** Makes a hidden directory and its files durable, before a mark refers to them. */
     public void force(final Path stage) throws IOException {
         DurableFiles.fsyncTree(stage);
-        DurableFiles.fsync(directory);
+        DurableFiles.fsync(plan.output());
     }
 
     /** Gives the files of settled runs their names, and deletes those of other processes. Returns the files that it has moved. */
     public List<Path> publish(final Runs runs) throws IOException {
         final List<Path> moved = new ArrayList<>();
-        for (final Path stage : list(directory)) {
+        for (final Path stage : list(plan.output())) {
             final java.util.regex.Matcher name = HIDDEN.matcher(stage.getFileName().toString());
             final Run run = name.matches() ? runs.all().stream().filter(each -> each.bookDate().toString().equals(name.group(1))).findAny()
                 .orElse(null) : null;
@@ -139,7 +131,7 @@ public final class Outbox {
             if ((isBankFile(file) && !withBankFile) || file.toString().endsWith(".part")) { // a copy can have been made in mid-run
                 continue;
             }
-            final Path target = directory.resolve(file.getFileName());
+            final Path target = plan.output().resolve(file.getFileName());
             try {
                 if (FileLookup.isDirectory(file) && FileLookup.exists(target)) {
                     for (final Path each : list(file)) {
@@ -154,15 +146,15 @@ public final class Outbox {
                 // another process has moved it
             }
         }
-        DurableFiles.fsync(directory);
+        DurableFiles.fsync(plan.output());
         discard(stage);
         return moved;
     }
 
     /** Two processes can do this at once, so each has a file of its own. */
     private void note(final String newest) throws IOException {
-        DurableFiles.publish(Files.writeString(directory.resolve(NEWEST + '.' + UUID.randomUUID()), newest + '\n'),
-            directory.resolve(NEWEST));
+        DurableFiles.publish(Files.writeString(plan.output().resolve(NEWEST + '.' + UUID.randomUUID()), newest + '\n'),
+            plan.output().resolve(NEWEST));
     }
 
     /** Deletes a hidden directory. Returns false if its process still writes there, and then deletes it itself. */

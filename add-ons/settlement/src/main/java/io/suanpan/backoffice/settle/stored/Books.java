@@ -33,9 +33,9 @@ import java.util.stream.LongStream;
 
 /**
  * Access of settlement and the end-of-day run to their node. Each call returns the ledger's answer, or throws a {@link SettleException}.
- * Thread-safe.
+ * The client stays open. Thread-safe.
  */
-public final class Books implements Records {
+public record Books(SuanpanClient client) implements Records {
     /** Records or commands of one request. */
     public static final int BATCH = 2_048;
     /** Most rows that one request asks for: the least room that a node has for them. */
@@ -46,17 +46,10 @@ public final class Books implements Records {
     private static final int MOST_TRIES = 200;
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(25);
 
-    private final SuanpanClient client;
-
     /** Receiver of the rows of a statement. */
     @FunctionalInterface
     public interface RowReader<E extends Exception> {
         void onRow(StatementRow row) throws E;
-    }
-
-    /** Creates the books. The client stays open. */
-    public Books(final SuanpanClient client) {
-        this.client = client;
     }
 
     /** The same books, with reads that any node answers which has applied a sequence. */

@@ -22,19 +22,9 @@ import java.util.stream.Stream;
  * Reads payouts from the ledger, and writes their changes. A change is noted first, and then the money follows the note. Any later
  * process finishes that, so it can be killed in between. One thread.
  */
-public final class PayoutBook {
+public record PayoutBook(Books books, SettlementPlan plan) {
     /** Runs in which a merchant's payout before a failed one is searched. */
     private static final int EARLIER_RUNS = 45;
-
-    private final Books books;
-    private final SettlementPlan plan;
-    private final PayoutReader stored;
-
-    public PayoutBook(final Books books, final SettlementPlan plan) {
-        this.books = books;
-        this.plan = plan;
-        this.stored = new PayoutReader(books);
-    }
 
     /** Passes on all payouts of a run. */
     public void walk(final Runs runs, final Run run, final Receiver<List<Payout>> reader) throws IOException {
@@ -42,11 +32,11 @@ public final class PayoutBook {
         runs.payouts(run, hold -> {
             batch.add(new Payout(new PayoutNumber(run.bookDate(), hold.debitAccountId(), false), hold));
             if (batch.size() == Books.BATCH) {
-                reader.take(stored.complete(batch));
+                reader.take(stored().complete(batch));
                 batch.clear();
             }
         });
-        reader.take(stored.complete(batch));
+        reader.take(stored().complete(batch));
     }
 
     /** Notes the changes, and moves the money. Returns the effect on each payout. */
@@ -91,7 +81,7 @@ public final class PayoutBook {
         final List<Transfer> holds = books.records(earlier.stream().map(PayoutNumber::holdId).toList());
         return IntStream.range(0, holds.size()).filter(i -> holds.get(i).result() == Reason.OK && holds.get(i).amount() > 0).limit(1)
             .filter(i -> PayoutRecord.of(holds.get(i)).payee() == PayoutRecord.of(payout.hold).payee())
-            .anyMatch(i -> hasFailed(runs, stored.complete(List.of(new Payout(earlier.get(i), holds.get(i)))).getFirst()));
+            .anyMatch(i -> hasFailed(runs, stored().complete(List.of(new Payout(earlier.get(i), holds.get(i)))).getFirst()));
     }
 
     /** The rejection of a whole file says nothing about a merchant's bank account. Nor does that of a payout which a restore has lost. */
@@ -122,12 +112,12 @@ public final class PayoutBook {
     /** Makes one move towards the state. Its id follows the same records that show the need, so two processes make it once. */
     private void moveAlone(final Payout payout) {
         final Transfer hold = books.records(List.of(payout.number.holdId())).get(0);
-        final List<Transfer> late = stored.done(payout, SettlementStep.LATE);
-        final List<Transfer> returns = stored.done(payout, SettlementStep.RETURN);
+        final List<Transfer> late = stored().done(payout, SettlementStep.LATE);
+        final List<Transfer> returns = stored().done(payout, SettlementStep.RETURN);
         final boolean isAtBank = (hold.status().equals("captured") ? 1 : 0) + late.size() > returns.size();
         payout.money = hold.isOpen() ? Payout.Money.HELD : isAtBank ? Payout.Money.AT_BANK : Payout.Money.WITH_MERCHANT;
-        payout.isFeeBooked = !stored.done(payout, SettlementStep.RETURN_FEE).isEmpty();
-        stored.readNotes(List.of(payout)); // another process can have moved the money for a newer note
+        payout.isFeeBooked = !stored().done(payout, SettlementStep.RETURN_FEE).isEmpty();
+        stored().readNotes(List.of(payout)); // another process can have moved the money for a newer note
         if (payout.isAheadOfNotes()) {
             payout.catchUp(isAtBank, payout.reach());
         }
@@ -141,7 +131,7 @@ public final class PayoutBook {
         } else if (!isAtBank) {
             send(payout, SettlementStep.RETURN_FEE, List.of(), id -> toBank(id, hold, payout.fee()));
         } else {
-            final List<Transfer> postings = late.isEmpty() ? stored.done(payout, SettlementStep.CAPTURE) : late;
+            final List<Transfer> postings = late.isEmpty() ? stored().done(payout, SettlementStep.CAPTURE) : late;
             if (postings.isEmpty()) {
                 payout.obstacle = "a command other than settle has captured it. Refund that capture yourself, and decide it as paid";
             } else {
@@ -174,7 +164,7 @@ public final class PayoutBook {
         final Function<UUID, List<Command>> chain) {
         payout.obstacle = step == SettlementStep.GIVE_BACK ? null : obstacle(payout, step);
         if (payout.obstacle == null) {
-            final List<Command> commands = chain.apply(stored.next(payout, step, earlier).id());
+            final List<Command> commands = chain.apply(stored().next(payout, step, earlier).id());
             final Outcome outcome = books.send(commands.size() == 1 ? commands.getFirst() : Chain.of(commands));
             payout.obstacle = Books.isDone(outcome) ? null : "the ledger declines it as " + outcome.text();
         }
@@ -195,6 +185,10 @@ public final class PayoutBook {
             }
         }
         return null;
+    }
+
+    private PayoutReader stored() {
+        return new PayoutReader(books);
     }
 
     private static Effect effect(final Payout payout, final Payout.Money before) {
