@@ -11,7 +11,6 @@ import io.suanpan.node.cli.Verb;
 import io.suanpan.text.JsonBytes;
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -54,7 +53,7 @@ public final class BreaksVerb extends Verb {
             }
             final String done = breaks.decide(id, choice);
             out().println(!output.isJson() ? done
-                : new JsonBytes(1_024).startObject().name("id").escaped(id).name("as").text(word(choice)).name("text").escaped(done)
+                : new JsonBytes(1_024).startObject().name("id").escaped(id).name("as").text(choice.text()).name("text").escaped(done)
                     .endObject());
         }
         return ExitCode.OK;
@@ -69,7 +68,7 @@ public final class BreaksVerb extends Verb {
         final JsonBytes json = new JsonBytes(1_024).startObject().name("breaks").startArray();
         for (final Break each : breaks) {
             json.startObject().name("id").text(each.id().toString()).name("channel").escaped(each.channel()).name("state")
-                .text(word(each.state())).name("waits").bool(each.isWaiting()).name("since").text(each.since().toString()).name("subject")
+                .text(each.state().text()).name("waits").bool(each.isWaiting()).name("since").text(each.since().toString()).name("subject")
                 .escaped(each.subject()).name("ledger").plain(each.ledger()).name("difference").plain(each.owed()).name("withheld")
                 .plain(each.withheld()).name("merchants").startArray();
             each.dues()
@@ -77,9 +76,5 @@ public final class BreaksVerb extends Verb {
             json.endArray().endObject();
         }
         out().println(json.endArray().endObject());
-    }
-
-    private static String word(final Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -2,9 +2,9 @@ package io.suanpan.backoffice.night;
 
 import io.suanpan.backoffice.reconcile.OpenItem;
 import io.suanpan.backoffice.settle.calculation.Claim;
+import io.suanpan.input.bill.Worded;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -23,19 +23,14 @@ import java.util.stream.Collectors;
 public record Break(UUID id, String channel, State state, LocalDate since, String subject, int ledger, long owed, Map<Long, Long> dues,
     boolean isWaiting, UUID item, OpenItem rows, long uncorrected, List<Claim> claims, boolean stops) {
     /** Stage of a break. */
-    public enum State {
+    public enum State implements Worded {
         /** The next bill can still end it. */
         CARRIED,
         DIFFERENCE,
         /** An earlier run has withheld it, and this one has not compared its bill. */
         KEPT,
         /** A bill can be wrong although its rows match. */
-        EXCEPTION;
-
-        /** The name in files and JSON. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        EXCEPTION
     }
 
     /** Sum that is withheld for it. */

@@ -5,6 +5,7 @@ import io.suanpan.backoffice.reconcile.ReconcileProgress;
 import io.suanpan.backoffice.settle.calculation.Claim;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.SettleException;
+import io.suanpan.input.bill.Worded;
 import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
  */
 public record Breaks(Books books, NightPlan plan, LocalDate today, ReconcileProgress progress) {
     /** Decision on a break. */
-    public enum Choice {
+    public enum Choice implements Worded {
         /** The channel is right, so the merchants are charged or credited. */
         MERCHANT,
         /** The merchants keep what the books show. The amount stays on the suspense account. */

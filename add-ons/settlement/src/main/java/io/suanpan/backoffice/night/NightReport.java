@@ -4,6 +4,7 @@ import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.engine.acts.NightNote;
 import io.suanpan.engine.acts.NightNote.State;
 import io.suanpan.engine.acts.NightStep;
+import io.suanpan.input.bill.Worded;
 import io.suanpan.input.file.BadInputException;
 import io.suanpan.text.JsonBytes;
 import java.io.IOException;
@@ -46,7 +47,7 @@ public final class NightReport {
     private String nodeOptions = "";
 
     /** Outcome of the run. The last one that applies counts. */
-    public enum Outcome {
+    public enum Outcome implements Worded {
         /** Each closed date is reconciled and settled. */
         DONE,
         /** A bill has not come. */
@@ -70,10 +71,6 @@ public final class NightReport {
                 throw defect;
             }
             return FAILED;
-        }
-
-        String text() {
-            return name().toLowerCase(Locale.ROOT);
         }
     }
 

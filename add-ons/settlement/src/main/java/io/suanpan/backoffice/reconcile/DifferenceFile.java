@@ -6,7 +6,6 @@ import io.suanpan.engine.command.Id128;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
@@ -31,7 +30,7 @@ final class DifferenceFile implements Match.Listener {
         final Row ours = match.ours();
         final Row theirs = match.theirs();
         final Id128 key = match.either().carried();
-        sheet.text(match.outcome().text()).text(match.kind().name().toLowerCase(Locale.ROOT)).text(match.duplicate() ? "yes" : "no")
+        sheet.text(match.outcome().text()).text(match.kind().text()).text(match.duplicate() ? "yes" : "no")
             .text(key.equals(Id128.ZERO) ? "" : key.toString()).text(theirs == null ? ours.number() : theirs.number());
         text(theirs, Row::reference);
         number(ours, Row::amount);

@@ -1,9 +1,9 @@
 package io.suanpan.backoffice.reconcile;
 
-import java.util.Locale;
+import io.suanpan.input.bill.Worded;
 
 /** Result of comparing one of our movements with one of the channel's. */
-public enum MatchOutcome {
+public enum MatchOutcome implements Worded {
     /** Both have it, with the same amount and status. */
     EQUAL,
     /** Both have it with the same status; the amounts differ. */
@@ -13,10 +13,5 @@ public enum MatchOutcome {
     /** The bill does not have it. */
     ONLY_OURS,
     /** The journal does not have it. */
-    ONLY_THEIRS;
-
-    /** The name in files and JSON, with underscores. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
-    }
+    ONLY_THEIRS
 }

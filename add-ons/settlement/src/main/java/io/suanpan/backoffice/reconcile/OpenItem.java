@@ -10,7 +10,6 @@ import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.UUID;
 
 /**
@@ -198,7 +197,7 @@ public record OpenItem(Id128 id, LocalDate since, LocalDate changed, Match match
         final Row ours = match.ours();
         final Row theirs = match.theirs();
         sheet.text(breakId.toString()).text(state).text(since.toString()).number(ageDays).text(match.outcome().text())
-            .text(match.kind().name().toLowerCase(Locale.ROOT)).text(match.duplicate() ? "yes" : "no")
+            .text(match.kind().text()).text(match.duplicate() ? "yes" : "no")
             .text(theirs == null ? ours.number() : theirs.number()).text(theirs == null ? null : theirs.reference());
         for (final Row row : Arrays.asList(ours, theirs)) {
             if (row == null) {

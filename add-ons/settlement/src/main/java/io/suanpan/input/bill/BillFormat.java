@@ -2,10 +2,9 @@ package io.suanpan.input.bill;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import java.util.Locale;
 
 /** Formats of bills. */
-public enum BillFormat {
+public enum BillFormat implements Worded {
     /** WeChat Pay. */
     WECHAT,
     /** Alipay. */
@@ -30,10 +29,5 @@ public enum BillFormat {
     /** Settings of a ready map; empty = there is none of that name. */
     static Config ready(final String name) {
         return ConfigFactory.parseResources(BillFormat.class, name + ".conf");
-    }
-
-    /** The name in options and settings. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -1,9 +1,7 @@
 package io.suanpan.input.bill;
 
-import java.util.Locale;
-
 /** Kind of a row in a bill. Rows of different kinds never match each other, even if their numbers are equal. */
-public enum Kind {
+public enum Kind implements Worded {
     /** From a payer. */
     PAYMENT('P'),
     /** Back to a payer. */
@@ -59,10 +57,5 @@ public enum Kind {
     /** 1 = a positive amount raises what the channel owes; -1 = it lowers that. */
     public int sign() {
         return this == PAYMENT || this == CHARGEBACK_REVERSAL || this == OTHER ? 1 : -1;
-    }
-
-    /** The name in files and JSON. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -1,12 +1,10 @@
 package io.suanpan.input.bill;
 
-import java.util.Locale;
-
 /**
  * Status of a movement. Constants are in order of precedence: among several movements with the same number, the first
  * counts.
  */
-public enum Status {
+public enum Status implements Worded {
     /** Money has moved. */
     SUCCESS,
     /** Money has not moved and will not. */
@@ -30,10 +28,5 @@ public enum Status {
      */
     public static Status ofDigit(final char digit) {
         return VALUES[digit - '0'];
-    }
-
-    /** The name in files, in small letters. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -36,7 +36,7 @@ public record AnswerReport(Path file, Map<Effect, Long> effects, Problems found,
     /** Prints the report for people. */
     public void print(final PrintWriter out) {
         out.println(file + ": " + Stream.of(Effect.values()).filter(effect -> count(effect) > 0 || effect == Effect.PAID)
-            .map(effect -> String.format(Locale.ROOT, "%,d %s", count(effect), effect.member().replace('_', ' ')))
+            .map(effect -> String.format(Locale.ROOT, "%,d %s", count(effect), effect.text().replace('_', ' ')))
             .collect(Collectors.joining(", ")));
         paidOut.forEach(date -> out.println("book date " + date + ": the bank has answered all payouts"));
         if (problems() > 0) {
@@ -50,7 +50,7 @@ public record AnswerReport(Path file, Map<Effect, Long> effects, Problems found,
     public String json() {
         final JsonBytes json = new JsonBytes(1_024).startObject().name("file").escaped(file.toString());
         for (final Effect effect : Effect.values()) {
-            json.name(effect.member()).plain(count(effect));
+            json.name(effect.text()).plain(count(effect));
         }
         json.name("problems").plain(problems()).name("first_problems").startArray();
         found.first().forEach(json::escaped);

@@ -1,9 +1,9 @@
 package io.suanpan.backoffice.settle.stored;
 
-import java.util.Locale;
+import io.suanpan.input.bill.Worded;
 
 /** Decision of an operator on a payout, after asking the bank. */
-public enum Decision {
+public enum Decision implements Worded {
     /** The merchant has the money. */
     PAID(Evidence.PAID, PayoutState.PAID),
     /** The bank has not paid it, and never will. */
@@ -17,10 +17,5 @@ public enum Decision {
     Decision(final Evidence evidence, final PayoutState state) {
         this.evidence = evidence;
         this.state = state;
-    }
-
-    /** The word of the command line. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -1,9 +1,9 @@
 package io.suanpan.backoffice.settle.stored;
 
-import java.util.Locale;
+import io.suanpan.input.bill.Worded;
 
 /** Effect of a reported status on the books. */
-public enum Effect {
+public enum Effect implements Worded {
     /** The payout was captured. */
     PAID,
     /** The money went back to the merchant. */
@@ -15,9 +15,5 @@ public enum Effect {
     /** The books already had it. */
     REPEATED,
     /** The payout belongs to a plan with another control account. */
-    OF_OTHER_PLANS;
-
-    public String member() {
-        return name().toLowerCase(Locale.ROOT);
-    }
+    OF_OTHER_PLANS
 }
