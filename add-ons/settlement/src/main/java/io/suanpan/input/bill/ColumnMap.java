@@ -1,7 +1,6 @@
 package io.suanpan.input.bill;
 
 import io.suanpan.input.file.AmountForm;
-import io.suanpan.input.file.BadInputException;
 import io.suanpan.input.file.MapSettings;
 import io.suanpan.input.file.TableForm;
 import io.suanpan.input.file.Words;
@@ -127,23 +126,12 @@ public final class ColumnMap {
         check(settings);
     }
 
-    /**
-     * Reads a map.
-     *
-     * @param file file in HOCON
-     * @throws BadInputException if it is none
-     */
-    public static ColumnMap read(final Path file) {
-        return read(file, BillFormat.CSV);
-    }
-
     /** Reads the ready map of a format, with the changes in a file; null = none. */
     static ColumnMap read(final Path file, final BillFormat format) {
         return MapSettings.read(file, BillFormat.ready(format.text()), settings -> new ColumnMap(settings, MERCHANT_NO));
     }
 
     private void check(final MapSettings settings) {
-
         settings.require(has(AMOUNT) || has(DEBIT) || has(CREDIT), "columns.amount is missing");
         settings.require(has(AMOUNT) != has(DEBIT) && has(DEBIT) == has(CREDIT) && !(has(DEBIT) && has(SIDE)),
             "columns must have either amount, or debit and credit; side belongs to amount");

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** CSV bill of any channel, read with a {@link ColumnMap}. */
-public final class MappedBill implements Bill {
+final class MappedBill implements Bill {
     /** Columns that may name the shop, if the map names none. The second is Adyen's. */
     private static final List<String> USUAL_SHOPS = List.of("scope", "Merchant Account", "shop");
 
@@ -28,16 +28,7 @@ public final class MappedBill implements Bill {
     private boolean openEnded;
     private OtherCurrencies otherCurrencies = (_, _) -> false;
 
-    /**
-     * Creates a reader for one bill.
-     *
-     * @param map      mapping of the columns
-     * @param currency ISO 4217 code that every row must have, if the map has a column for it
-     */
-    public MappedBill(final ColumnMap map, final String currency) {
-        this(map, currency, false);
-    }
-
+    /** Creates a reader for one bill. Every row must have the ISO 4217 code of the currency, if the map has a column for it. */
     MappedBill(final ColumnMap map, final String currency, final boolean payPal) {
         this.map = map;
         this.currency = currency;

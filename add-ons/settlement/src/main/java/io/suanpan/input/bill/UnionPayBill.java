@@ -58,7 +58,7 @@ final class UnionPayBill implements Bill {
     private BillTotals read(final InputFile.Part part, final InputFile text, final Consumer<BillRow> rows, final long[] counts,
         final long[] sums) throws IOException {
         final int kind = map(part).equals(corrections) ? 1 : 0;
-        final BillTotals totals = new MappedBill(map(part), currency).read(text, row -> {
+        final BillTotals totals = new MappedBill(map(part), currency, false).read(text, row -> {
             sums[kind] += row.kind().sign() * row.amount();
             rows.accept(row.key().scope().isEmpty() ? row.of(transactions.shops.of(null, -1, false), row.key().order()) : row);
         });

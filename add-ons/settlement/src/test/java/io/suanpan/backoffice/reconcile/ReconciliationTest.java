@@ -10,10 +10,10 @@ import io.suanpan.backoffice.export.PostingLine;
 import io.suanpan.backoffice.reconcile.ReconcileSettings.Keys;
 import io.suanpan.backoffice.sheet.SheetFormat;
 import io.suanpan.engine.stream.Seeds;
+import io.suanpan.input.bill.BillChoice;
+import io.suanpan.input.bill.BillFormat;
 import io.suanpan.input.bill.BillWriter;
-import io.suanpan.input.bill.ColumnMap;
 import io.suanpan.input.bill.Kind;
-import io.suanpan.input.bill.MappedBill;
 import io.suanpan.input.file.BadInputException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -174,10 +174,10 @@ class ReconciliationTest {
 
     private Summary run(final Path export, final List<String> rows) throws IOException {
         final Path bill = BillWriter.write(directory.resolve("bill.csv"), "no,ref,fen,kind,status\n" + String.join("\n", rows));
-        final ColumnMap map = ColumnMap.read(Files.writeString(directory.resolve("map.conf"), MAP));
+        final BillChoice mapped = new BillChoice(BillFormat.CSV, Files.writeString(directory.resolve("map.conf"), MAP), null);
         final Summary summary = new Reconciliation(settings(), (task, done, part, whole) -> {})
             .differences(differences, SheetFormat.PLAIN)
-            .corrections(SUSPENSE, corrections).run(export, List.of(new BillFile(new MappedBill(map, "CNY"), bill, null)));
+            .corrections(SUSPENSE, corrections).run(export, List.of(new BillFile(mapped.bill("CNY"), bill, null)));
         equalCount = summary.tally(MatchOutcome.EQUAL, Kind.PAYMENT).count() + summary.tally(MatchOutcome.EQUAL, Kind.REFUND).count();
         return summary;
     }

@@ -129,13 +129,13 @@ class MappedBillTest {
     })
     void shouldRefuseMaps(final String map, final String expected) throws IOException {
         final Path file = Files.writeString(directory.resolve("map.conf"), map.replace("''", "\"\""));
-        final String message = assertThrows(BadInputException.class, () -> ColumnMap.read(file)).getMessage();
+        final String message = assertThrows(BadInputException.class, () -> ColumnMap.read(file, BillFormat.CSV)).getMessage();
         assertTrue(message.startsWith(file + ": ") && message.contains(expected == null ? "" : expected), message);
     }
 
     private BillTotals read(final String map, final String content, final List<BillRow> rows) throws IOException {
         final Path file = Files.write(directory.resolve("bill.csv"), content.getBytes(Charset.forName("GBK")));
-        final Bill bill = new MappedBill(ColumnMap.read(Files.writeString(directory.resolve("map.conf"), map)), "KWD");
+        final Bill bill = new BillChoice(BillFormat.CSV, Files.writeString(directory.resolve("map.conf"), map), null).bill("KWD");
         try (InputFile text = bill.open(file)) {
             return bill.read(text, rows::add);
         }

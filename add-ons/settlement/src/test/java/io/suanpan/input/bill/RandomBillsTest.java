@@ -126,7 +126,8 @@ class RandomBillsTest {
         for (int round = 0; round < Campaign.size(60, 1_000); round++) {
             final String text = round == 0 ? map : damaged(map);
             try {
-                accepted += read(new MappedBill(ColumnMap.read(Files.writeString(home.resolve("map"), text)), "EUR"), bill).size();
+                accepted += read(new BillChoice(BillFormat.CSV, Files.writeString(home.resolve("map"), text), null).bill("EUR"), bill)
+                    .size();
             } catch (final BadInputException e) {
                 assertTrue(e.getMessage().startsWith(home.toString()), e::getMessage);
             } catch (final RuntimeException e) {
