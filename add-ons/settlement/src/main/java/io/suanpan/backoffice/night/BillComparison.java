@@ -105,8 +105,8 @@ final class BillComparison implements CarryOver.Earlier {
             final DuplicatePayments repeats = new DuplicatePayments(channel, books, date);
             final ChannelRows rows = new ChannelRows(books, channel, siblings, date, days, repeats, total, skipsBills, progress);
             final BillShare share = channel.shops() == null ? BillShare.ALL : BillShare.read(channel.shops(), channel.cluster());
-            final Summary summary = new Reconciliation(matching, progress).carryOver(carryOver, total.orders, repeatedRows, share)
-                .translating(numbers).run(rows, format(), files);
+            final Summary summary = new Reconciliation(matching, progress).carryOver(carryOver, total.orders, repeatedRows, share, numbers)
+                .run(rows, format(), files);
             requireWhole(files);
             total.require(summary.sums(), this);
             channel.rules().book(books, channel, date, summary.sums());

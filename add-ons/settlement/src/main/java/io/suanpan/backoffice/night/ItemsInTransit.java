@@ -30,7 +30,6 @@ import java.util.Set;
  * payout or posting, or stays open. It reads only the last few days, so an older line explains nothing. For one use.
  */
 final class ItemsInTransit {
-
     /** Most different amounts of other lines that are remembered. */
     private static final int MOST_AMOUNTS = 100_000;
     /** Days after which a note on a payout is no longer looked for. */
@@ -217,9 +216,10 @@ final class ItemsInTransit {
                 take(others, amount);
             }
         });
+        // That pass has taken the lines without a name, so the later ones ignore them.
         final Map<LocalDate, Long> heldOfRun = new HashMap<>();
         PayoutTrail.read(records, trail -> {
-            if (trail.isHeld() && trail.settle(date, ItemsInTransit::ignore) == 0) {
+            if (trail.isHeld() && trail.settle(date, (_, _) -> {}) == 0) {
                 heldOfRun.merge(trail.number.bookDate(), -trail.amount, Long::sum);
                 if (others.containsKey(-trail.amount)) {
                     held.add(-trail.amount);
@@ -236,7 +236,7 @@ final class ItemsInTransit {
         NightDirectory.write(directory.file(date, "in-transit-" + bank.money().ledger() + ".csv"), List.of("payout_id", "amount"),
             sheet -> {
                 PayoutTrail.read(records, trail -> {
-                    final long amount = trail.settle(date, ItemsInTransit::ignore);
+                    final long amount = trail.settle(date, (_, _) -> {});
                     final boolean isTaken = amount < 0
                         && (ahead.containsKey(trail.number.bookDate()) || (!held.contains(amount) && take(others, amount)));
                     if (amount != 0 && !isTaken) {
@@ -269,10 +269,6 @@ final class ItemsInTransit {
                 }
             }
         });
-    }
-
-    private static void ignore(final long place, final long amount) {
-        // The first pass has taken these lines.
     }
 
     private static void add(final Map<Long, Integer> counts, final long amount) {

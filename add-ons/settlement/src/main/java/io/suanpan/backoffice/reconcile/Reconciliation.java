@@ -76,22 +76,18 @@ public final class Reconciliation {
     /**
      * Also compares the differences with those of earlier dates.
      *
-     * @param ofOrders sees all rows
-     * @param earlier  keeps repeats of earlier rows from matching
-     * @param own      rows of the bill that no other cluster reconciles
+     * @param ofOrders  sees all rows
+     * @param earlier   keeps repeats of earlier rows from matching
+     * @param own       rows of the bill that no other cluster reconciles
+     * @param ofChannel finds the steps of a bill that has only the channel's numbers; null = it has ours
      */
     public Reconciliation carryOver(final CarryOver carryOver, final OrderControls ofOrders, final RepeatedRows earlier,
-        final BillShare own) {
+        final BillShare own, final ChannelNumbers ofChannel) {
         listeners.add(carryOver);
         openItems = carryOver;
         controls = ofOrders;
         repeats = earlier;
         share = own;
-        return this;
-    }
-
-    /** Also finds the steps of a bill that has only the channel's numbers; null = it has ours. */
-    public Reconciliation translating(final ChannelNumbers ofChannel) {
         numbers = ofChannel;
         return this;
     }

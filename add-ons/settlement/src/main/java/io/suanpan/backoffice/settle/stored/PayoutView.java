@@ -123,7 +123,7 @@ public final class PayoutView {
             return;
         }
         final Terms terms = found.terms();
-        final LocalDate settled = new Runs(books, found.control(), MARKS).settled();
+        final LocalDate settled = new Runs(books, found.control(), MARKS, 0).settled();
         json.name("terms").startObject().name("cycle").text(word(terms.cycle().kind())).name("number").plain(terms.cycle().number());
         amount("minimum", terms.minimum());
         json.name("reserve_ppm").plain(terms.reservePpm()).name("reserve_days").plain(terms.reserveDays());
@@ -227,7 +227,7 @@ public final class PayoutView {
 
     /** Returns true if the newest run of a plan is that of a date, and has not ended. It then has no bank file. */
     private boolean isBegun(final long control, final LocalDate date) {
-        final Run run = newestRuns.computeIfAbsent(control, _ -> new Runs(books, control, NEWEST_MARKS)).of(date);
+        final Run run = newestRuns.computeIfAbsent(control, _ -> new Runs(books, control, NEWEST_MARKS, 0)).of(date);
         return run != null && run.state() == Run.State.BEGUN;
     }
 

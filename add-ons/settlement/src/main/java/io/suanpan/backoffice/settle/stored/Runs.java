@@ -63,12 +63,7 @@ public final class Runs {
         }
     }
 
-    /** Reads the runs that have begun within the newest marks, inside a node. They can neither read payouts nor be changed. */
-    Runs(final PayoutView.Source node, final long control, final int marks) {
-        this(node, control, marks, 0);
-    }
-
-    /** The same, as they were at a time; 0 = now. */
+    /** Reads the runs within the newest marks up to a time, inside a node; 0 = up to now. They can neither read payouts nor be changed. */
     Runs(final PayoutView.Source node, final long control, final int marks, final long atNs) {
         this.books = null;
         this.control = control;

@@ -20,7 +20,7 @@ public record SettlementView(PayoutView.Source books, JsonBytes json) {
     }
 
     private void writePlan(final long control) {
-        final Runs runs = new Runs(books, control, PayoutView.MARKS);
+        final Runs runs = new Runs(books, control, PayoutView.MARKS, 0);
         json.startObject().name("control_account_id").unsigned(control).name("settlements").startArray();
         runs.all().stream().filter(run -> run.state() != Run.State.BEGUN).forEach(run -> writeRun(runs, run));
         json.endArray().endObject();
