@@ -17,26 +17,20 @@ import java.util.stream.Collectors;
 
 /**
  * Items of a channel's account that the ledger knows, and the present bills do not have. Such an item has ended only if its bill was
- * compared, and no correction stands for it. So a lost directory, or a replaced bill, releases nothing that lacks evidence. For one use.
+ * compared, and no correction stands for it. So a lost directory, or a replaced bill, releases nothing that lacks evidence.
+ *
+ * @param reviews those of all channels with the account
  */
-final class AbsentItems {
-    private final Books books;
-    /** Those of all channels with the account. */
-    private final List<ChannelReview> reviews;
-    private final Set<UUID> reviewed = new HashSet<>();
-
-    AbsentItems(final Books books, final List<ChannelReview> reviews) {
-        this.books = books;
-        this.reviews = reviews;
-        reviews.forEach(review -> reviewed.addAll(review.reviewed));
-    }
-
+record AbsentItems(Books books, List<ChannelReview> reviews) {
     /** Adds findings to the reviews. Returns the items whose earlier claims end, unless a finding has them again. */
     Set<UUID> review(final List<Claim> earlier, final LocalDate today) throws IOException {
+        final Set<UUID> reviewed = new HashSet<>();
+        reviews.forEach(review -> reviewed.addAll(review.reviewed));
         for (final ChannelReview review : reviews.stream().filter(ChannelReview::isWhole).toList()) {
             for (final Map.Entry<UUID, LocalDate> decided : review.decisions().items().entrySet()) {
                 final boolean isWatched = !decided.getValue().plusDays(Corrections.WATCHED_DAYS).isBefore(today);
                 if (isWatched && !reviewed.contains(decided.getKey()) && isCompared(decided.getKey(), decided.getValue())) {
+                    reviewed.add(decided.getKey());
                     reopen(review, decided.getKey(), decided.getValue());
                 }
             }
@@ -54,6 +48,7 @@ final class AbsentItems {
             if (hasEnded || history.decides(owed) || reviews.getFirst().decisions().has(Decisions.accepted(claim.item()))) {
                 reviewed.add(claim.item());
             } else if (isCompared && !history.records().isEmpty()) {
+                reviewed.add(claim.item());
                 reopen(reviews.getFirst(), claim.item(), claim.changed());
             } else {
                 keep(claim, claims, history, owed);
@@ -64,7 +59,6 @@ final class AbsentItems {
 
     /** A late row or a replaced bill has ended a decided item, so all that its decisions have booked must go back. */
     private void reopen(final ChannelReview review, final UUID item, final LocalDate since) {
-        reviewed.add(item);
         final Corrections.History history = corrections(review).of(item);
         if (history.decides(0)) {
             return;

@@ -16,31 +16,21 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Block of a plan's file. Reads its settings strictly, and names file, line and setting in each complaint. */
-public final class Section {
+public record Section(Path file, String path, ConfigObject settings) {
     private static final int MOST_CODE = 0xFFFF;
     private static final String PATH = "must be the name of a file or directory";
 
-    private final Path file;
-    private final String path;
-    private final ConfigObject settings;
-
-    private Section(final Path file, final String path, final ConfigObject settings, final String... known) {
-        this.file = file;
-        this.path = path;
-        this.settings = settings;
+    private Section allowing(final String... known) {
         for (final String name : names()) {
             require(known.length == 0 || List.of(known).contains(name), name,
                 "unknown setting; the known ones are " + String.join(", ", known));
         }
+        return this;
     }
 
     /** Reads the top block of a file, given the names of its settings. */
     public static Section read(final Path file, final String... known) {
-        return new Section(file, "", InputFile.settings(file).root(), known);
-    }
-
-    public Path file() {
-        return file;
+        return new Section(file, "", InputFile.settings(file).root()).allowing(known);
     }
 
     public SortedSet<String> names() {
@@ -55,7 +45,7 @@ public final class Section {
     public Section section(final String name, final String... known) {
         final ConfigValue value = settings.getOrDefault(name, ConfigFactory.empty().root());
         require(value instanceof ConfigObject, name, "must be a block in { }");
-        return new Section(file, path + name + ".", (ConfigObject) value, known);
+        return new Section(file, path + name + ".", (ConfigObject) value).allowing(known);
     }
 
     /**
