@@ -18,6 +18,11 @@ final class PulseCodec {
     private static final int FIXED_BYTES = 6 * Long.BYTES + 2;
     private static final int LINK_BYTES = 1 + Long.BYTES;
 
+    // Values of one byte. Members of 0.7.0 send no WRITING, and read it as JOINED.
+    private static final byte OUTSIDE = 0;
+    private static final byte JOINED = 1;
+    private static final byte WRITING = 2;
+
     private PulseCodec() {}
 
     static int answerBytes(final int members) {
@@ -26,7 +31,7 @@ final class PulseCodec {
 
     static byte[] answer(final long probe, final int probeBytes, final Pulse pulse) {
         final ByteBuffer packet = ByteBuffer.allocate(Math.max(probeBytes, answerBytes(pulse.links().size())));
-        packet.putLong(probe).putLong(pulse.term()).put((byte) (pulse.hasJoined() ? 1 : 0)).putLong(pulse.committed())
+        packet.putLong(probe).putLong(pulse.term()).put(state(pulse)).putLong(pulse.committed())
             .putLong(pulse.waitNs()).putLong(pulse.longestNs()).putLong(pulse.writeNs()).put((byte) pulse.links().size());
         pulse.links().forEach(link -> packet.put((byte) REACHES.indexOf(link.reach())).putLong(link.missed()));
         return packet.array();
@@ -34,12 +39,21 @@ final class PulseCodec {
 
     /** Reads the rest of an answer, after its number. */
     static Pulse pulse(final ByteBuffer packet) {
-        final Pulse pulse = new Pulse(packet.getLong(), packet.get() != 0, packet.getLong(), packet.getLong(), packet.getLong(),
+        final long term = packet.getLong();
+        final byte state = packet.get();
+        final Pulse pulse = new Pulse(term, state != OUTSIDE, state == WRITING, packet.getLong(), packet.getLong(), packet.getLong(),
             packet.getLong(), List.of());
         final List<Pulse.Link> links = new ArrayList<>();
         for (int left = packet.get(); left > 0; left--) {
             links.add(new Pulse.Link(REACHES.get(packet.get()), packet.getLong()));
         }
         return pulse.with(links);
+    }
+
+    private static byte state(final Pulse pulse) {
+        if (!pulse.hasJoined()) {
+            return OUTSIDE;
+        }
+        return pulse.isWritingSnapshot() ? WRITING : JOINED;
     }
 }

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.suanpan.replication.lead.Pulse;
 import java.nio.ByteBuffer;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PulseCodecTest {
-    @Test
-    void shouldReadWhatItWrites() {
-        final Pulse pulse = new Pulse(1, true, 2, 3, 4, 5,
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "true, true"})
+    void shouldReadWhatItWrites(final boolean hasJoined, final boolean isWritingSnapshot) {
+        final Pulse pulse = new Pulse(1, hasJoined, isWritingSnapshot, 2, 3, 4, 5,
             List.of(Pulse.Link.NEW, new Pulse.Link(Pulse.Reach.SHORT, 6).after(50), Pulse.Link.NEW));
         final ByteBuffer packet = ByteBuffer.wrap(PulseCodec.answer(7, PulseCodec.QUESTION_BYTES, pulse));
         assertEquals(PulseCodec.answerBytes(3), packet.remaining());

@@ -2,6 +2,7 @@ package io.suanpan.replication.lead;
 
 import io.suanpan.replication.lead.Positions.Place;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,7 +50,7 @@ public final class LeaderWatch implements Agent, AutoCloseable {
         timeoutNs = heartbeatTimeoutNs;
         rule = new GivingWay(timeoutNs, members, id);
         vitals = new Vitals(timeoutNs);
-        pulse = vitals.pulse();
+        pulse = vitals.pulse(false);
     }
 
     /** Begins to watch. The member must run, and must be closed after this. */
@@ -93,6 +94,16 @@ public final class LeaderWatch implements Agent, AutoCloseable {
         return rule.areElecting(term, others());
     }
 
+    /**
+     * Returns true if this leader has no majority without the followers that still write a snapshot. They would hold up the log at the next
+     * one, until they have finished.
+     */
+    public boolean needsSnapshotWriters() {
+        final List<Pulse> followers = others().values().stream().filter(Pulse::hasJoined).toList();
+        final long free = followers.stream().filter(other -> !other.isWritingSnapshot()).count();
+        return free < followers.size() && free < rule.members() / 2;
+    }
+
     /** Number of times that this member has given way. */
     public long gaveWay() {
         return gaveWay.get();
@@ -112,7 +123,7 @@ public final class LeaderWatch implements Agent, AutoCloseable {
         final long nowNs = System.nanoTime();
         final Positions now = member.positions();
         vitals.onLook(nowNs - lookNs, now);
-        pulse = vitals.pulse();
+        pulse = vitals.pulse(member.isWritingSnapshot());
         stalledNs = vitals.stalledNs();
         lookNs = nowNs;
         if (now.place() == Place.LEADER || now.place() == Place.ELECTED) {

@@ -7,13 +7,16 @@ import java.util.List;
  *
  * @param term      newest term that it has joined
  * @param hasJoined true = it leads or follows in that term now
+ * @param isWritingSnapshot true = it has joined, and could not begin another snapshot yet
  * @param committed end of the agreed log, as far as it has it
  * @param waitNs    time for which its disk, its ledger or its consensus module has held up the log now
  * @param longestNs longest recent wait of that kind
  * @param writeNs   usual time in which it writes what it has received
  * @param links     its links, by member id; empty = unknown
  */
-public record Pulse(long term, boolean hasJoined, long committed, long waitNs, long longestNs, long writeNs, List<Link> links) {
+public record Pulse(
+    long term, boolean hasJoined, boolean isWritingSnapshot, long committed, long waitNs, long longestNs, long writeNs, List<Link> links) {
+
     /** Number of rounds that a link remembers. */
     public static final int ROUNDS = 5;
     /** Probes that a member sends to each other one in a round. */
@@ -54,6 +57,6 @@ public record Pulse(long term, boolean hasJoined, long committed, long waitNs, l
 
     /** The same facts with other links. */
     public Pulse with(final List<Link> value) {
-        return new Pulse(term, hasJoined, committed, waitNs, longestNs, writeNs, value);
+        return new Pulse(term, hasJoined, isWritingSnapshot, committed, waitNs, longestNs, writeNs, value);
     }
 }

@@ -75,8 +75,8 @@ final class Vitals {
     }
 
     /** Facts for the other members, without links. */
-    Pulse pulse() {
-        return new Pulse(last.term(), hasJoined(last), last.committed(),
+    Pulse pulse(final boolean isWritingSnapshot) {
+        return new Pulse(last.term(), hasJoined(last), hasJoined(last) && isWritingSnapshot, last.committed(),
             Math.max(cycle.nowNs(), Math.max(write.nowNs(), apply.nowNs())),
             Math.max(cycle.longestNs(), Math.max(write.longestNs(), apply.longestNs())), write.usualNs(), List.of());
     }

@@ -5,6 +5,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.NodeControl;
 import io.aeron.cluster.service.Cluster;
+import io.suanpan.replication.lead.LeaderWatch;
 import io.suanpan.replication.service.LedgerService;
 import io.suanpan.replication.upkeep.OutOfReachException;
 import io.suanpan.replication.upkeep.UpkeptMember;
@@ -19,9 +20,11 @@ final class MemberUpkeep implements UpkeptMember {
     private final MemberParts parts;
     private final MemberCounters counters;
     private final LedgerService service;
+    private final LeaderWatch watch;
 
-    MemberUpkeep(
-        final ClusterMemberContext context, final MemberParts parts, final MemberCounters counters, final LedgerService service) {
+    MemberUpkeep(final ClusterMemberContext context, final MemberParts parts, final MemberCounters counters, final LedgerService service,
+        final LeaderWatch watch) {
+        this.watch = watch;
         this.context = context;
         this.parts = parts;
         this.counters = counters;
@@ -75,7 +78,8 @@ final class MemberUpkeep implements UpkeptMember {
 
     @Override
     public boolean requestSnapshot() {
-        return leads() && !service.isWritingSnapshot() && ClusterControl.ToggleState.SNAPSHOT.toggle(counters.control());
+        return leads() && !service.isWritingSnapshot() && !watch.needsSnapshotWriters()
+            && ClusterControl.ToggleState.SNAPSHOT.toggle(counters.control());
     }
 
     @Override

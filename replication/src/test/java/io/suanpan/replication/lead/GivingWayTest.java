@@ -166,7 +166,7 @@ class GivingWayTest {
     void shouldGiveWayIfNoMajorityCanJoinItsTerm() {
         final GivingWay rule = new GivingWay(SECOND_NS, 3, 0);
         final Vitals leader = new Vitals(SECOND_NS);
-        final Pulse outside = new Pulse(1, false, 0, 0, 0, 0, List.of());
+        final Pulse outside = new Pulse(1, false, false, 0, 0, 0, 0, List.of());
         final Map<Integer, Pulse> others = Map.of(1, outside, 2, outside);
         for (int look = 1; look <= 51; look++) {
             assertNull(rule.reason(leader.own(), others));
@@ -175,7 +175,7 @@ class GivingWayTest {
         assertEquals(Reason.NO_TERM, rule.reason(leader.own(), others));
         assertTrue(rule.areElecting(1, others));
         assertFalse(rule.areElecting(1, Map.of(1, outside)));
-        assertFalse(rule.areElecting(1, Map.of(1, outside, 2, new Pulse(2, true, 0, 0, 0, 0, List.of()))));
+        assertFalse(rule.areElecting(1, Map.of(1, outside, 2, new Pulse(2, true, false, 0, 0, 0, 0, List.of()))));
     }
 
     @Test

@@ -120,7 +120,7 @@ final class VirtualCluster {
         final Map<Integer, Pulse> pulses = new HashMap<>();
         for (int id = 1; id < members.size(); id++) {
             if (members.get(id).isUp && members.get(id).reachesLeader) {
-                pulses.put(id, members.get(id).vitals.pulse().with(members.get(id).links));
+                pulses.put(id, members.get(id).vitals.pulse(false).with(members.get(id).links));
             }
         }
         return pulses;

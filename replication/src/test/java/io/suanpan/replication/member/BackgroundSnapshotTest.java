@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.agrona.SemanticVersion;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,6 +80,39 @@ class BackgroundSnapshotTest {
             rig.start(0);
             assertEquals(digest, rig.awaitEqual(3).digest());
             assertEquals(List.of(2L), rig.startedFrom());
+        }
+    }
+
+    @Test
+    void shouldBeginNoSnapshotWhileBothFollowersWriteTheLastOne() {
+        final List<StagedStream> streams = List.of(new StagedStream(), new StagedStream(), new StagedStream());
+        try (ClusterRig rig = new ClusterRig(directory, 3)) {
+            IntStream.range(0, 3).forEach(id -> rig.snapshots(streams.get(id)).start(id));
+            final int leaderId = rig.awaitLeader();
+            final ClusterMember leader = rig.member(leaderId);
+            final List<Integer> followers = IntStream.range(0, 3).filter(id -> id != leaderId).boxed().toList();
+            final Runnable probe = () -> followers.forEach(id -> leader.watch().onPulse(id, rig.member(id).watch().pulse()));
+            try (PlainClient client = new PlainClient(rig.addresses())) {
+                open(client);
+                followers.forEach(id -> streams.get(id).stage(Stage.HOLD_BEFORE_PAGES));
+                ClusterRig.await("a request", leader::requestSnapshot);
+                ClusterRig.await("only the followers to write", () -> leader.snapshots() == 1 && !leader.service().isWritingSnapshot()
+                    && followers.stream().allMatch(id -> rig.member(id).watch().pulse().isWritingSnapshot()));
+                pay(client);
+                probe.run();
+                assertFalse(leader.requestSnapshot());
+
+                streams.get(followers.getFirst()).stage(Stage.NONE);
+                ClusterRig.await("a request that one follower can take", () -> {
+                    probe.run();
+                    return leader.requestSnapshot();
+                });
+                ClusterRig.await("the second snapshot", () -> leader.snapshots() == 2);
+                pay(client);
+            } finally {
+                streams.forEach(held -> held.stage(Stage.NONE));
+            }
+            rig.awaitEqual(4);
         }
     }
 
