@@ -63,7 +63,7 @@ public enum Operation {
 
     private static final int SCHEMA = 8711;
     private static final int VERSION = 1;
-    private static final Operation[] ALL = values();
+    private static final String[] TEXTS = texts();
 
     public final int template;
     public final String text = name().toLowerCase(Locale.ROOT);
@@ -83,12 +83,16 @@ public enum Operation {
 
     /** Name of an operation; empty = this client does not know the number. */
     public static String text(final int number) {
-        for (final Operation operation : ALL) {
-            if (operation.number == number) {
-                return operation.text;
-            }
+        return number >= 0 && number < TEXTS.length ? TEXTS[number] : "";
+    }
+
+    private static String[] texts() {
+        final String[] texts = new String[Byte.MAX_VALUE + 1];
+        Arrays.fill(texts, "");
+        for (final Operation operation : values()) {
+            texts[operation.number] = operation.text;
         }
-        return "";
+        return texts;
     }
 
     /** Set of the calls on orders that have a member, for {@link #isIn}. */

@@ -8,6 +8,7 @@ import io.suanpan.engine.command.OrderName;
 import io.suanpan.engine.past.PostingRow;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongArrayList;
@@ -54,7 +56,15 @@ public final class MerchantRows implements Closeable {
 
     private record Receiver(Reader reader, long sinceNs) {}
 
-    private record Delivery(Reader reader, StatementRow row, OrderName order, long origin) {}
+    private record Delivery(Reader reader, StatementRow row, OrderName order, long origin) {
+        void pass() {
+            try {
+                reader.onRow(row, order, origin);
+            } catch (final IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
 
     /** Prepares a pass. Postings from {@code untilNs} on do not count. */
     public MerchantRows(final int ledger, final long accounts, final long untilNs, final Path directory) {
@@ -119,6 +129,7 @@ public final class MerchantRows implements Closeable {
             return;
         }
         final Deque<Delivery> rows = new ArrayDeque<>();
+        final Consumer<Delivery> target = isNewestFirst ? rows::add : Delivery::pass;
         buckets.read(chunk, isNewestFirst, (bytes, start, length) -> {
             final int count = ByteBuffer.wrap(bytes).getInt(start);
             final ByteBuffer origins = ByteBuffer.wrap(bytes, start + Integer.BYTES, count * Long.BYTES);
@@ -128,13 +139,13 @@ public final class MerchantRows implements Closeable {
                     final long account = side == 0 ? row.debitAccountId() : row.creditAccountId();
                     final Receiver receiver = receivers.get(account);
                     if (receiver != null && row.timestampNs() >= receiver.sinceNs) {
-                        rows.add(new Delivery(receiver.reader, DayPostings.statementRow(row, account), DayPostings.order(row), origin));
+                        target.accept(
+                            new Delivery(receiver.reader, DayPostings.statementRow(row, account), DayPostings.order(row), origin));
                     }
                 }
             });
             while (!rows.isEmpty()) {
-                final Delivery next = isNewestFirst ? rows.removeLast() : rows.removeFirst();
-                next.reader.onRow(next.row, next.order, next.origin);
+                rows.removeLast().pass();
             }
         });
     }

@@ -5,6 +5,9 @@ import io.suanpan.client.OrderEvent;
 import io.suanpan.client.StatementRow;
 import io.suanpan.client.Transfer;
 import io.suanpan.engine.ledger.books.PostingRole;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 
@@ -18,6 +21,12 @@ import java.util.SortedSet;
  */
 public record Codes(SortedSet<Integer> payments, SortedSet<Integer> fees, SortedSet<Integer> chargebacks, int payout, int reserve,
     Set<Integer> named, boolean areNamed) {
+    private static final Map<OrderEvent.Kind, io.suanpan.engine.command.OrderEvent.Kind> STEPS = new EnumMap<>(OrderEvent.Kind.class);
+
+    static {
+        EnumSet.complementOf(EnumSet.of(OrderEvent.Kind.OTHER))
+            .forEach(step -> STEPS.put(step, io.suanpan.engine.command.OrderEvent.Kind.valueOf(step.name())));
+    }
     /** Line of a statement for a posting that changes the merchant's balance by an amount. */
     public Line line(final StatementRow posting, final long change) {
         final PostingRole role = role(posting);
@@ -52,8 +61,7 @@ public record Codes(SortedSet<Integer> payments, SortedSet<Integer> fees, Sorted
 
     /** Step of a record; null = it has none, or one of a later build. */
     public static io.suanpan.engine.command.OrderEvent.Kind step(final Transfer record) {
-        return record.step() == null || record.step() == OrderEvent.Kind.OTHER ? null
-            : io.suanpan.engine.command.OrderEvent.Kind.valueOf(record.step().name());
+        return STEPS.get(record.step());
     }
 
     /** The words that the fingerprints of earlier releases have. */
