@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 
@@ -39,9 +38,7 @@ public final class FileLookup {
     /** Null = there is no such file. */
     private static BasicFileAttributes attributes(final Path path) {
         try {
-            return Files.readAttributes(path, BasicFileAttributes.class);
-        } catch (final NoSuchFileException e) {
-            return null;
+            return path.getFileSystem().provider().readAttributesIfExists(path, BasicFileAttributes.class);
         } catch (final IOException e) {
             final Path parent = path.toAbsolutePath().getParent();
             if (parent != null && !isDirectory(parent)) { // Java has no exception of its own for a path that leads through a file
