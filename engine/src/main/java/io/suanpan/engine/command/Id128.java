@@ -33,17 +33,6 @@ public record Id128(long hi, long lo) {
         return new Id128(uuid.getMostSignificantBits(), uuid.getLeastSignificantBits());
     }
 
-    // The generated equals and hashCode use method handles, which are slow until the optimising compiler has them.
-    @Override
-    public boolean equals(final Object other) {
-        return other instanceof Id128 id && id.hi == hi && id.lo == lo;
-    }
-
-    @Override
-    public int hashCode() {
-        return 31 * Long.hashCode(hi) + Long.hashCode(lo);
-    }
-
     /**
      * Text format of the id: decimal below 2^64, otherwise a UUID.
      *

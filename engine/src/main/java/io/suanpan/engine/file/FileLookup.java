@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 
@@ -38,7 +39,9 @@ public final class FileLookup {
     /** Null = there is no such file. */
     private static BasicFileAttributes attributes(final Path path) {
         try {
-            return path.getFileSystem().provider().readAttributesIfExists(path, BasicFileAttributes.class);
+            return Files.readAttributes(path, BasicFileAttributes.class);
+        } catch (final NoSuchFileException e) {
+            return null;
         } catch (final IOException e) {
             final Path parent = path.toAbsolutePath().getParent();
             if (parent != null && !isDirectory(parent)) { // Java has no exception of its own for a path that leads through a file
