@@ -80,9 +80,16 @@ public record Breaks(Books books, NightPlan plan, LocalDate today, ReconcileProg
                 }
             }
         }
+        final boolean isDecided = !id.equals(Claim.NONE) && Corrections.choice(books.record(id)) != null;
+        for (final Break each : channels.findings()) {
+            if (!isDecided && id.equals(each.item())) { // a correction by hand has used its first id
+                throw new BadInputException("--decide " + id + ": this break is still open, and now has the id " + each.id()
+                    + ". Nothing was done");
+            }
+        }
         channels.abandoned().forEach(each -> require(!each.id().equals(id), each, each.subject()));
-        final boolean hasEnded = !id.equals(Claim.NONE) && (channels.reviews.stream().anyMatch(each -> each.reviewed.contains(id))
-            || Corrections.choice(books.record(id)) != null);
+        final boolean hasEnded = isDecided
+            || (!id.equals(Claim.NONE) && channels.reviews.stream().anyMatch(each -> each.reviewed.contains(id)));
         return hasEnded ? "this was decided or booked before; nothing is booked again" : null;
     }
 

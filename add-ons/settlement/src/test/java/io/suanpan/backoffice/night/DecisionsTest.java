@@ -3,6 +3,7 @@ package io.suanpan.backoffice.night;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.backoffice.night.Breaks.Choice;
@@ -15,6 +16,7 @@ import io.suanpan.client.Fee;
 import io.suanpan.client.OrderCommand;
 import io.suanpan.client.Outcome;
 import io.suanpan.engine.file.FileTree;
+import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -285,6 +287,11 @@ class DecisionsTest {
             assertEquals(List.of(paid + other, open, decision.equals("waiting") ? -1_000L : -700L),
                 List.of(paid().getFirst(), shop.breaks().list().size(), shop.ledger.balance(Shop.CHANNEL)), story);
             assertEquals(decision.equals("corrected"), shop.night().json().contains("--decide"), story);
+        }
+        if (decision.equals("corrected")) {
+            final String present = shop.breaks().list().getFirst().id().toString();
+            assertTrue(assertThrows(BadInputException.class, () -> shop.breaks().decide(id.toString(), Choice.MERCHANT)).getMessage()
+                .contains(present));
         }
         play("replace 0 P1000; decide; bill");
         assertEquals(List.of(1_000 + other, -1_000L), List.of(paid().getFirst(), shop.ledger.balance(Shop.CHANNEL)));
