@@ -84,10 +84,11 @@ public final class Settlement {
         if (!returned.isEmpty()) {
             throw new SettleException(describe(returned.get(0)) + " Run this command again to settle");
         }
-        final List<Path> late = outbox.publish(runs);
         if (isSettled(runs, date)) {
-            return SettleReport.ofEarlier(plan, date, runs.covering(date), late);
+            carryOverAfter(runs);
+            return SettleReport.ofEarlier(plan, date, runs.covering(date), outbox.publish(runs));
         }
+        final List<Path> late = outbox.publish(runs);
         requireReady(runs, date, newestFile);
         if (runs.awaitsComparison()) {
             return new SettleReport(SettleReport.Outcome.WAITS_FOR_COMPARISON, plan, date, null, null, late);
@@ -123,6 +124,15 @@ public final class Settlement {
         }
         releaseStrays(runs, runs.of(date));
         return SettleReport.ofEarlier(plan, date, runs.covering(date), outbox.publish(runs));
+    }
+
+    /** An earlier release can have settled all dates. Until its merchants have the flag, a withdrawal can take what it has withheld. */
+    private void carryOverAfter(final Runs runs) throws IOException {
+        if (runs.last().state() != Run.State.BEGUN && !runs.awaitsComparison()) {
+            try (MerchantList merchants = MerchantList.read(plan)) {
+                confirmations(runs.settled().plusDays(1)).carryOver(plan, merchants, days, plan.firstUnsettled(runs.settled()));
+            }
+        }
     }
 
     /**

@@ -364,6 +364,18 @@ class ConfirmationTest {
             books.accounts(shop.account(1), wallet).stream().map(each -> each.has(Flag.NEEDS_CONFIRMATION)).toList());
     }
 
+    /** After an upgrade, the first run can find all dates settled. */
+    @Test
+    void shouldCarryOverAlsoIfNoDateIsLeftToSettle() throws IOException {
+        shop.merchants(2).list(shop.rows().subList(0, 1));
+        night();
+        shop.pay(2, 700);
+        shop.list(shop.rows());
+        shop.settlement().run(shop.today.minusDays(1));
+
+        assertEquals(700, unconfirmed(2));
+    }
+
     /** A sale comes, or the run is killed, before each request of the run that gives the flag. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

@@ -1,6 +1,7 @@
 package io.suanpan.backoffice.settle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.suanpan.access.KeyFile;
@@ -11,6 +12,7 @@ import io.suanpan.backoffice.settle.confirm.MerchantRows;
 import io.suanpan.backoffice.settle.plan.SettlementPlan;
 import io.suanpan.backoffice.settle.stored.Books;
 import io.suanpan.backoffice.settle.stored.Runs;
+import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.backoffice.settle.stored.Sources;
 import io.suanpan.client.Command;
 import io.suanpan.client.Fee;
@@ -21,6 +23,7 @@ import io.suanpan.client.SuanpanClient;
 import io.suanpan.engine.Node;
 import io.suanpan.engine.Suanpan;
 import io.suanpan.engine.SuanpanContext;
+import io.suanpan.engine.keys.Bounds;
 import io.suanpan.engine.ledger.LedgerContext;
 import io.suanpan.engine.ledger.MapHistory;
 import io.suanpan.engine.log.Durability;
@@ -64,6 +67,29 @@ class MerchantRowsTest extends OnLedger {
                 SuanpanClient single = SuanpanClient.at("127.0.0.1:" + port.port()).key(gateway).connect()) {
                 compare(new Acquirer(bulk, directory, Acquirer.FIRST_DAY, Acquirer.DAILY
                     + ", terms.slow.cycle = \"T+2\", statement-files = html, statement-issuer = Us"), single);
+            }
+        }
+    }
+
+    @Test
+    void shouldLeaveTheDateOpenIfTheKeyCannotConfirm() throws IOException {
+        final KeyFile keys = new KeyFile(directory.resolve("keys"));
+        final String operator = keys.create("operator", Role.OPERATE);
+        final String restricted = keys.createWithin("restricted", Role.TRANSACT, 0, null, Bounds.parse("ledgers=156"));
+        final SuanpanContext context = new SuanpanContext().history(new MapHistory()).ledger(new LedgerContext().accounts(100).holds(100));
+        MapHistory.configure(context.ledger(), 500);
+        try (Suanpan engine = Suanpan.open(context);
+            TcpDoor port = new TcpDoor(new TcpContext().port(0).keys(new Keys(keys)), new Node(engine, Durability.MEMORY))) {
+            port.open();
+            try (SuanpanClient free = SuanpanClient.at("127.0.0.1:" + port.port()).key(operator).connect();
+                SuanpanClient bound = SuanpanClient.at("127.0.0.1:" + port.port()).key(restricted).connect()) {
+                final Acquirer shop = new Acquirer(free, directory, Acquirer.FIRST_DAY, Acquirer.DAILY).merchants(1);
+                shop.pay(1, 700);
+                final LocalDate date = shop.cut();
+                final String message = assertThrows(SettleException.class, () -> shop.settlement(bound).run(date)).getMessage();
+                assertTrue(message.contains("--confirmations"), message);
+                shop.settlement().run(date);
+                assertEquals(Map.of(1, 700L), shop.payouts(date));
             }
         }
     }

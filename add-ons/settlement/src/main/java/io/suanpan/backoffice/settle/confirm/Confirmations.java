@@ -14,6 +14,8 @@ import io.suanpan.backoffice.settle.stored.SettleException;
 import io.suanpan.backoffice.settle.stored.Sources;
 import io.suanpan.client.Account;
 import io.suanpan.client.Flag;
+import io.suanpan.client.Outcome;
+import io.suanpan.client.Reason;
 import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -172,7 +174,11 @@ public final class Confirmations {
                 .stream().filter(account -> account != null && account.ledger() == ledger && !account.has(Flag.NEEDS_CONFIRMATION)
                     && plan.kinds().isMerchant(account.code()))
                 .toList();
-            books.send(lacking.stream().map(Checkpoint::flag).toList());
+            for (final Outcome outcome : books.send(lacking.stream().map(Checkpoint::flag).toList())) {
+                if (outcome.reason() == Reason.OUT_OF_BOUNDS) { // any other reason concerns one merchant, and its settlement names it
+                    throw Books.declined("the flag needs_confirmation", outcome);
+                }
+            }
             lacking.forEach(account -> flagged.addLong(account.id()));
         });
         visit(rules, flagged, LocalDate.MIN, plan.start(), days, since);

@@ -280,7 +280,7 @@ public record Books(SuanpanClient client) implements Records {
 
     private static String fix(final String answer) {
         if (answer.contains(Reason.OUT_OF_BOUNDS.text())) {
-            return ": SUANPAN_KEY must be an API key with no restrictions except --ledgers";
+            return ": SUANPAN_KEY must be an API key with no restrictions except --ledgers with --confirmations";
         }
         return answer.contains(Reason.HOLDS_EXHAUSTED.text()) ? ": each payout needs a hold, see suanpan grow" : "";
     }
