@@ -84,11 +84,11 @@ public final class Settlement {
         if (!returned.isEmpty()) {
             throw new SettleException(describe(returned.get(0)) + " Run this command again to settle");
         }
+        final List<Path> late = outbox.publish(runs);
         if (isSettled(runs, date)) {
             carryOverAfter(runs);
-            return SettleReport.ofEarlier(plan, date, runs.covering(date), outbox.publish(runs));
+            return SettleReport.ofEarlier(plan, date, runs.covering(date), late);
         }
-        final List<Path> late = outbox.publish(runs);
         requireReady(runs, date, newestFile);
         if (runs.awaitsComparison()) {
             return new SettleReport(SettleReport.Outcome.WAITS_FOR_COMPARISON, plan, date, null, null, late);

@@ -365,12 +365,16 @@ class ConfirmationTest {
     }
 
     /** After an upgrade, the first run can find all dates settled. */
-    @Test
-    void shouldCarryOverAlsoIfNoDateIsLeftToSettle() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldCarryOverAlsoIfNoDateIsLeftToSettle(final boolean wasKilledAfterTheFlag) throws IOException {
         shop.merchants(2).list(shop.rows().subList(0, 1));
         night();
         shop.pay(2, 700);
         shop.list(shop.rows());
+        if (wasKilledAfterTheFlag) {
+            assertEquals(Reason.OK, books.send(Checkpoint.flag(account(2))).reason());
+        }
         shop.settlement().run(shop.today.minusDays(1));
 
         assertEquals(700, unconfirmed(2));

@@ -16,6 +16,7 @@ import io.suanpan.client.Account;
 import io.suanpan.client.Flag;
 import io.suanpan.client.Outcome;
 import io.suanpan.client.Reason;
+import io.suanpan.client.Transfer;
 import io.suanpan.input.file.BadInputException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -169,17 +170,17 @@ public final class Confirmations {
         NoteAccount.open(books, plan);
         merchants.forEach(rows -> {
             // The flag stays for ever, so a mistyped number must not get it.
-            final List<Account> lacking = books
+            final List<Account> listed = books
                 .accounts(rows.stream().filter(row -> row.fault() == null).mapToLong(Merchant::account).toArray())
-                .stream().filter(account -> account != null && account.ledger() == ledger && !account.has(Flag.NEEDS_CONFIRMATION)
-                    && plan.kinds().isMerchant(account.code()))
+                .stream().filter(account -> account != null && account.ledger() == ledger && plan.kinds().isMerchant(account.code()))
                 .toList();
+            final List<Account> lacking = listed.stream().filter(account -> !account.has(Flag.NEEDS_CONFIRMATION)).toList();
             for (final Outcome outcome : books.send(lacking.stream().map(Checkpoint::flag).toList())) {
                 if (outcome.reason() == Reason.OUT_OF_BOUNDS) { // any other reason concerns one merchant, and its settlement names it
                     throw Books.declined("the flag needs_confirmation", outcome);
                 }
             }
-            lacking.forEach(account -> flagged.addLong(account.id()));
+            Stream.concat(lacking.stream(), interrupted(listed)).forEach(account -> flagged.addLong(account.id()));
         });
         visit(rules, flagged, LocalDate.MIN, plan.start(), days, since);
     }
@@ -205,6 +206,14 @@ public final class Confirmations {
     public static void addUnreconciled(final List<Claim> waiting, final Map<Long, Claim> sums) {
         waiting.stream().filter(claim -> claim.cause() == Claim.Cause.NOT_RECONCILED)
             .forEach(claim -> sums.merge(claim.source(), claim, Claim::plus));
+    }
+
+    /** Accounts that a killed run may have flagged: they have available money, but no chain of confirmations yet. */
+    private Stream<Account> interrupted(final List<Account> accounts) {
+        final List<Account> some = accounts.stream()
+            .filter(account -> account.has(Flag.NEEDS_CONFIRMATION) && Books.free(account) > account.unconfirmed()).toList();
+        final List<Transfer> chains = books.records(some.stream().map(account -> Checkpoint.firstId(account.id(), 0)).toList());
+        return IntStream.range(0, some.size()).filter(i -> chains.get(i).result() == Reason.NOT_FOUND).mapToObj(some::get);
     }
 
     private static boolean isOf(final long channel, final Claim claim) {
