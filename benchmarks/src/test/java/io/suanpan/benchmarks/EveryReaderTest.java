@@ -14,6 +14,7 @@ import io.suanpan.engine.command.Balances;
 import io.suanpan.engine.command.Command;
 import io.suanpan.engine.command.Id128;
 import io.suanpan.engine.command.Operation;
+import io.suanpan.engine.command.OrderCall;
 import io.suanpan.engine.command.OrderEvent;
 import io.suanpan.engine.command.OrderRecord;
 import io.suanpan.engine.command.Result;
@@ -64,6 +65,8 @@ import org.junit.jupiter.api.io.TempDir;
 class EveryReaderTest {
     private static final LocalDate FIRST_DAY = LocalDate.of(2024, 3, 4);
     private static final int DAYS = 3;
+    /** Order whose payment gets the channel's number after its reversal. */
+    private static final String NUMBERED_LATE = "numbered-late";
     private static final int BATCHES_A_DAY = 200;
     private static final List<Long> MERCHANTS = List.of(3L, 4L, 5L);
     private static final List<String> FIGURES = List.of("amount", "reserved", "captured", "fee", "net", "refunded", "fee_refunded",
@@ -94,6 +97,8 @@ class EveryReaderTest {
             engine.execute(List.of(Shoppers.rule(), cut(0)));
             run("backup --config @conf --data @data --to @backup");
             send(engine, shoppers.tour());
+            send(engine, Stream.of(OrderCall.pay(NUMBERED_LATE, 1, 3, 900), OrderCall.reverse(NUMBERED_LATE, "V"),
+                OrderCall.pay(NUMBERED_LATE, 1, 3, 900).channel(1, "late")).map(OrderCall::build).toList());
             for (int day = 1; day <= DAYS; day++) {
                 Stream.generate(shoppers::batch).limit(BATCHES_A_DAY).forEach(batch -> send(engine, batch));
                 clock.addAndGet(TimeUnit.DAYS.toNanos(1));
@@ -281,6 +286,7 @@ class EveryReaderTest {
 
     private Map<String, OrderRecord> orders(final Suanpan engine) {
         final Map<String, OrderRecord> found = new TreeMap<>();
+        found.put('/' + NUMBERED_LATE, engine.execute(OrderCall.read(NUMBERED_LATE).build()).order());
         shoppers.lookups().forEach(
             read -> found.computeIfAbsent(read.order().scope() + '/' + read.order().number(), name -> engine.execute(read).order()));
         return found;

@@ -131,7 +131,8 @@ final class FirstOutcomes {
         });
     }
 
-    private static boolean isRepeat(final JsonValue event) {
+    /** Returns true for the event of a repeat that the books have noted. It has a result if its step was undone. */
+    static boolean isRepeat(final JsonValue event) {
         return event.is("type", "attempt_used") || event.is("type", "channel_number");
     }
 

@@ -168,10 +168,11 @@ final class SavedFiles implements Closeable {
         final long timestamp = event.number(Saved.TIMESTAMP);
         final long sequence = event.number("sequence");
         eventsNs.accept(timestamp);
-        hasDeclines |= event.has(Saved.RESULT);
+        final boolean isDecline = event.has(Saved.RESULT) && !FirstOutcomes.isRepeat(event);
+        hasDeclines |= isDecline;
         if (event.is("type", "hold_expired")) {
             lastExpiryNs = timestamp < beforeNs ? Math.max(lastExpiryNs, timestamp) : lastExpiryNs;
-        } else if (isLost(timestamp, sequence) && !event.is("type", "heartbeat") && (!event.has(Saved.RESULT) || Saved.usesUpId(event))) {
+        } else if (isLost(timestamp, sequence) && !event.is("type", "heartbeat") && (!isDecline || Saved.usesUpId(event))) {
             final JsonValue request = event.at("request");
             require(!request.at("commands").items().isEmpty(), "the event has no request, so it cannot be applied again. Save whole "
                 + "events, from a feed of this release or a later one");
