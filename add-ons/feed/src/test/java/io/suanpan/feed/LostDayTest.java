@@ -119,7 +119,8 @@ final class LostDayTest {
 
         operator.run(0, promote + url(0) + " --archive @archive --events @events");
         final String end = operator.run(0, promote + url(0) + " --events @events", "Copy the data directory");
-        assertEquals(end, operator.run(0, "restore --config @conf-0 --from @standby.standby --data @second --events @events"));
+        assertEquals(end,
+            operator.run(0, "restore --config @conf-0 --from @standby.standby --data @second --events @events --nodes " + url(0)));
         operator.run(0, "cluster seed --config @conf-0 --from @standby --to @third");
         serve(3, "standby", "second", "third");
 
